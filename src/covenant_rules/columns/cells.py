@@ -311,8 +311,9 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
     step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals
     if numbers is None or step.denominator != 1:
         return pl.Series(dtype=pl.Int64).clear(len(cells))
-    low = -LARGEST if quantity.low is None else max(-LARGEST, ceil(quantity.low * 10**decimals))
-    high = LARGEST if quantity.high is None else min(LARGEST, floor(quantity.high * 10**decimals))
+    limits = quantity.range
+    low = -LARGEST if limits.low is None else max(-LARGEST, ceil(limits.low * 10**decimals))
+    high = LARGEST if limits.high is None else min(LARGEST, floor(limits.high * 10**decimals))
     numbers = _within(numbers, low, high)
     return numbers if step == 1 else only(numbers, numbers % step.numerator == 0)
 
