@@ -131,7 +131,12 @@ def cluster_tables():
 
 def test_the_report_of_the_cluster_begins_with_the_result_of_its_article():
     opening = paper(CLUSTER, REPORT).partition("III. ")[0]
-    figures = ["892,50", "884,80", "Trưởng cụm năm 2018: Huyện An Biên", "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận"]
+    figures = [
+        "892,50",
+        "884,80",
+        "Trưởng cụm năm 2018: Huyện An Biên",
+        "Phó trưởng cụm năm 2018: Huyện Vĩnh Thuận",
+    ]
     assert [figure for figure in figures if figure not in opening] == []
 
 
@@ -147,9 +152,11 @@ def test_sums_against_plan_and_last_year():
     assert (
         "Có 2/4 đơn vị đạt chỉ tiêu, trong đó 1 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
     )
-    assert "Tính chung 3 đơn vị, số thu: 2.900, đạt 116% kế hoạch (2.500), vượt 16%;" in text
-    assert "2 đơn vị có số liệu cả hai năm: 2.400, tăng 400 (20%)" in text
-    (row,) = [row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6]
+    assert "Tính chung 3 đơn vị, số thu: 2.900 đồng, đạt 116% kế hoạch (2.500), vượt 16%;" in text
+    assert "2 đơn vị có số liệu cả hai năm: 2.400 đồng, tăng 400 (20%)" in text
+    (row,) = [
+        row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6
+    ]
     assert [row[2], row[4], row[5]] == ["80,00", "90,00", "+10,00"]
 
 
@@ -493,7 +500,10 @@ def test_the_command_frees_each_document(tmp_path):
     before = count_documents()
     gc.disable()  # as good as the threshold that commands set
     try:
-        assert run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")]) == 0
+        assert (
+            run(["papers", str(tmp_path), "--only", "mau-02", "--out", str(tmp_path / "papers")])
+            == 0
+        )
         assert count_documents() - before <= 2
     finally:
         gc.enable()

@@ -14,7 +14,7 @@ from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.formula.quantity import POINTS, Unit
-from covenant_rules.formula.units_of_measure import split_unit, states_denomination
+from covenant_rules.formula.units_of_measure import last_brackets, split_unit, states_denomination
 from covenant_rules.output.wording.overview import (
     AMOUNTS,
     MAX_LISTED,
@@ -178,7 +178,10 @@ class Highlights:
             return text
         title = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
         own_title = self._phrases(card).title_of(outcome)
-        if unit := split_unit(own_title)[1]:
+        _, unit = split_unit(own_title)
+        if quantity.unit is Unit.NUMBER:
+            unit = last_brackets(own_title)
+        if unit:
             return f"{text} {unit}"
         if states_denomination(title):
             return f"{text} ({own_title})"
