@@ -11,6 +11,7 @@ import yaml
 from covenant_rules import model
 from django.test import Client, override_settings
 
+from covenant_rules_server.api.v1_documents import Results
 from covenant_rules_server.models import Token
 
 from .conftest import ROOT, SMALL
@@ -301,11 +302,10 @@ def test_a_million_rows_are_refused_unread(route):
     assert [problem["code"] for problem in Client().post(route, body, content_type="application/json").json()] == ["E108"]
 
 
-@pytest.mark.parametrize(("figures", "code"), [({"rate": 950}, "E156"), ({"zz": 1}, "E513")])
-def test_many_rows_are_refused_by_their_first_ones(figures, code, monkeypatch):
-    monkeypatch.setattr("covenant_rules.load", lambda **_: pytest.fail("all rows were read"))
+@pytest.mark.parametrize("make", [varied_year, year_by_periods, year_with_stated_points])
+def test_results_are_what_their_schema_writes_whether_held_or_streamed(make, monkeypatch):
+    held = post("score", make()).content
+    monkeypatch.setattr("covenant_rules_server.api.v1_results.MAX_SCORES_HELD", 0)
 
-    problems = post("score", OBJECTS | {"rows": [{"unit": "xa-a", **figures}] * 20_000}).json()
-
-    assert problems[0]["code"] == code
-    assert len(problems) <= 100
+    assert held.decode() == json.dumps(Results.model_validate_json(held, strict=True).model_dump())
+    assert b"".join(post("score", make()).streaming_content) == held

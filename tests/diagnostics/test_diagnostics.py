@@ -174,6 +174,7 @@ ELSEWHERE = {
     "W575": "made in tests/api/test_hosts.py",
     "E574": "speaks of the options of a command",
     "E575": "speaks of a request over HTTP",
+    "E577": "speaks of a request over HTTP",
     "W573": "speaks of forms for no unit: made in tests/forms",
     "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(

@@ -21,6 +21,17 @@ def write_secret(path: Path, text: str) -> None:
     partial.replace(path)
 
 
+def whole_number(variable: str, *, default: int) -> int:
+    """Return the number in a variable of the environment, or stop with what is wrong."""
+    text = os.environ.get(variable, "").strip() or str(default)
+    if not text.isdecimal():
+        raise SystemExit(
+            f"{variable}={text}: chỉ ghi chữ số, ví dụ {default}.\n"
+            f"{variable}={text}: write only digits, such as {default}."
+        )
+    return int(text)
+
+
 def configure(data: Path, postgresql: str | None = None, public_url: str | None = None) -> None:
     """Make the data folder if it is missing, and set Django up for it."""
     data.mkdir(mode=0o700, parents=True, exist_ok=True)

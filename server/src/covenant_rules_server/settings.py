@@ -6,10 +6,13 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from covenant_rules_server.environment import whole_number
+
 DATA = Path(os.environ["COVENANT_RULES_DATA"])
 POSTGRESQL = os.environ.get("COVENANT_RULES_DATABASE")
 PUBLIC_URL = os.environ.get("COVENANT_RULES_PUBLIC_URL", "").rstrip("/")
 OPEN_API = os.environ.get("COVENANT_RULES_OPEN_API") != "off"
+MAX_SCORES = whole_number("COVENANT_RULES_MAX_SCORES", default=1_000_000)
 
 SECRET_KEY = (DATA / "secret.key").read_text(encoding="ascii")
 ALLOWED_HOSTS = ["*"]  # an office reaches it by any name or number of its machine; a public URL replaces the host

@@ -20,6 +20,7 @@ from covenant_rules_server.api.common import (
     warnings_of,
 )
 from covenant_rules_server.api.documents import Account, Diagnostic, Standings
+from covenant_rules_server.api.size_limit import check_record, check_year
 
 Found = TypeVar("Found")
 
@@ -39,6 +40,7 @@ class Year(FewUnknownKeys, extra="forbid"):
 
     def read(self, by: Callable[..., Found]) -> Found:
         """Return what `check` or `load` makes of the parts."""
+        check_year({"path": self.covenant, "registrations": self.registrations, "reports": self.reports})
         return by(self.covenant, registrations=self.registrations, reports=self.reports, awards=self.awards)
 
 
@@ -103,6 +105,7 @@ def record(request: HttpRequest, year: Decision) -> HttpResponse:
 @api.post("/verify", operation_id="verify", response={200: Standings, **FAILURES})
 def verify(request: HttpRequest, proof: Proof) -> HttpResponse:
     """Compute a decision again from its record alone, and answer with the standings."""
+    check_record(proof.record)
     verification = cr.verify(proof.record, previous=proof.previous)
     remarks = {name: remark for name, remark in remarks_of(verification).items() if remark}
     return JsonResponse(verification.standings.to_dict() | remarks)

@@ -2,28 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
 import covenant_rules as cr
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404
 from ninja.security import HttpBearer
 
 from covenant_rules_server.api import v1_documents as documents
 from covenant_rules_server.api.common import make_api, remarks_of, warnings_of
 from covenant_rules_server.api.documents import Diagnostic, Failure
-from covenant_rules_server.api.v1_requests import ExactParser, early_errors, load_arguments, load_year
+from covenant_rules_server.api.size_limit import check_record
+from covenant_rules_server.api.v1_requests import ExactParser, load_arguments, load_year
+from covenant_rules_server.api.v1_results import Json, amount_of, earned_by, points_of, results_response
 from covenant_rules_server.models import Audience, Publication, Token
 from covenant_rules_server.services.accounts import digest_of
 from covenant_rules_server.state.results import summary_of
 from covenant_rules_server.wording import both_languages
 
-Json = dict[str, Any]
-DECIMALS = 6
 FAILURES: dict[int, Any] = {400: Failure, 404: Failure, 422: list[Diagnostic], 429: Failure}
 WITH_TOKEN = {**FAILURES, 401: Failure}
 
@@ -41,13 +40,14 @@ class TokenAuth(HttpBearer):
 @api.post("/check", operation_id="check", response={200: list[Diagnostic], **FAILURES})
 def check(request: HttpRequest, year: documents.BlocYear) -> list[Json]:
     """Report all that is wrong with a bloc-year, or worth saying."""
-    return [diagnostic.to_dict() for diagnostic in early_errors(year) or cr.check(**load_arguments(year))]
+    return [diagnostic.to_dict() for diagnostic in cr.check(**load_arguments(year))]
 
 
 @api.post("/score", operation_id="score", response={200: documents.Results, **FAILURES})
-def score(request: HttpRequest, year: documents.BlocYear) -> Json:
+def score(request: HttpRequest, year: documents.BlocYear) -> HttpResponseBase:
     """Score every unit and rank them."""
-    return _results(cr.score(load_year(year), stage=year.stage))
+    standings = cr.score(load_year(year), stage=year.stage)
+    return results_response(standings, documents.Results, {"warnings": warnings_of(standings.bloc)})
 
 
 @api.post("/explain", operation_id="explain", exclude_unset=True, response={200: documents.Explanation, **FAILURES})
@@ -58,23 +58,23 @@ def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
     ledger = result.ledger
     account = ledger.to_dict(notes=year.notes)
     described = zip(ledger.entries, account["entries"], strict=True)
-    entries = [{**fields, "points": _points(entry.points)} for entry, fields in described]
+    entries = [{**fields, "points": points_of(entry.points)} for entry, fields in described]
     nodes = [
         {
             "id": node.id,
             "title": both_languages(node.title),
-            "standard": _amount(node.standard),
-            "points": _points(node.points),
+            "standard": amount_of(node.standard),
+            "points": points_of(node.points),
         }
         for node in ledger.nodes
     ]
     return {
         **account,
-        "total": _points(result.card.total),
+        "total": points_of(result.card.total),
         "entries": entries,
         "text": {"vi": ledger.text("vi", notes=year.notes), "en": ledger.text("en", notes=year.notes)},
         "nodes": nodes,
-        "subtotals": _earned_by(account.get("subtotals", ()), result.card),
+        "subtotals": earned_by(account.get("subtotals", ()), result.card),
         "warnings": warnings_of(bloc),
     }
 
@@ -87,10 +87,11 @@ def record(request: HttpRequest, year: documents.Decision) -> Json:
 
 
 @api.post("/verify", operation_id="verify", response={200: documents.VerifiedResults, **FAILURES})
-def verify(request: HttpRequest, proof: documents.Proof) -> Json:
+def verify(request: HttpRequest, proof: documents.Proof) -> HttpResponseBase:
     """Compute a decision again from its record alone."""
+    check_record(proof.record)
     verification = cr.verify(proof.record, previous=proof.previous)
-    return _results(verification.standings) | remarks_of(verification)
+    return results_response(verification.standings, documents.VerifiedResults, remarks_of(verification))
 
 
 @api.get(
@@ -110,7 +111,7 @@ def list_results(request: HttpRequest) -> list[Json]:
 def get_results(request: HttpRequest, number: int) -> Json:
     """Give the ranks, totals, classes and awards of a publication."""
     publication = get_object_or_404(_readable(request), pk=number)
-    units = [{**row, "total": row["total"] and _amount(Fraction(row["total"]))} for row in summary_of(publication)]
+    units = [{**row, "total": row["total"] and amount_of(Fraction(row["total"]))} for row in summary_of(publication)]
     return {**_published(publication), "units": units}
 
 
@@ -132,66 +133,4 @@ def _published(publication: Publication) -> Json:
         "round_kind": round_.kind,
         "period": round_.period,
         "published_at": publication.at,
-    }
-
-
-def _amount(value: Fraction | None) -> Json | None:
-    if value is None:
-        return None
-    rounded = Decimal(f"{round(value * 10**DECIMALS)}e-{DECIMALS}")
-    return {"exact": str(value), "decimal": f"{rounded:f}"}
-
-
-def _points(points: cr.Interval) -> Json:
-    return {"value": _amount(points.exact), "low": _amount(points.low), "high": _amount(points.high)}
-
-
-def _parts_of(points: Mapping[str, cr.Interval | None]) -> list[Json]:
-    return [{"id": name, "points": _points(value)} for name, value in points.items() if value is not None]
-
-
-def _earned_by(nodes: Iterable[str], card: cr.Scorecard) -> list[Json]:
-    parts = []
-    for node in nodes:
-        earned = card.score(node)
-        parts.append(
-            {
-                "id": node,
-                "points": _points(earned.points),
-                "bonus": _points(earned.bonus),
-                "penalty": _points(earned.penalty),
-                "status": str(earned.status),
-                "stated": earned.stated,
-                "applies": earned.applies,
-            }
-        )
-    return parts
-
-
-def _unit(result: cr.Result, fields: Json) -> Json:
-    """Return the *fields* that the commands print of a unit, with numbers and parts in this interface's form."""
-    card = result.card
-    return {
-        **fields,
-        "bloc": card.bloc,
-        "class_id": fields["class"],
-        "total": {**_points(card.total), "value": _amount(result.total)},
-        "bonus": _points(card.bonus),
-        "penalty": _points(card.penalty),
-        "contents": _earned_by(card.contents, card),
-        "subtotals": _earned_by(fields.get("subtotals", ()), card),
-        "criteria": _earned_by(card.criteria, card),
-        "periods": _parts_of(card.periods),
-    }
-
-
-def _results(standings: cr.Standings) -> Json:
-    document = standings.to_dict()
-    receipt = document["receipt"]
-    rules = [{"id": rule, "fingerprint": fingerprint} for rule, fingerprint in receipt["rules"].items()]
-    return {
-        **document,
-        "units": [_unit(result, fields) for result, fields in zip(standings, document["units"], strict=True)],
-        "receipt": {**receipt, "rules": rules},
-        "warnings": warnings_of(standings.bloc),
     }

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from decimal import Decimal
 from functools import lru_cache
 from typing import Any
@@ -12,33 +11,11 @@ import covenant_rules as cr
 from ninja.errors import ValidationError
 
 from covenant_rules_server.api.common import BoundedParser
+from covenant_rules_server.api.size_limit import check_year
 from covenant_rules_server.api.v1_documents import BlocYear
 
 MOST_DIGITS = 100
 SHARED_NUMBERS = 2**14
-MANY_ROWS = 20_000
-FIRST_ROWS = 500
-# No later row can mend these errors: a refused value, and a missing, unknown or repeated name.
-SURE_ERRORS = frozenset(
-    {
-        "E151",
-        "E152",
-        "E154",
-        "E155",
-        "E156",
-        "E157",
-        "E158",
-        "E159",
-        "E162",
-        "E501",
-        "E503",
-        "E510",
-        "E511",
-        "E512",
-        "E514",
-    }
-)
-UNKNOWN_MEASURE = "E513"
 PLAIN_FIELDS = {
     "covenant": "covenant_object",
     "registrations": "registrations_object",
@@ -66,34 +43,19 @@ def _number(text: str) -> Decimal | str:
 
 def load_year(year: BlocYear) -> cr.Bloc:
     """Return the loaded bloc-year of a request."""
-    if errors := early_errors(year):
-        raise cr.SpecError(errors)
     return cr.load(**load_arguments(year))
 
 
-def early_errors(year: BlocYear) -> list[cr.Diagnostic]:
-    """Return the sure errors in the first of many rows, since the library sorts all rows before it reads one."""
-    if not year.rows or len(year.rows) < MANY_ROWS:
-        return []
-    arguments = load_arguments(year) | {"reports": year.rows[:FIRST_ROWS]}
-    return [problem for problem in cr.check(**arguments) if _is_sure(problem)]
-
-
-def _is_sure(problem: cr.Diagnostic) -> bool:
-    if problem.code == UNKNOWN_MEASURE:
-        # An unknown title is spare if a later row gives the measure that it resembles. An id never is.
-        return re.search(r"`[a-z0-9_.]+`", problem.message("en")) is not None
-    return problem.code in SURE_ERRORS
-
-
 def load_arguments(year: BlocYear) -> dict[str, Any]:
-    """Return the arguments of `load` or `check`. None is a `str`, which would be opened as a path."""
+    """Return the arguments of `load` or `check`, within the limit. None is a `str`, which would be opened as a path."""
     parts = {name: _part(year, name, plain_name) for name, plain_name in PLAIN_FIELDS.items()}
     covenant = parts.pop("covenant")
     if covenant is None:
         raise ValidationError([{"loc": ("body", "year", "covenant"), "type": "missing"}])
     sources = {source.name: source.record for source in year.sources}
-    return {"path": covenant, "sources": sources, **parts}
+    arguments = {"path": covenant, "sources": sources, **parts}
+    check_year(arguments)
+    return arguments
 
 
 def _part(year: BlocYear, name: str, plain_name: str) -> object:

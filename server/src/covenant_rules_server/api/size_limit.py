@@ -1,0 +1,117 @@
+"""Refuse a request that would fill the memory. Its cost follows units times criteria, not bytes."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import covenant_rules as cr
+from attrs import frozen
+from django.conf import settings
+
+from covenant_rules_server.api.table_units import units_in
+
+TOO_LARGE = "E577"
+# A unit by itself takes about as much memory as this many of its scores.
+MIN_SCORES_OF_UNIT = 10
+# A usual criterion has at most this many lines, and as many measures.
+PARTS_OF_CRITERION = 4
+RECORDED_PARTS = {"path": "covenant.yaml", "registrations": "registrations.yaml", "reports": "reports.csv"}
+# Parsing megabytes of YAML takes seconds, so its keys are only searched for.
+UNIT_KEY = re.compile(rb"""\bunit["']? *:\s*([^,}\n]+)""")
+UNITS_KEY = re.compile(rb"""\bunits["']? *:""")
+
+
+@frozen
+class YearSize:
+    """The numbers that decide what a bloc-year costs."""
+
+    units: int
+    stages: int
+    criteria: int
+    periods: int
+
+    @property
+    def scores(self) -> int:
+        """The number that the limit applies to."""
+        return self.units * self.stages * max(self.criteria * self.periods, MIN_SCORES_OF_UNIT)
+
+
+def check_year(parts: Mapping[str, Any]) -> None:
+    """Refuse the arguments of `load` if the year and its sources together are above the limit."""
+    sources = [_size_of(_recorded_parts(record)) for record in parts.get("sources", {}).values()]
+    linked_units = 0
+    if _takes_units(parts.get("links")):
+        linked_units = sum(source.units for source in sources)
+    _check([_size_of(parts, linked_units), *sources])
+
+
+def check_record(record: object) -> None:
+    """Refuse a record, as text or as values, whose year is above the limit."""
+    check_year(_recorded_parts(record))
+
+
+def _check(years: list[YearSize]) -> None:
+    scores = sum(year.scores for year in years)
+    if scores <= settings.MAX_SCORES:
+        return
+    numbers = {"units": sum(year.units for year in years), "scores": scores, "limit": settings.MAX_SCORES}
+    values = {name: cr.Text.same(str(number)) for name, number in numbers.items()}
+    raise cr.SpecError(cr.Diagnostic(TOO_LARGE, values=values))
+
+
+def _size_of(parts: Mapping[str, Any], linked_units: int = 0) -> YearSize:
+    reported_units, stages = _count(units_in(parts.get("reports")))
+    units = max(reported_units, _registered_units(parts.get("registrations")), linked_units)
+    try:
+        covenant = cr.load(parts.get("path", {})).covenant
+    except cr.CovenantError:  # The route itself reports these errors.
+        return YearSize(units, stages, criteria=1, periods=1)
+    return YearSize(units, stages, _criteria(covenant), len(covenant.periods) or 1)
+
+
+def _count(reports: Iterable[tuple[str, str]]) -> tuple[int, int]:
+    """Return the numbers of units and of stages, as far as the limit needs them."""
+    most_reports = settings.MAX_SCORES // MIN_SCORES_OF_UNIT
+    units = set()
+    stages = set()
+    for unit, stage in reports:
+        units.add(unit)
+        stages.add(stage)
+        if len(units) * len(stages) > most_reports:
+            break
+    return len(units), len(stages) or 1
+
+
+def _criteria(covenant: cr.Covenant) -> int:
+    """Return the number of criteria, or of the usual ones that would hold so many lines or measures."""
+    parts = max(len(list(covenant.lines)), len(covenant.measures))
+    return max(len(list(covenant.criteria)), parts // PARTS_OF_CRITERION)
+
+
+def _registered_units(registrations: object) -> int:
+    match registrations:
+        case bytes():
+            return len(set(UNIT_KEY.findall(registrations)))
+        case {"units": list(units)}:
+            return len(units)
+    return 0
+
+
+def _takes_units(links: Any) -> bool:
+    if isinstance(links, bytes):
+        return UNITS_KEY.search(links) is not None
+    return bool(links and links.get("units"))
+
+
+def _recorded_parts(record: Any) -> dict[str, bytes]:
+    """Return the texts in a record as arguments of `load`; none of a damaged one, which the library refuses."""
+    try:
+        if isinstance(record, bytes):
+            record = json.loads(record)
+        files = {name: part["value"] for name, part in record["parts"].items()}
+        return {argument: files[name].encode() for argument, name in RECORDED_PARTS.items() if files.get(name)}
+    except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+        return {}
