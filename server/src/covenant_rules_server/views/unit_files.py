@@ -26,6 +26,7 @@ from covenant_rules_server.state.keys import Key, Mark, period_of
 from covenant_rules_server.state.permissions import Access, FormRights
 from covenant_rules_server.state.questions import Question, key_title, questionnaire
 from covenant_rules_server.state.reports import read_reports
+from covenant_rules_server.state.rules import HALF_YEAR
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot
 from covenant_rules_server.views.guards import Request, actor, finds_round, for_members
 from covenant_rules_server.views.units import readable_snapshot, render_form
@@ -45,7 +46,8 @@ def excel_form(request: Request, unit: str) -> HttpResponseBase:
     with TemporaryDirectory() as folder:
         path = Path(folder, "form.xlsx")
         prefill = stage if stage in bloc.stages else None
-        cr.write_form(bloc, path, unit=unit, stage=stage, language=language(), prefill=prefill)
+        asked = HALF_YEAR if request.round.kind == Round.Kind.MIDYEAR else stage
+        cr.write_form(bloc, path, unit=unit, stage=asked, language=language(), prefill=prefill)
         return FileResponse(BytesIO(path.read_bytes()), as_attachment=True, filename=f"{unit}.xlsx")
 
 
