@@ -143,3 +143,12 @@ def test_words_that_are_said_to_hold_outweigh_a_guess(head):
 
     assert (cautioned(bloc), codes(bloc) & {"W905", "W906"}) == ([], set())
     assert "khác cách tính" in head.submit(PAGE, {"line-0-with:each": "5"}).text
+
+
+def test_the_rule_of_a_slot_replaces_the_proposal(head):
+    open_table(head, '1;Chỉ tiêu đăng ký;100;"Đạt chỉ tiêu được 100 điểm; không đạt tính theo tỷ lệ. Vượt 1% cộng 1 điểm, tối đa 8 điểm."')
+    assert "chưa áp dụng" in head.get("setup").text
+
+    page = head.change("setup/criteria/1", {"way": "registered", "below": "proportion", "each": "1", "at_most": "8"})
+
+    assert "chưa áp dụng" not in page.text

@@ -187,6 +187,7 @@ class CriterionForm(DraftForm):
         else:
             self._check_numbers(way)
         rule_before = _rule_of(self.node)
+        proposal = proposal_of(self.node)
         if "name" in self.changed_data:
             self.node["title"] = retitled(self.shown_title, typed["name"])
         for prefix, line in self.lines.items():
@@ -200,6 +201,9 @@ class CriterionForm(DraftForm):
         self._take_way(way)
         if "registered" in self.node and (stays_slot or way == "registered"):
             write_rule(self.node, typed, self.changed_data)
+            if proposal and self.node["registered"].get("with") != self.slot_rule:
+                # Its rows were left unticked only to keep the proposal, which this rule replaces.
+                typed.update(dict.fromkeys(self.row_boxes, True))
         self._set_limits()
         remaining, settled = settle_rows(self, self.covenant)
         # A page of an earlier version sends no words; the library's warning then stands beside them.
