@@ -1,5 +1,6 @@
 """A province lives through its year in a browser, by what is written on the pages and nothing else."""
 
+import json
 import re
 import shutil
 import unicodedata
@@ -392,3 +393,31 @@ def test_no_rule_of_a_real_table_is_missing_from_the_covenant_to_sign(enter, ins
     assert len(rules) > 50
     printed = letters(paper)
     assert [rule for rule in rules if letters(re.sub(r"^\w{1,2}[.)] ", "", rule)) not in printed] == []
+
+
+@pytest.mark.parametrize("width", [375, 1280])
+def test_a_clerk_registers_three_targets(enter, installation, width):
+    slot = {"title": "Chỉ tiêu đăng ký", "points": 10, "registered": {"unfilled": "pending", "with": {"below": "proportion"}}}
+    terms = cr.definition(cr.load(SMALL))["covenant"] | {"measures": {}, "scale": 30}
+    terms["contents"] = [{"id": "1", "title": "Nhiệm vụ", "points": 30, "criteria": [{"id": f"1.{number}", **slot} for number in (1, 2, 3)]}]
+    secretary = enter(installation().start().first_run_link(), "thu-ky")
+    secretary.open_bloc("Khối", "covenant.yaml", json.dumps(terms).encode()).write("Tên các đơn vị", "Xã A").press("Lưu")
+    clerk = enter(secretary.invite()[0], "xa-a", viewport={"width": width, "height": 800}).press("Phiếu của mình")
+
+    def box(name):
+        return clerk.page.locator(f'[name="value:slot:{name}"]')
+
+    box("1.1:unit").fill("%")
+    box("1.1:use").select_option(label="Tỷ lệ điều tra, khám phá án")
+    box("1.2:use").select_option(label="Thu ngân sách trên địa bàn")
+    box("1.3:title").fill("Tuần tra")
+    box("1.3:use").select_option("police.wanted")
+    box("1.3:use").select_option("")
+    box("1.3:way").select_option("higher")
+    for name, target in {"1.1": "80", "1.2": "4000", "1.3": "200"}.items():
+        box(f"{name}:target").fill(target)
+
+    assert box("1.1:unit").is_hidden()
+    clerk.see("Thu ngân sách (triệu đồng), tối thiểu").look("targets")
+    clerk.hand_in().see("Đã nộp phiếu").see("Tuần tra")
+    secretary.press("Bảng chung", "Xã A").look("appraisal-of-targets")

@@ -11,9 +11,9 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("language", ["vi", "en"])
-def test_no_two_choices_have_one_label(language):
+def test_no_two_choices_of_a_sector_have_one_label(language):
     with override(language):
-        labels = [indicator.label for indicator in ready_indicators().values()]
+        labels = [(indicator.sector.vi, indicator.label) for indicator in ready_indicators().values()]
     assert len(set(labels)) == len(labels) > 80
 
 

@@ -2,6 +2,10 @@
 
 import pytest
 
+from covenant_rules_server.models import Figure
+
+from .pages import text_of
+from .people import account
 from .test_advice import Round, covenant, open_year
 
 pytestmark = pytest.mark.slow
@@ -138,3 +142,56 @@ def test_a_ready_set_that_the_rule_cannot_score_says_what_to_choose(database):
     head.change("setup/criteria/2.5", {"below": "proportion", "each": "1"})
 
     assert "chọn từng chỉ tiêu có sẵn" in head.submit("setup/units/a", {"profile": "police.police"}).text
+
+
+CLEARANCE = "Số vụ đã điều tra, khám phá, tính bằng %"
+
+
+def test_the_list_has_titles_and_only_the_chosen_indicator_is_described(database):
+    head, clerk, _ = year_with_slots()
+    set_rule(head)
+
+    assert "tính bằng % của" not in clerk.get("units/a").text
+    assert clerk.fill("a", {"slot:2.1:use": "police.clearance"}).text.count(CLEARANCE) == 1
+
+
+@pytest.mark.parametrize(
+    ("row", "is_sound"),
+    [({"target": "80"}, True), ({"use": "police.wanted", "unit": "%", "way": "higher", "target": "80"}, False), ({"title": "Thu"}, False)],
+)
+def test_the_review_offers_only_what_handing_in_accepts(database, row, is_sound):
+    head, clerk, _ = year_with_slots(profile="police")
+    set_rule(head)
+    clerk.fill("a", {f"slot:2.1:{part}": value for part, value in row.items()})
+
+    review = clerk.get("units/a/review")
+
+    assert bool(review.main.xpath(".//button")) == is_sound
+    assert ("không thiếu mục nào" in review.text) == is_sound
+    assert (CLEARANCE in review.text) == is_sound
+    assert ("Đã nộp phiếu" in clerk.submit(review).text) == is_sound
+
+
+def test_an_appraiser_gives_one_reason_for_a_row_and_is_led_on(database):
+    head, clerk, end = year_with_slots(profile="police")
+    set_rule(head)
+    clerk.fill("a", {"slot:2.1:title": "Thu", "slot:2.1:way": "higher", "slot:2.1:target": "80"}, then="hand-in")
+    appraiser = account("tham-dinh", (end.year, "appraiser", "")).at(end.year.rounds.get(kind="targets"))
+    change = {"value:slot:2.1:title": "Thu thuế", "value:slot:2.1:target": "90"}
+    assert len(appraiser.get("units/a").main.xpath(".//textarea[contains(@name, '2.1')]")) == 1
+    assert "Ghi lý do" in appraiser.submit("units/a", change).text
+
+    page = appraiser.submit("units/a", change | {"reason:2.1": "theo kế hoạch"}, to="units/a/appraise")
+
+    decided = Figure.objects.filter(round__year=end.year, stage="final").values_list("measure", "note")
+    assert dict(decided) == {"slot:2.1:title": "theo kế hoạch", "slot:2.1:target": "theo kế hoạch"}
+    assert "theo kế hoạch" in page.text
+    assert "Việc tiếp theo" in page.text
+
+
+def test_only_the_mid_year_excel_form_asks_for_the_same_months(database):
+    _, clerk, end = year_with_slots(slots={"2.1": {"use": "police.fewer_offences", "with": {"target": 5}}})
+    half = Round.objects.create(year=end.year, kind=Round.Kind.MIDYEAR, position=9)
+
+    assert "cùng kỳ" in text_of(clerk.at(half).get("units/a/excel").content)
+    assert "cùng kỳ" not in text_of(clerk.at(end).get("units/a/excel").content)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from itertools import count, takewhile
 from typing import Any
 
@@ -151,6 +151,21 @@ class ReportUploadForm(forms.Form):
         if not stages:
             raise forms.ValidationError(_("Tệp không có số liệu nào của đơn vị này."))
         return stages[0] if self.stage == SELF else stages[-1]
+
+
+def with_row_reasons(
+    data: Mapping[str, Any], questions: Mapping[str, Question], answers: Answers, stage: str, undecided: Container[str]
+) -> dict[str, Any]:
+    """Return *data* with the one reason of each slot's row as the note of its changed and *undecided* cells."""
+    noted = dict(data.items())
+    slots = {question.slot for question in questions.values() if data.get(f"reason:{question.slot}", "").strip()}
+    for slot in filter(None, slots):
+        cells = {key: question for key, question in questions.items() if question.slot == slot}
+        changed = FiguresForm(data, cells, answers, stage).typed
+        keys = [key for key in cells if key in changed or key in undecided]
+        for key in keys or [slot_key(slot, "target")]:  # A reason alone confirms the number.
+            noted.setdefault(f"note:{key}", data[f"reason:{slot}"])
+    return noted
 
 
 def shown_value(question: Question, value: str) -> str:

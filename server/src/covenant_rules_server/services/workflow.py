@@ -28,11 +28,17 @@ def submit(actor: Actor, round_: Round, unit: str) -> None:
             return
         if lock := FormRights.of(now, unit, SELF).lock:
             raise RefusedError(lock)
-        if round_.kind == Round.Kind.TARGETS:
-            if problem := targets_problem(now, unit):
-                raise RefusedError(problem)
-            with_targets(now, {unit: localdate()})  # refuses targets that could never be approved
+        check_submission(now, unit)
         _sign(actor, now, unit, Step.SUBMIT)
+
+
+def check_submission(snapshot: Snapshot, unit: str) -> None:
+    """Refuse targets that could never be approved. Figures are checked when they are saved."""
+    if snapshot.round.kind != Round.Kind.TARGETS:
+        return
+    if problem := targets_problem(snapshot, unit):
+        raise RefusedError(problem)
+    with_targets(snapshot, {unit: localdate()})
 
 
 def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:

@@ -34,6 +34,7 @@ class Question:
         unit_hint: the title of its measure, which may say that it is counted in millions.
         juror: the unit that gives this mark; empty where only the appraiser enters it; None where the unit does.
         spare: whether it is shown only when it has an answer.
+        in_force: for the target of a filled slot, the indicator that a number alone is for.
     """
 
     key: str
@@ -48,6 +49,7 @@ class Question:
     unit_hint: str = ""
     juror: str | None = None
     spare: bool = False
+    in_force: str = ""
 
     @property
     def is_asked(self) -> bool:
@@ -61,9 +63,14 @@ class Question:
         return key.part if key.mark == Mark.SLOT else ""
 
     @property
+    def slot(self) -> str:
+        """The id of the slot in whose row it stands; nothing for any other question."""
+        return Key.parse(self.key).name if self.cell else ""
+
+    @property
     def full_title(self) -> str:
         """Its title in a list, where the cells of all slots would read alike."""
-        return f"{Key.parse(self.key).name} {self.title}" if self.cell else self.title
+        return f"{self.slot} {self.title}" if self.cell else self.title
 
     @property
     def highest_mark(self) -> Fraction | None:
@@ -437,6 +444,7 @@ def _slot_questions(
         if keys["target"] in unset:
             how = _("Đang áp dụng: {}. Hãy ghi mức đăng ký.").format(spoken(title))
         heading = evolve(heading, how=how)
+        target = evolve(target, in_force=spoken(title))
     asked = targets.own_settings(criterion.slot)
     yield heading
     yield Question(keys["use"], "measure", _("Chỉ tiêu có sẵn"), choices=ready, spare=not (has_rule and ready))

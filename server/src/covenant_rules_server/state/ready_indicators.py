@@ -7,7 +7,7 @@ from functools import cache
 from typing import Any
 
 import covenant_rules as cr
-from attrs import evolve, frozen
+from attrs import frozen
 from covenant_rules.types import TargetDescription
 from django.utils.translation import gettext_lazy as _
 
@@ -18,38 +18,40 @@ DIRECTIONS = {"higher": _("Càng cao càng tốt"), "lower": _("Càng thấp cà
 
 @frozen
 class ReadyIndicator:
-    """A ready criterion with the description of its *target*; one that *has_twin* reads like another."""
+    """A ready criterion with the description of its *target*; a *number* tells namesakes in a sector apart."""
 
     sector: cr.Text
     ready: Any
     target: TargetDescription
-    has_twin: bool = False
+    number: int = 1
 
     @property
     def label(self) -> str:
         """Its line in the list of its sector."""
-        label = spoken(_wording(self))
-        return f"{label} — {self.ready.id}" if self.has_twin else label
+        title = spoken(self.ready.title)
+        return f"{title} ({self.number})" if self.number > 1 else title
+
+    @property
+    def description(self) -> str:
+        """The figure that its target is for, with its unit and direction."""
+        return spoken(self.target.text)
 
 
 @cache
 def ready_indicators() -> dict[str, ReadyIndicator]:
     """Return those whose target is a number, by id."""
     registry = cr.Registry.discover()
-    indicators = []
+    indicators = {}
+    titles: Counter[tuple[str, str]] = Counter()
     for ready in registry.ready_criteria:
         for target in cr.describe_targets(ready):
             if target.quantity.unit not in ("level", "yes_no", "date"):
                 sector = registry.sectors[ready.id.partition(".")[0]]
-                indicators.append(ReadyIndicator(sector.title, ready, target))
-    in_vietnamese = Counter(_wording(indicator).vi for indicator in indicators)
-    in_english = Counter(_wording(indicator).en for indicator in indicators)
-    by_id = {}
-    for indicator in indicators:
-        wording = _wording(indicator)
-        has_twin = in_vietnamese[wording.vi] > 1 or in_english[wording.en] > 1
-        by_id[indicator.ready.id] = evolve(indicator, has_twin=has_twin)
-    return by_id
+                names = {(sector.id, ready.title.vi), (sector.id, ready.title.en)}
+                titles.update(names)
+                number = max(titles[name] for name in names)
+                indicators[ready.id] = ReadyIndicator(sector.title, ready, target, number)
+    return indicators
 
 
 def titled(title: cr.Text, target: TargetDescription) -> cr.Text:
@@ -57,7 +59,3 @@ def titled(title: cr.Text, target: TargetDescription) -> cr.Text:
     if target.text.vi.startswith(title.vi):
         return target.text
     return cr.Text.same("{}: {}").filled(title, target.text)
-
-
-def _wording(indicator: ReadyIndicator) -> cr.Text:
-    return titled(indicator.ready.title, indicator.target)

@@ -14,6 +14,20 @@ function extendTasks({ target }) {
   row.after(next);
 }
 
+// A ready indicator is described in place of an own one, whose text comes back if the choice is undone.
+function describeIndicator({ target }) {
+  if (!target.matches(".cell-use > select")) return;
+  const row = target.parentElement.parentElement;
+  row.querySelector(".indicator").textContent = target.selectedOptions[0]?.dataset.description ?? "";
+  for (const box of row.querySelectorAll(":is(.cell-title, .cell-unit, .cell-way) > [name^='value:']")) {
+    const ownText = box.value || (box.dataset.ownText ?? "");
+    if (!ownText) continue;
+    box.dataset.ownText = target.value ? ownText : "";
+    box.value = target.value ? "" : ownText;
+    box.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+}
+
 function showFileNames({ target }) {
   if (!target.matches(".attach input") || !target.files.length) return;
   target.previousElementSibling.textContent = [...target.files].map((file) => file.name).join(", ");
@@ -27,6 +41,7 @@ function offerSelectAll(button) {
 }
 
 document.addEventListener("input", extendTasks);
+document.addEventListener("input", describeIndicator);
 document.addEventListener("change", showFileNames);
 for (const form of document.querySelectorAll(".sign-out")) form.addEventListener("submit", forgetAllDrafts);
 document.querySelectorAll("#select-all").forEach(offerSelectAll);

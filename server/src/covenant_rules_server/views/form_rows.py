@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import groupby
 
 from attrs import evolve, frozen
 from django.db.models import Prefetch
@@ -17,6 +18,7 @@ from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.questions import Question, questionnaire
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.snapshots import FINAL, Answer, Snapshot
+from covenant_rules_server.state.targets import OWN_PARTS
 from covenant_rules_server.wording import spoken
 
 SPARE_TASKS = 2  # empty rows; the page's script adds more, and so does saving
@@ -24,7 +26,12 @@ SPARE_TASKS = 2  # empty rows; the page's script adds more, and so does saving
 
 @frozen
 class FormRow:
-    """A question with its answer: the stored one, or one that is typed and still *unsaved*."""
+    """A question with its answer: the stored one, or one that is typed and still *unsaved*.
+
+    Attributes:
+        indicator: for a cell of a slot, the description of the ready or kept indicator of its row.
+        ends_slot: whether it is the last cell of a slot, after which the row has its files and its *reason*.
+    """
 
     question: Question
     answer: Answer
@@ -37,6 +44,9 @@ class FormRow:
     criterion: str = ""
     history: Sequence[Figure] = ()
     files: Sequence[Evidence] = ()
+    indicator: str = ""
+    ends_slot: bool = False
+    reason: str = ""
 
     @property
     def is_used(self) -> bool:
@@ -70,14 +80,22 @@ class FormRow:
         return choices
 
     @property
-    def choice_groups(self) -> list[tuple[str, list[tuple[str, str]]]]:
-        """Its options under their headings: the sector for a ready indicator, and none for any other."""
+    def choice_groups(self) -> list[tuple[str, list[tuple[str, str, str]]]]:
+        """Its options under their headings. Only a ready indicator has one, its sector, and a description."""
         indicators = ready_indicators() if self.question.cell == "use" else {}
         groups = defaultdict(list)
         for kept, read in self.choices:
-            heading = spoken(indicators[kept].sector) if kept in indicators else ""
-            groups[heading].append((kept, read))
+            if indicator := indicators.get(kept):
+                groups[spoken(indicator.sector)].append((kept, read, indicator.description))
+            else:
+                groups[""].append((kept, read, ""))
         return list(groups.items())
+
+    @property
+    def answer_text(self) -> str:
+        """The answer for a reader; a choice in a slot's row has the words of its list."""
+        choices = dict(self.question.choices) if self.question.cell else {}
+        return choices.get(self.answer.value) or tasks.value_text(self.question.key, self.answer.value)
 
     @property
     def is_day(self) -> bool:
@@ -158,9 +176,34 @@ def form_sections(
         if section.seldom:
             collapsed = [row for row in rows if row.editable and row.question.is_asked and not row.is_used]
             rows = [row for row in rows if row.is_used or not row.question.is_asked]
+        rows = list(_with_slots(rows))
         if rows or collapsed:
             sections.append(FormSection(section.heading, list(_under_criteria(rows)), collapsed, section.seldom))
     return sections
+
+
+def _with_slots(rows: list[FormRow]) -> Iterator[FormRow]:
+    """Yield the rows, and give the cells of each slot what they share."""
+    for slot, group in groupby(rows, key=lambda row: row.question.slot):
+        cells = list(group)
+        if not slot:
+            yield from cells
+            continue
+        indicator = _indicator_of(cells)
+        reason = next((cell.answer.note for cell in cells if cell.unsaved), "")
+        for cell in cells:
+            is_idle = indicator and cell.question.cell in OWN_PARTS and not cell.is_used
+            if cell.editable or not is_idle:
+                yield evolve(cell, indicator=indicator, reason=reason, ends_slot=cell is cells[-1])
+
+
+def _indicator_of(cells: list[FormRow]) -> str:
+    values = {cell.question.cell: cell.answer.value if cell.editable else cell.counted for cell in cells}
+    if ready := ready_indicators().get(values.get("use", "")):
+        return ready.description
+    if values.get("title"):
+        return ""
+    return next((cell.question.in_force for cell in cells if cell.question.cell == "target"), "")
 
 
 def _under_criteria(rows: list[FormRow]) -> Iterator[FormRow]:

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from collections import Counter
 
+import covenant_rules as cr
 from django.core.exceptions import PermissionDenied
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 
+from covenant_rules_server.advice import explain_error
+from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round
+from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
 from covenant_rules_server.state.gaps import awaited_figures, missing_keys
 from covenant_rules_server.state.keys import period_of
@@ -49,4 +53,8 @@ def review(request: Request, unit: str) -> HttpResponse:
     if request.round.kind != Round.Kind.TARGETS:
         context["card"] = results.scorecard(snapshot, unit, SELF)
         context["awaited"] = awaited_figures(snapshot, unit)
+    try:
+        workflow.check_submission(snapshot, unit)
+    except (RefusedError, cr.CovenantError) as error:
+        context["refusal"] = explain_error(error)
     return render(request, "review.html", context)

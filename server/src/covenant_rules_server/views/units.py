@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.forms.figures import FiguresForm, OpinionsForm, ReasonForm, RowsForm
+from covenant_rules_server.forms.figures import FiguresForm, OpinionsForm, ReasonForm, RowsForm, with_row_reasons
 from covenant_rules_server.models import Round, Sheet
 from covenant_rules_server.services import figures, workflow
 from covenant_rules_server.state import results
@@ -23,7 +23,7 @@ from covenant_rules_server.state.conflicts import try_entry
 from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import awaited_figures, is_blank, missing_keys
 from covenant_rules_server.state.permissions import FormRights
-from covenant_rules_server.state.progress import Step, progress_of
+from covenant_rules_server.state.progress import Status, Step, progress_of
 from covenant_rules_server.state.questions import key_title, questionnaire
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot
 from covenant_rules_server.state.targets import lacks_targets
@@ -32,6 +32,7 @@ from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.form_rows import form_sections
 from covenant_rules_server.views.form_steps import form_steps
 from covenant_rules_server.views.guards import Request, actor, for_members, seen_version
+from covenant_rules_server.views.next_steps import prompt_for
 from covenant_rules_server.views.notices import form_warnings
 from covenant_rules_server.wording import points
 
@@ -173,6 +174,8 @@ def render_form(
         "may_comment": not rights.stage and request.access.comments(progress) and not rights.lock,
         "reads_evidence": request.access.reads_evidence(unit, progress),
     }
+    if rights.stage == FINAL and progress.status == Status.APPRAISED:
+        context["prompt"] = prompt_for(access, request.round.year)
     if QUESTION in request.GET and rights.stage == FINAL and (debts := _debts(request, snapshot, unit)):
         context["debts"] = [describe_debts(debts, snapshot.rules)]
     return render(request, "unit.html", context)
@@ -212,7 +215,11 @@ def _periods(request: Request, snapshot: Snapshot, unit: str) -> Iterator[tuple[
 def _save(request: Request, seen: Snapshot, unit: str, stage: str | None) -> tuple[RowsForm, figures.Outcome]:
     questions = questionnaire(seen, unit).by_key
     if stage:
-        form = FiguresForm(request.POST, questions, seen.answers(unit), stage)
+        answers = seen.answers(unit)
+        data: Mapping[str, Any] = request.POST
+        if request.round.kind == Round.Kind.TARGETS:
+            data = with_row_reasons(data, questions, answers, stage, progress_of(seen, unit).undecided)
+        form = FiguresForm(data, questions, answers, stage)
         files = {key: request.FILES.getlist(f"file:{key}") for key in questions if f"file:{key}" in request.FILES}
         return form, figures.save_figures(actor(request), seen, unit, stage, form.changes(), files)
     if not request.access.comments(progress_of(seen, unit)):
