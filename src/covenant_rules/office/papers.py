@@ -104,7 +104,10 @@ def _years_before(
     """Return the results that a caller gave for the year before each of *several*, and of their members."""
     if previous is None:
         return {}
-    given = list(previous) if isinstance(previous, list | tuple) else [previous]
+    given = list(previous) if isinstance(previous, Sequence) else [previous]
+    for before in given:
+        if before is not None:
+            expect(before, Standings, "previous")
     if len(several) == 1 and not isinstance(previous, Standings):
         several = list(_members(several[0]).values()) or several
     if len(given) != len(several):
@@ -113,7 +116,6 @@ def _years_before(
     for now, before in zip(several, given, strict=True):
         if before is None:
             continue
-        expect(before, Standings, "previous")
         earlier[id(now.bloc)] = before
         members_before = _members(before)
         for name, member in _members(now).items():
