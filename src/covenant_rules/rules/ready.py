@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from enum import StrEnum
 from fractions import Fraction
+from functools import cached_property
 from typing import Any, Literal, get_args
 
 from attrs import evolve, field, frozen
@@ -21,6 +22,7 @@ from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word
+from covenant_rules.text.memo import once_per_value
 
 Read = Literal["text", "quotation", "press"]
 PLACEHOLDER = "$"  # before the name of a setting, where its value belongs
@@ -173,6 +175,11 @@ class Ready(AddedFields):
         """Return its kind and id."""
         return f"Ready({self.kind} {self.id!r})"
 
+    @cached_property
+    def _memo(self) -> dict[object, object]:
+        """What `once_per_value` keeps for all covenants and replays, so nothing in it may ask `undone`."""
+        return {}
+
     @property
     def settings(self) -> tuple[str, ...]:
         """The names of the settings of its own lines; one without lines has those of every indicator."""
@@ -256,6 +263,7 @@ def check_ready(ready: Ready) -> Iterator[Diagnostic]:
         yield diagnostic("P202", name=ready.id, keys=", ".join(indicators.KEYS))
 
 
+@once_per_value
 def indicator_of(ready: Ready) -> Indicator | None:
     """Return what a ready criterion measures: as declared, or as its only line shows."""
     if ready.indicator:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -39,8 +39,8 @@ from covenant_rules.rules.ready import (
     shared_name,
     with_bonus_for_work,
 )
-from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
@@ -116,12 +116,13 @@ def expand(
         at = problems.places.part(path, "points", "use")
         problems.add(POINTS_FIXED, at, name=ready.id, points=ready.points)
         return None
-    template = ready.template(given)
-    if not _has_its_settings(ready, template, given, path, problems):
+    template, missing = _template(ready, frozenset(given))
+    if missing:
+        _add_missing(ready, missing, path, problems)
         return None
 
     writer = _Writer(ready, given, shape.from_ or {}, path, problems)
-    definition = writer.write(to_plain(template), path)
+    definition = writer.write(template, path)
     for name in (shape.from_ or {}).keys() - writer.replaced:
         at = (*path, "from", name)
         problems.unknown(
@@ -247,8 +248,7 @@ def _way_of_slot(
     words = _choices(ready, given, path, problems)
     if len(problems.found) > before:
         return None
-    without_own_bonus = evolve(ready, optional=FrozenDict())
-    return scored_by(without_own_bonus, words), given
+    return slot_rules.under_slot(ready, words), given
 
 
 def _by_shared_names(
@@ -293,28 +293,27 @@ def _check_all_count(
             )
 
 
-def _has_its_settings(
-    ready: Ready,
-    template: Mapping[str, Any],
-    given: Mapping[str, _Setting],
-    path: PathKey,
-    problems: Problems,
-) -> bool:
-    """Return whether every setting that is needed is there."""
+@once_per_value
+def _template(ready: Ready, given: frozenset[str]) -> tuple[Plain, Sequence[str]]:
+    """Return the definition for the settings that are *given*, and the names of those that it still needs."""
+    template = ready.template(dict.fromkeys(given))
     needed = dict.fromkeys(placeholders(template))
     missing = [name for name in needed if name not in given and name not in ready.defaults]
     # A setting of an optional line does nothing without the one that brings the line.
     for switch, line in ready.optional.items():
         of_line = {*placeholders(line), *(OF_THE_BONUS if switch == EACH else ())}
-        if switch not in given and of_line & (given.keys() - needed.keys()):
+        if switch not in given and of_line & (given - needed.keys()):
             missing.append(switch)
+    return to_plain(template), missing
+
+
+def _add_missing(ready: Ready, missing: Sequence[str], path: PathKey, problems: Problems) -> None:
     for name in missing:
         at = problems.places.part(path, "with", "use")
         if ready.id == OWN_INDICATOR:
             problems.add(slot_rules.MISSING_SETTING, at, key=True, setting=name)
         else:
             problems.add(MISSING_SETTING, at, key=True, name=ready.id, setting=name)
-    return not missing
 
 
 def _with_further_lines(

@@ -6,6 +6,8 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
+from attrs import evolve
+
 from covenant_rules.compiler.covenant.setting_numbers import read_setting
 from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
 from covenant_rules.formula.computed_numbers import sure_digits
@@ -27,6 +29,7 @@ from covenant_rules.rules.indicators import (
 from covenant_rules.rules.ready import Ready, scored_by, shared_name
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 if TYPE_CHECKING:
@@ -98,7 +101,18 @@ def rule_text(rule: SlotRule) -> str:
 def left_to_units(rule: SlotRule, ready: Ready) -> list[str]:
     """Return the settings that a unit gives, among them those that a further condition of *ready* needs."""
     names = [name for name, text in {TARGET: REGISTERED, **rule}.items() if text == REGISTERED]
-    return names + [name for name in scored_by(ready, {}).required if name not in SETTINGS]
+    return [*names, *(name for name in under_slot(ready, {}).required if name not in SETTINGS)]
+
+
+def under_slot(ready: Ready, words: Mapping[str, str]) -> Ready:
+    """Return `scored_by` without the criterion's own bonus; it is made once for all numbers in *words*."""
+    choices = [(name, text if name in CHOICES else "") for name, text in words.items()]
+    return _with_choices(ready, frozenset(choices))
+
+
+@once_per_value
+def _with_choices(ready: Ready, choices: frozenset[tuple[str, str]]) -> Ready:
+    return scored_by(evolve(ready, optional=FrozenDict()), dict(choices))
 
 
 def settings_under(
