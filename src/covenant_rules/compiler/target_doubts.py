@@ -90,10 +90,10 @@ class Doubts:
     def far_result(self) -> Node:
         """Return the condition that the figure is about a hundred times off the target, or more."""
         target = self.target
+        if not self.is_promise or target.figure is None or self._may_have_no_value:
+            return ZERO
         figure = target.figure
         unit = target.quantity.unit
-        if not self.is_promise or figure is None or self._may_have_no_value:
-            return ZERO
         is_above = _exceeds(figure, FAR, target.node)
         if unit in AMOUNTS:
             is_below = _exceeds(target.node, FAR if target.direction > 0 else VERY_FAR, figure)

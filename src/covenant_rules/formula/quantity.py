@@ -205,7 +205,7 @@ def number_from_text(text: str, decimals: int | None = None) -> Fraction:
         decimal = unmistakable_text(Fraction(f"{whole}.{part}"))
         raise NumberError(diagnostic("E160", value=written, grouped=whole + part, decimal=decimal))
     if _NUMBER.fullmatch(written):
-        return Fraction(written)
+        return Fraction(int(written)) if written.isdigit() else Fraction(written)
     if _COMMA.fullmatch(written):
         raise NumberError(diagnostic("E153", value=written, mended=written.replace(",", ".")))
     raise NumberError(diagnostic("E151", value=written))

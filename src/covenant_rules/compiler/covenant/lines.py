@@ -120,6 +120,8 @@ class LineScope:
         self, when_missing: Unknown | None, when_invalid: Unknown | None = None
     ) -> LineScope:
         """Return the scope of a node that may declare its own defaults."""
+        if when_missing is None and when_invalid is None:
+            return self
         missing, invalid = when_missing or self.when_missing, when_invalid or self.when_invalid
         return evolve(self, when_missing=missing, when_invalid=invalid)
 

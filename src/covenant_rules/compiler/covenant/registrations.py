@@ -223,7 +223,7 @@ def _lines_of_ready(
     return {
         name: {line.id: asked[line.id] for line in node.lines if line.id in asked}
         for name, node in nodes.items()
-        if node.ready is not None or (name not in asked and _has_one_figure(node, asked))
+        if node.ready is not None or (asked and name not in asked and _has_one_figure(node, asked))
     }
 
 
