@@ -102,7 +102,7 @@ class Frame:
         self.formulas = Formulas([*roots, *more, *checked, *self._merits.values(), *figures])
         self.calculation = self.formulas.calculation
         self.roots = self.calculation.results[: len(roots)]
-        self.places = {node: place for place, node in enumerate(self.calculation.nodes)}
+        self.places = self.calculation.places
         self._dependents: dict[str, Dependents] = {}
 
     def quantity(self, name: str) -> Quantity:

@@ -7,7 +7,7 @@ from datetime import date
 from fractions import Fraction
 from functools import cached_property, partial
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from attrs import evolve, field, frozen
 
@@ -222,10 +222,24 @@ def fill(covenant: Covenant, registration: Registration) -> Covenant:
 
 
 def shared_covenant(covenant: Covenant, registration: Registration) -> Covenant:
-    """Return the covenant of all who chose the unit's indicators; with `all_targets` it scores as `fill` does."""
+    """Return the covenant of all who chose the unit's indicators; with `all_targets` it scores as `fill` does.
+
+    Its digest may be that of other signers.
+    """
     if not registration.slots:
-        return covenant
+        return _first_equal(covenant)
     return _shared_filled(covenant, shared_slots(registration))
+
+
+def signed_again(earlier: Covenant, digest: str) -> Covenant:
+    """Return *earlier* under the *digest* of other signers, who score by the formulas that it has prepared."""
+    covenant = evolve(earlier, digest=digest)
+    covenant._memo[signed_again] = _first_equal(earlier)  # noqa: SLF001
+    return covenant
+
+
+def _first_equal(covenant: Covenant) -> Covenant:
+    return cast("Covenant", covenant._memo.get(signed_again, covenant))  # noqa: SLF001
 
 
 def shared_slots(registration: Registration) -> frozenset[tuple[str, Filling]]:
@@ -256,21 +270,33 @@ def _filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covena
 
     def filled(criterion: Criterion) -> Criterion:
         filling = fillings.get(criterion.id)
-        if filling is None:
-            return criterion
-        return evolve(
-            criterion,
-            items=filling.items,
-            combine=filling.combine,
-            title=filling.title or criterion.title,
-            ready=filling.ready,
-        )
+        return criterion if filling is None else _filled_slot(covenant, criterion.id, filling)
 
     contents = tuple(
         evolve(content, criteria=tuple(filled(c) for c in content.criteria))
         for content in covenant.contents
     )
-    return evolve(covenant, contents=contents)
+    signed = evolve(covenant, contents=contents)
+    signed._memo[before_filling] = covenant  # noqa: SLF001
+    return signed
+
+
+def before_filling(covenant: Covenant) -> Covenant:
+    """Return the bloc's covenant that a unit's was made from, which keeps what no choice of indicators changes."""
+    return cast("Covenant", covenant._memo.get(before_filling, covenant))  # noqa: SLF001
+
+
+@once_per_value
+def _filled_slot(covenant: Covenant, slot_id: str, filling: Filling) -> Criterion:
+    """Return one criterion for all who filled a slot alike, whatever they chose for the others."""
+    slot = next(criterion for criterion in covenant.criteria if criterion.id == slot_id)
+    return evolve(
+        slot,
+        items=filling.items,
+        combine=filling.combine,
+        title=filling.title or slot.title,
+        ready=filling.ready,
+    )
 
 
 # Facts of a registration that a sheet may use as measures, by the id under which it names them.

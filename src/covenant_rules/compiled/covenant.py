@@ -39,6 +39,7 @@ from covenant_rules.text.former import also_accepts, former_covenant
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text  # read by cattrs
 from covenant_rules.text.reprs import brief_repr
+from covenant_rules.text.semantics import is_replay
 
 if TYPE_CHECKING:
     from covenant_rules.formula.quantity import Measure, Quantity
@@ -245,7 +246,10 @@ class PartOf:
 def lines_of(items: Iterable[Item]) -> Iterator[Line]:
     """Return all lines among *items*, those of groups included."""
     for item in items:
-        yield from lines_of(item.members) if isinstance(item, Group) else (item,)
+        if isinstance(item, Group):
+            yield from lines_of(item.members)
+        else:
+            yield item
 
 
 def groups_of(items: Iterable[Item]) -> Iterator[Group]:
@@ -300,6 +304,15 @@ class Criterion(AddedFields):
     def __attrs_post_init__(self) -> None:
         """Refuse other standard points than those that its lines were made with."""
         _check_made(self.id, self.made_of, self.points)
+
+    @property
+    def _memo(self) -> dict[object, object]:
+        """What `once_per_value` keeps. Many covenants hold one criterion, so a replay neither reads nor adds to it."""
+        return {} if is_replay() else self._prepared
+
+    @cached_property
+    def _prepared(self) -> dict[object, object]:
+        return {}
 
     @property
     def lines(self) -> Iterator[Line]:

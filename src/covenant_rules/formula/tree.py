@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Mapping, MutableMapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from operator import is_not, itemgetter
+from functools import cached_property
+from itertools import repeat
+from operator import is_not, itemgetter, methodcaller
 from typing import Any
 
 from attrs import field, frozen
@@ -52,11 +54,11 @@ CONDITIONS = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.ALL, Op.ANY, Op.NOT)  # their v
 class Constant:
     """A number that the formula fixes; the *quantity* of a setting says how people read it."""
 
-    value: Fraction
+    value: Fraction = field(eq=methodcaller("as_integer_ratio"))  # a fraction is slow to hash
     quantity: Quantity = field(default=ANY, eq=False)
 
 
-@frozen(cache_hash=True)
+@frozen
 class Symbol:
     """A number that is known later: a piece of evidence, a setting, a target, a switch.
 
@@ -66,7 +68,11 @@ class Symbol:
     """
 
     name: str
-    quantity: Quantity = field(default=ANY, hash=False)  # dear to hash, and names tell apart
+    quantity: Quantity = ANY
+
+    def __hash__(self) -> int:
+        """Hash the name alone, which tells symbols apart."""
+        return hash(self.name)
 
 
 class _Compared:
@@ -107,7 +113,11 @@ ONE = Constant(Fraction(1))
 
 def arrange(roots: Iterable[Node]) -> tuple[Node, ...]:
     """Return every node under *roots* once, arguments before the operators that use them."""
-    order: dict[Node, None] = {}
+    return tuple(_numbered(roots, {}))
+
+
+def _numbered(roots: Iterable[Node], order: dict[Node, int]) -> dict[Node, int]:
+    """Add to *order* the nodes under *roots* that it lacks, each with its place, and return it."""
     above: list[tuple[Apply, Iterable[Node]]] = []  # operators whose arguments are being looked at
     waiting: Iterable[Node] = iter(roots)
     while True:
@@ -118,17 +128,17 @@ def arrange(roots: Iterable[Node]) -> tuple[Node, ...]:
                 above.append((node, waiting))
                 waiting = iter(node.args)
                 break
-            order[node] = None
+            order[node] = len(order)
         else:
             if not above:
-                return tuple(order)
+                return order
             done, waiting = above.pop()
-            order[done] = None
+            order[done] = len(order)
 
 
 def symbols(*roots: Node) -> tuple[Symbol, ...]:
     """Return the symbols under *roots*, each once, in order of appearance."""
-    return tuple(node for node in arrange(roots) if isinstance(node, Symbol))
+    return tuple([node for node in arrange(roots) if isinstance(node, Symbol)])
 
 
 def rewrite(root: Node, change: Callable[[Node], Node]) -> Node:
@@ -210,8 +220,6 @@ class Calculation:
             from the list, and its data.
         results: the places of the formulas.
         nodes: the node at each place.
-        arguments: the places of the arguments of each operator, by its own place.
-        choices: the places of the operators `when`.
     """
 
     start: Sequence[Pair | None]
@@ -219,39 +227,50 @@ class Calculation:
     steps: Sequence[tuple[int, Operator, Callable[..., Any], Hashable]]
     results: Sequence[int]
     nodes: Sequence[Node]
-    arguments: Mapping[int, Sequence[int]]
-    choices: frozenset[int]
 
     @classmethod
     def of(cls, roots: Sequence[Node], known: Mapping[Node, Fraction] = _NONE) -> Calculation:
         """Return the calculation of *roots*, their common parts computed once, those that are *known* never."""
-        places = {node: place for place, node in enumerate(arrange(roots))}
-        # Of thousands of nodes that may be known, few are under these roots.
-        given = {node: known[node] for node in places if node in known}
-        given |= {node: node.value for node in places if isinstance(node, Constant)}
-        steps = []
-        arguments = {}
-        for node, place in places.items():
-            if isinstance(node, Apply) and node not in given:
-                args = [places[arg] for arg in node.args]
-                arguments[place] = args
-                # A getter of several places gives a tuple; of one place or none a slice does.
-                few = slice(args[0], args[0] + 1) if args else slice(0)
-                getter = itemgetter(*args) if len(args) > 1 else itemgetter(few)
-                steps.append((place, _EXACT[node.op], getter, node.data))
-        return cls(
-            [given[node].as_integer_ratio() if node in given else None for node in places],
-            [
-                (place, node.name)
-                for node, place in places.items()
-                if isinstance(node, Symbol) and node not in given
-            ],
-            steps,
-            [places[root] for root in roots],
-            list(places),
-            arguments,
-            frozenset(place for place, operator, _, _ in steps if operator is _EXACT[Op.WHEN]),
-        )
+        return _EMPTY.extended(roots, known)
+
+    def extended(
+        self, roots: Sequence[Node], known: Mapping[Node, Fraction] = _NONE
+    ) -> Calculation:
+        """Return the calculation of *roots* that begins with the steps of this one, and shares them."""
+        places = _numbered(roots, dict(self.places))
+        nodes = tuple(places)
+        first = len(self.nodes)
+        start = [*self.start, *repeat(None, len(nodes) - first)]
+        names = list(self.symbols)
+        steps = list(self.steps)
+        for place, node in enumerate(nodes[first:], first):
+            if isinstance(node, Constant):
+                start[place] = node.value.as_integer_ratio()
+            elif known and node in known:
+                start[place] = known[node].as_integer_ratio()
+            elif isinstance(node, Symbol):
+                names.append((place, node.name))
+            else:
+                take = _getter([places[arg] for arg in node.args])
+                steps.append((place, _EXACT[node.op], take, node.data))
+        return Calculation(start, names, steps, [places[root] for root in roots], nodes)
+
+    @cached_property
+    def places(self) -> Mapping[Node, int]:
+        """The place of each node."""
+        return {node: place for place, node in enumerate(self.nodes)}
+
+    @cached_property
+    def arguments(self) -> Mapping[int, Sequence[int]]:
+        """The places of the arguments of each operator, by its own place."""
+        places = tuple(range(len(self.nodes)))
+        return {place: take(places) for place, _, take, _ in self.steps}
+
+    @cached_property
+    def choices(self) -> frozenset[int]:
+        """The places of the operators `when`."""
+        choose = _EXACT[Op.WHEN]
+        return frozenset(place for place, operator, _, _ in self.steps if operator is choose)
 
     def __call__(self, values: Mapping[str, Fraction]) -> tuple[Fraction, ...]:
         """Return the exact value of each formula.
@@ -313,6 +332,18 @@ class Calculation:
         return formulas
 
 
+_EMPTY = Calculation((), (), (), (), ())
+
+
+def _getter(places: Sequence[int]) -> Callable[..., Any]:
+    """Return what takes the numbers at *places* from a list; of one place or none, only a slice gives a sequence."""
+    if len(places) > 1:
+        return itemgetter(*places)
+    if places:
+        return itemgetter(slice(places[0], places[0] + 1))
+    return itemgetter(slice(0))
+
+
 def _rebuilt(node: Apply, args: list[Pair | Node]) -> Node:
     """Return an operator with other arguments, of which some are numbers."""
     if node.op is Op.ADD:
@@ -333,25 +364,33 @@ def evaluate(roots: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Fra
 
 def constant(value: int | Fraction) -> Constant:
     """Return *value* as a node."""
-    return Constant(Fraction(value))
+    return Constant(value if type(value) is Fraction else Fraction(value))
 
 
 def amount(value: int | Fraction | Node) -> Node:
     """Return a number of a sheet as a node; where a scenario varies the number it is one already."""
-    return Constant(Fraction(value)) if isinstance(value, int | Fraction) else value
+    return constant(value) if isinstance(value, int | Fraction) else value
 
 
 def apply(op: Op, *args: Node, data: Hashable = None) -> Node:
     """Return *op* of *args*, computed at once where all of them are constants."""
-    if all(isinstance(arg, Constant) for arg in args):
-        return Constant(compute(op, [arg.value for arg in args if isinstance(arg, Constant)], data))
-    return Apply(op, args, data)
+    values = []
+    for arg in args:
+        if not isinstance(arg, Constant):
+            return Apply(op, args, data)
+        values.append(arg.value)
+    return Constant(compute(op, values, data))
 
 
 def add(*terms: Node) -> Node:
     """Return the sum; constants are gathered and zeros left out."""
-    parts: list[Node] = [term for term in terms if not isinstance(term, Constant)]
-    numbers = [term.value.as_integer_ratio() for term in terms if isinstance(term, Constant)]
+    parts: list[Node] = []
+    numbers = []
+    for term in terms:
+        if not isinstance(term, Constant):
+            parts.append(term)
+        elif term is not ZERO:
+            numbers.append(term.value.as_integer_ratio())
     total = rationals.add(numbers)
     if total != rationals.ZERO:
         parts.append(Constant(Fraction(*total)))

@@ -90,11 +90,14 @@ def _compile(roots: Sequence[Node], example: UnitEvidence) -> StraightLine | Non
 
 
 class Formulas:
-    """Formulas prepared once for all the units that signed a covenant."""
+    """Formulas prepared once for all the units that signed a covenant; *common* has steps that they need anyway."""
 
-    def __init__(self, roots: Iterable[Node]) -> None:
+    def __init__(self, roots: Iterable[Node], common: Calculation | None = None) -> None:
         self.roots = tuple(roots)
-        self.calculation = Calculation.of(self.roots)
+        if common is None:
+            self.calculation = Calculation.of(self.roots)
+        else:
+            self.calculation = common.extended(self.roots)
         self.cuts_branches = not undone("ranges-ignore-what-does-not-apply")
         self.open_ranges = OpenRanges(self.calculation)
         # It waits longer than that of the totals, which may make it needless.

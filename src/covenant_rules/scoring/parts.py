@@ -137,9 +137,9 @@ class Gone:
 
 def scaling(standards: Iterable[Fraction], gone: Sequence[Gone]) -> Node:
     """Return by how much what remains is scaled up: (all - dropped) / (all - dropped - removed)."""
-    standard = tree.add(*map(tree.amount, standards))
     if not any(part.scales for part in gone):
         return ONE
+    standard = tree.add(*map(tree.amount, standards))
 
     def left(parts: Iterable[Gone]) -> Node:
         absent = [tree.multiply(tree.amount(part.standard), part.absent) for part in parts]

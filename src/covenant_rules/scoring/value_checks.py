@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from attrs import frozen
 
-from covenant_rules.compiled.covenant import Covenant, PartOf, Source
+from covenant_rules.compiled.bloc import before_filling
+from covenant_rules.compiled.covenant import Covenant, Criterion, PartOf, Source
 from covenant_rules.compiled.switches import Role, in_period, role_of
 from covenant_rules.formula import rationals, tree
 from covenant_rules.formula.labels import inside_figures
@@ -51,44 +52,82 @@ class ValueCheck:
         return self.step is not None and rationals.divide((number, self.step))[1] != 1
 
 
+@frozen
+class _NamedChecks:
+    """The *checks* of one source, under the *name* of the first line or figure that uses it."""
+
+    name: str
+    checks: tuple[ValueCheck, ...]
+
+
 @once_per_value
 def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
     """Return what is to be checked in every period; a value that several lines use is checked once."""
-    sources: dict[Source, tuple[str, str]] = {}
-    for line in covenant.lines:
-        for source in line.sources.values():
-            sources.setdefault(source, (LINE_OUT_OF_RANGE, line.id))
+    periods = covenant.period_ids
+    sources: dict[Source, _NamedChecks] = {}
+    for criterion in covenant.criteria:
+        for source, named in _checks_in(criterion, periods).items():
+            sources.setdefault(source, named)
     for name, computed in covenant.computed.items():
-        sources.setdefault(computed.source, (OUT_OF_RANGE, name))
-    for source, (_, name) in list(sources.items()):
+        if computed.source not in sources:
+            sources[computed.source] = _checks_on(computed.source, OUT_OF_RANGE, name, periods)
+    for source, named in list(sources.items()):
         for ratio in source.ratios:
-            sources.setdefault(ratio, (OUT_OF_RANGE, name))
-    checks = []
-    parts_of_nothing = set()  # an award and its bonus differ only in what they make of a whole of 0
-    for source, (range_code, name) in sources.items():
-        for code, node, quantity in _conditions(source, range_code):
-            if code == PART_OF_NOTHING and source.is_capped:
-                if node in parts_of_nothing:
-                    continue
-                parts_of_nothing.add(node)
-            bounds = (quantity.low, quantity.high, quantity.step)
-            low, high, step = (None if end is None else end.as_integer_ratio() for end in bounds)
-            checks += [
-                ValueCheck(code, name, in_period(node, period), quantity, low, high, step)
-                for period in covenant.period_ids
-            ]
-    checks += _checks_of_parts(covenant)
+            if ratio not in sources:
+                sources[ratio] = _checks_on(ratio, OUT_OF_RANGE, named.name, periods)
+    checks = [*_without_repeats(sources), *_checks_of_parts(before_filling(covenant))]
     return checks, Formulas(check.node for check in checks)
 
 
-def _checks_of_parts(covenant: Covenant) -> Iterator[ValueCheck]:
+def _without_repeats(sources: Mapping[Source, _NamedChecks]) -> Iterator[ValueCheck]:
+    parts_of_nothing = set()  # an award and its bonus differ only in what they make of a whole of 0
+    for source, named in sources.items():
+        for check in named.checks:
+            if check.code == PART_OF_NOTHING and source.is_capped:
+                if check.node in parts_of_nothing:
+                    continue
+                parts_of_nothing.add(check.node)
+            yield check
+
+
+@once_per_value
+def _checks_in(
+    criterion: Criterion, periods: Sequence[str | None]
+) -> Mapping[Source, _NamedChecks]:
+    sources = {}
+    for line in criterion.lines:
+        for source in line.sources.values():
+            if source not in sources:
+                sources[source] = _checks_on(source, LINE_OUT_OF_RANGE, line.id, periods)
+    return sources
+
+
+def _checks_on(
+    source: Source, range_code: str, name: str, periods: Sequence[str | None]
+) -> _NamedChecks:
+    checks = []
+    for code, node, quantity in _conditions(source, range_code):
+        bounds = (quantity.low, quantity.high, quantity.step)
+        low, high, step = (None if end is None else end.as_integer_ratio() for end in bounds)
+        checks += [
+            ValueCheck(code, name, in_period(node, period), quantity, low, high, step)
+            for period in periods
+        ]
+    return _NamedChecks(name, tuple(checks))
+
+
+@once_per_value
+def _checks_of_parts(covenant: Covenant) -> Sequence[ValueCheck]:
+    checks = []
     for pair in covenant.parts:
         code = PART_REFUSED if pair.is_binding else PART_DOUBTED
         for period in covenant.period_ids:
             excess = excess_of(pair, covenant, period)
-            yield ValueCheck(
+            check = ValueCheck(
                 code, pair.part, excess, NOT_POSITIVE, None, rationals.ZERO, None, pair, period
             )
+            checks.append(check)
+    return checks
 
 
 def _conditions(source: Source, range_code: str) -> Iterator[tuple[str, Node, Quantity]]:

@@ -36,6 +36,7 @@ from covenant_rules.model.terms import (
     Combine,
     NotApplicable,
     Period,
+    Rounding,
     Stage,
     Unknown,
     rounds_total,
@@ -59,6 +60,7 @@ from covenant_rules.scoring.parts import (
 )
 from covenant_rules.scoring.standards import TOTAL, PeriodFormula, Standards
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
 
@@ -122,13 +124,16 @@ def whole(
     periods = [period for period in covenant.periods if period.weight]
     period_ids: Sequence[str | None] = [period.id for period in periods] or [None]
     usual_slots = usual_slots or undone("unfilled-slot-is-open")
-    built = [_Builder(covenant, stated, factors, p, silent, usual_slots) for p in period_ids]
-    sheets = [builder.sheet() for builder in built]
+    built = [
+        _Builder(covenant.rounding, period, stated, factors, silent, usual_slots)
+        for period in period_ids
+    ]
+    sheets = [builder.sheet(covenant) for builder in built]
     counts = [_counts(covenant, period) for period in periods] or [ONE]
     weights = _weights(periods, counts)
     sheet = mean_of(sheets, weights)
     total = total_of(sheet.points, covenant)
-    steps = {key: _mean_steps([b.steps[key] for b in built], weights) for key in built[0].steps}
+    steps = _yearly_steps(built, weights)
     if rounds_total(covenant.rounding):
         steps[SHEET] = (*steps[SHEET], Step("rounding", total))
     nodes, lines = _yearly_means(covenant, built, counts, weights)
@@ -210,7 +215,7 @@ def _yearly_means(
 
 def award_of(covenant: Covenant, items: Sequence[Item], combine: Combine) -> Node:
     """Return what the award lines among *items* give together in one period."""
-    builder = _Builder(covenant, frozenset(), {}, None, frozenset(), usual_slots=True)
+    builder = _Builder(covenant.rounding, period=None)
     return builder.award([item for item in items if item.effect is Effect.AWARD], combine)
 
 
@@ -236,7 +241,19 @@ def _weights(periods: Sequence[Period], counts: Sequence[Node]) -> list[Node]:
     return list(map(tree.multiply, shares, counts))
 
 
-def _mean_steps(found: Sequence[list[Step]], weights: Sequence[Node]) -> tuple[Step, ...]:
+def _yearly_steps(
+    built: Sequence[_Builder], weights: Sequence[Node]
+) -> dict[tuple[str, str], tuple[Step, ...]]:
+    """Return the steps of each node and line over all periods."""
+    first = built[0]
+    if len(built) == 1:
+        return first.steps
+    return {
+        key: _mean_steps([builder.steps[key] for builder in built], weights) for key in first.steps
+    }
+
+
+def _mean_steps(found: Sequence[Sequence[Step]], weights: Sequence[Node]) -> tuple[Step, ...]:
     """Return the steps of all periods as one way: they are the same steps in every period."""
     return tuple(
         Step(same[0].kind, mean([step.points for step in same], weights), same[0].limited)
@@ -251,22 +268,22 @@ _GAINS = (Effect.AWARD, Effect.BONUS)
 class _Builder:
     """Builds the formula of one period from the leaves up, and keeps every node by its id."""
 
-    covenant: Covenant
-    stated: frozenset[str]
-    factors: Mapping[str, Node]
+    rounding: Rounding
     period: str | None
-    silent: frozenset[str]
-    usual_slots: bool
+    stated: frozenset[str] = frozenset()
+    factors: Mapping[str, Node] = FrozenDict()
+    silent: frozenset[str] = frozenset()
+    usual_slots: bool = False
     nodes: dict[str, Parts] = field(factory=dict)
     lines: dict[str, Node] = field(factory=dict)
     vetoes: dict[str, Node] = field(factory=dict)
-    steps: dict[tuple[str, str], list[Step]] = field(factory=dict)
+    steps: dict[tuple[str, str], tuple[Step, ...]] = field(factory=dict)
     scalings: dict[str, Node] = field(factory=dict)
 
     def _note(
         self, key: tuple[str, str], kind: str, points: Node, limited: Node | None = None
     ) -> None:
-        self.steps.setdefault(key, []).append(Step(kind, points, limited))
+        self.steps[key] = (*self.steps.get(key, ()), Step(kind, points, limited))
 
     def _limited(self, key: tuple[str, str], parts: Parts, limits: Limits) -> Parts:
         for kind, after in limit_steps(parts, limits):
@@ -274,9 +291,8 @@ class _Builder:
             parts = after
         return parts
 
-    def sheet(self) -> Parts:
+    def sheet(self, covenant: Covenant) -> Parts:
         """Return the parts of the whole sheet."""
-        covenant = self.covenant
         children = [
             Child(self.content(c), c.points, c.weight, c.not_applicable) for c in covenant.contents
         ]
@@ -284,20 +300,22 @@ class _Builder:
         parts = combined(children, covenant.combine)
         self._note(SHEET, "combine", parts.points)
         if covenant.combine is Combine.SUM:
-            self.scalings[TOTAL] = self._sheet_factor(children)
+            self.scalings[TOTAL] = self._sheet_factor(covenant, children)
             parts = made_up(parts, self.scalings[TOTAL])
             self._note(SHEET, "rescale", parts.points)
         return self._limited(SHEET, parts, covenant.limits)
 
-    def _sheet_factor(self, contents: Sequence[Child]) -> Node:
+    def _sheet_factor(self, covenant: Covenant, contents: Sequence[Child]) -> Node:
         """Return by how much the sheet is scaled up for the contents and criteria removed from it."""
         scales = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
         gone = [Gone(c.standard, c.gone, c.treatment in scales) for c in contents if c.leaves]
-        for content, around in zip(self.covenant.contents, contents, strict=True):
+        for content, around in zip(covenant.contents, contents, strict=True):
             if content.combine is not Combine.SUM or is_marked(
                 self.stated, content.id, self.period
             ):
                 continue  # a mean or a choice is worth as much without one of its criteria
+            if all(criterion.not_applicable in STAYS for criterion in content.criteria):
+                continue
             absent = [tree.subtract(ONE, self.nodes[c.id].applies) for c in content.criteria]
             stays = any(c.not_applicable in STAYS for c in content.criteria)
             empty = ZERO if stays or undone("rescale-whole-content") else tree.all_of(*absent)
@@ -332,7 +350,18 @@ class _Builder:
         return self._settled(content, parts, ONE)
 
     def criterion(self, criterion: Criterion) -> Parts:
-        """Return the parts of one criterion."""
+        """Return the parts of one criterion; as it was signed, it is built once for all covenants that hold it."""
+        if self.stated or self.factors or self.silent or not criterion.items:
+            return self.build_criterion(criterion)
+        piece = _piece(criterion, self.rounding, self.period)
+        self.nodes.update(piece.nodes)
+        self.lines.update(piece.lines)
+        self.vetoes.update(piece.vetoes)
+        self.steps.update(piece.steps)
+        return piece.nodes[criterion.id]
+
+    def build_criterion(self, criterion: Criterion) -> Parts:
+        """Build the parts of one criterion from its lines."""
         if criterion.slot and not criterion.items:
             parts = _unfilled(criterion, usual=self.usual_slots)
             if not self.usual_slots:
@@ -376,7 +405,7 @@ class _Builder:
         key = ("node", node.id)
         in_this_period = at_period(node.id, self.period)
         if node.id in self.stated:
-            self.steps[key] = []
+            self.steps[key] = ()
             parts = Parts(switch(Role.STATED, node.id, quantity=STATED_POINTS))
             self._note(key, "stated", parts.points)
         elif node.not_applicable is not None:
@@ -398,13 +427,13 @@ class _Builder:
             parts = scaled(parts, self.factors[node.id])
             self._note(key, "factor", parts.points)
         if f"node:{in_this_period}" in self.silent:
-            self.steps[key] = [evolve(step, points=ZERO) for step in self.steps[key]]
+            self.steps[key] = tuple(evolve(step, points=ZERO) for step in self.steps[key])
             parts = evolve(NOTHING, applies=parts.applies)
         self.nodes[node.id] = parts
         return parts
 
     def _rounded(self, node: Content | Criterion, parts: Parts) -> Parts:
-        rounding = self.covenant.rounding
+        rounding = self.rounding
         level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
         if rounding.at is not level:
             return parts
@@ -425,7 +454,7 @@ class _Builder:
         """
         if undone("rounded-ranges-narrower"):
             return award
-        limit, decimals = range_of(before), self.covenant.rounding.decimals
+        limit, decimals = range_of(before), self.rounding.decimals
         step = Fraction(1, 10**decimals)
         if limit.low is not None:
             least = round_exact(limit.low, decimals, RoundingMode.FLOOR) - step
@@ -467,7 +496,7 @@ class _Builder:
     def _line(self, line: Line) -> Node:
         """Return the points of a line before its gate, each step of its way noted."""
         key = ("line", line.id)
-        self.steps[key] = []
+        self.steps[key] = ()
         in_this_period = at_period(line.id, self.period)
         value = ZERO if in_this_period in self.silent else in_period(line.formula, self.period)
         self._note(key, "rule", value)
@@ -483,7 +512,7 @@ class _Builder:
         if line.valid != ALWAYS:
             value = tree.when(self._on(line), value, ZERO)
             self._note(key, "out_of_force", value)
-        rounding, step = self.covenant.rounding, line.round_to
+        rounding, step = self.rounding, line.round_to
         if step is not None:
             steps = tree.multiply(tree.constant(1 / step), value)
             value = tree.multiply(tree.constant(step), tree.rounded(steps, 0, rounding.mode))
@@ -498,6 +527,14 @@ class _Builder:
         if isinstance(item, Group):
             return tree.any_of(*(self._on(member) for member in item.members))
         return ONE if item.valid == ALWAYS else switch(Role.IN_FORCE, item.id)
+
+
+@once_per_value
+def _piece(criterion: Criterion, rounding: Rounding, period: str | None) -> _Builder:
+    """Return a builder that holds the nodes of *criterion* alone."""
+    builder = _Builder(rounding, period)
+    builder.build_criterion(criterion)
+    return builder
 
 
 def _unfilled(criterion: Criterion, *, usual: bool) -> Parts:

@@ -17,7 +17,7 @@ _ABSENT = object()
 
 
 def once_per_value(function: F) -> F:
-    """Cache `function(value, *key)` in the `_memo` of *value*, a covenant or a bloc.
+    """Cache `function(value, *key)` in the `_memo` of *value*, such as a criterion, a covenant or a bloc.
 
     Unlike `functools.cache` it never hashes the value, and does not keep it alive.
     """

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from fractions import Fraction
 
 from attrs import frozen
@@ -29,7 +29,8 @@ class Comparison:
     """A *result* of one period beside the *number* of its target, and the condition that they are far apart."""
 
     criterion: str
-    doubts: Doubts
+    target: Target
+    period: str | None
     result: Node
     number: Node
     is_far: Node
@@ -38,26 +39,45 @@ class Comparison:
 def own_targets(covenant: Covenant) -> Iterator[tuple[Criterion, Target]]:
     """Yield the targets that a unit's own figures are held against, each with its criterion."""
     for criterion in covenant.criteria:
-        for line in criterion.lines:
-            if any(role is Role.BLOC for role, _ in line.roles):
-                continue  # the figures of other units are no promise of this one
-            for target in targets_of(line):
-                yield criterion, target
+        for target in _targets_in(criterion):
+            yield criterion, target
+
+
+def _targets_in(criterion: Criterion) -> Iterator[Target]:
+    for line in criterion.lines:
+        # The figures of other units are no promise of this one.
+        if not any(role is Role.BLOC for role, _ in line.roles):
+            yield from targets_of(line)
 
 
 @once_per_value
 def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
     """Return the comparisons that some figures could fail."""
+    periods = covenant.period_ids
     comparisons = {}
-    for criterion, target in own_targets(covenant):
-        doubts = Doubts(target, covenant)
-        is_far = doubts.far_result()
-        if target.figure is None or range_of(is_far).exact is not None:
+    for criterion in covenant.criteria:
+        by_periods = _comparisons_so_far(criterion)
+        if periods not in by_periods:
+            by_periods[periods] = tuple(_comparisons_in(criterion, covenant))
+        for comparison in by_periods[periods]:
+            comparisons[comparison.is_far, comparison.period] = comparison
+    return tuple(comparisons.values())
+
+
+@once_per_value
+def _comparisons_so_far(_criterion: Criterion) -> dict[Hashable, tuple[Comparison, ...]]:
+    """Return the comparisons of a criterion by the periods, which are all that they take from a covenant."""
+    return {}
+
+
+def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Comparison]:
+    for target in _targets_in(criterion):
+        is_far = Doubts(target, covenant).far_result()
+        if range_of(is_far).exact is not None or target.figure is None:
             continue
         for period in covenant.period_ids:
             nodes = (in_period(node, period) for node in (target.figure, target.node, is_far))
-            comparisons[is_far, period] = Comparison(criterion.id, doubts, *nodes)
-    return tuple(comparisons.values())
+            yield Comparison(criterion.id, target, period, *nodes)
 
 
 @once_per_value
@@ -87,5 +107,5 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
                 target=target_name(comparison.criterion, evidence.registration.unit),
                 value=printed(Fraction(*number)),
                 result=printed(Fraction(*result)),
-                meaning=comparison.doubts.meaning,
+                meaning=Doubts(comparison.target, covenant).meaning,
             )
