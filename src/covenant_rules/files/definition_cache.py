@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Hashable, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from threading import Lock
 from typing import Generic, TypeVar
 
@@ -28,6 +28,12 @@ class _Entry(Generic[Definition]):
     registry: Registry
     characters: int
 
+    def holds_for(self, registry: Registry) -> bool:
+        # Registries are equal if their plugins have the same names and versions, whatever these hold.
+        if self.registry != registry:
+            return False
+        return all(map(_supplies_the_same, self.registry.plugins, registry.plugins))
+
 
 @define(eq=False)
 class DefinitionCache(Generic[Definition]):
@@ -46,14 +52,22 @@ class DefinitionCache(Generic[Definition]):
 
     def get(self, key: Hashable, registry: Registry) -> Definition | None:
         """Return the definition under *key*; None if there is none, or *registry* would give another."""
-        # Registries are equal if their plugins have the same names and versions, whatever these hold.
         with self._lock:
             entry = self._entries.pop((key, registry), None)
             if entry is None:
                 return None
             self._entries[key, registry] = entry
-        if all(map(_supplies_the_same, entry.registry.plugins, registry.plugins)):
-            return entry.definition
+        return entry.definition if entry.holds_for(registry) else None
+
+    def latest(
+        self, is_wanted: Callable[[Definition], bool], registry: Registry
+    ) -> Definition | None:
+        """Return the wanted definition that was used last, among those that *registry* would give too."""
+        with self._lock:
+            entries = list(self._entries.values())
+        for entry in reversed(entries):
+            if is_wanted(entry.definition) and entry.holds_for(registry):
+                return entry.definition
         return None
 
     def put(

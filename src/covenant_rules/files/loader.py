@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeGuard, overload
 
 from attrs import define, evolve, field, frozen, has
 
-from covenant_rules.compiled.bloc import Bloc, Registration, mark_as_loaded
+from covenant_rules.compiled.bloc import Bloc, Registration, mark_as_loaded, signed_again
 from covenant_rules.compiler.covenant import lints
 from covenant_rules.compiler.covenant.builder import sheet
 from covenant_rules.compiler.covenant.lines import LineScope
@@ -443,6 +443,7 @@ class _Definition:
 
     Attributes:
         used: the ids of the measures that some line takes evidence from.
+        may_add_measures: whether the registrations declare measures, or fill slots.
         links, links_folder: those of a workbook.
         problems: the diagnostics of compiling it.
         lints: the diagnostics of `_lint_covenant`, with and without advice, once a load has asked for them.
@@ -454,6 +455,7 @@ class _Definition:
     has_awards: bool
     places: Places
     used: frozenset[str]
+    may_add_measures: bool
     texts: Mapping[str, str]
     links: Document | None
     links_folder: Path | None
@@ -479,9 +481,29 @@ def _recent_definition(
     definition = _compile_definition(files, registry, found)
     # A file may have changed while it was read.
     if definition is not None and not _errors(found) and key == _key_of_definition(files):
+        definition = evolve(definition, covenant=_with_known_formulas(definition, registry))
         texts = (*definition.texts.values(), *definition.awards.texts.values())
         RECENT_DEFINITIONS.put(key, registry, definition, sum(map(len, texts)))
     return definition
+
+
+def _with_known_formulas(definition: _Definition, registry: Registry) -> Covenant:
+    """Return the covenant of a new *definition*, sharing what was prepared for other signers of the same text."""
+    covenant = definition.covenant
+    text = definition.texts[COVENANT]
+    earlier = RECENT_DEFINITIONS.latest(lambda other: other.texts[COVENANT] == text, registry)
+    if earlier is None or earlier.covenant.contents != covenant.contents:
+        return covenant
+    # Equality leaves out some words and checks of a measure, so only those of the text and of sectors are trusted.
+    has_own_measures = definition.may_add_measures or earlier.may_add_measures
+    if has_own_measures or _names_in(earlier.covenant) != _names_in(covenant):
+        return evolve(covenant, contents=earlier.covenant.contents)
+    return signed_again(earlier.covenant, covenant.digest)
+
+
+def _names_in(covenant: Covenant) -> tuple[str, ...]:
+    """Return the ids among which the awards may have added some of a sector."""
+    return (*covenant.measures, *covenant.computed, *covenant.ready)
 
 
 def _key_of_definition(files: Files) -> Hashable | None:
@@ -520,6 +542,7 @@ def _compile_definition(
     if not _errors(found):
         found += check_targets(covenant, units, document, signed)
         covenant = _with_review(covenant, document, problems)
+    declares_measures = signed is not None and ("measures",) in signed.places.values
     return _Definition(
         covenant,
         units,
@@ -527,6 +550,7 @@ def _compile_definition(
         has_awards=opened.awards is not None,
         places=document.places,
         used=frozenset(scope.used),
+        may_add_measures=declares_measures or any(unit.slots for unit in units),
         texts=texts,
         links=opened.links if isinstance(opened.links, Document) else None,
         links_folder=opened.links_folder,

@@ -134,8 +134,7 @@ def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagno
     independent = {
         unit: scorecard_of(home, unit, stage)
         for unit in scored
-        if unit not in own.awaited
-        and not compares_units(evidence_of(home, stage).of(unit).covenant)
+        if unit not in own.awaited and not compares_units(evidence_of(home, stage).of(unit).shared)
     }
     if len(independent) < len(scored):
         ahead = _with_first_level(year, stage, own, independent)
