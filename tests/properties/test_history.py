@@ -1,0 +1,203 @@
+"""A year has the same points, accounts and diagnostics whatever was loaded before it."""
+
+from copy import deepcopy
+from functools import partial
+from typing import Annotated
+from unittest.mock import patch
+
+import pytest
+from attrs import evolve
+from tests.properties.effort import examples
+from tests.support.years import year_of
+
+import covenant_rules as cr
+from covenant_rules.files.loader import RECENT_DEFINITIONS
+from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
+from covenant_rules.scoring import compiled, whole
+from covenant_rules.text.semantics import undoing
+
+PERCENT = Quantity("percent", low=0, high=100)
+COUNT = {"unit": "count", "low": 0, "high": 100}
+
+
+def outcome(load):
+    try:
+        bloc = load()
+    except cr.CovenantError as error:
+        return error.diagnostics
+    standings = cr.score(bloc)
+    account = standings[bloc.registrations[0].unit].ledger
+    warnings = [(warning.span, warning.message("en")) for warning in bloc.warnings]
+    return bloc.covenant, bloc.covenant.parts, standings.to_dict(), account.text("en"), warnings
+
+
+def after(*loads):
+    """Return the outcome of the last of *loads*, when nothing but the others is remembered."""
+    RECENT_DEFINITIONS.clear()
+    return [outcome(load) for load in loads][-1]
+
+
+def neighbours(year):
+    """Return years of other signers under the same covenant, and under one with another number or title."""
+    registrations = deepcopy(year.registrations)
+    registrations["units"][0]["title"] = "Another signer"
+    other = evolve(year, registrations=registrations, rows=year.rows[::2])
+    renumbered = deepcopy(year.covenant)
+    renumbered["rounding"]["decimals"] = int(renumbered["rounding"]["decimals"]) + 1
+    retitled = deepcopy(year.covenant)
+    retitled["contents"][0]["criteria"][0]["title"] = "Another title"
+    return other, evolve(other, covenant=renumbered), evolve(other, covenant=retitled)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(200) // 2))
+def test_a_drawn_year_is_the_same_after_its_neighbours(seed):
+    year = year_of(seed, linked=seed % 5 == 0, complete=seed % 2 == 0)
+    earlier = [neighbour.load for neighbour in neighbours(year)]
+
+    assert after(*earlier, year.load) == after(year.load)
+
+
+def desk(divisor=100, words="Share"):
+    sector = Sector("desk", vi="Một cửa", en="Front desk", api=1)
+
+    @sector.rule(vi=words, en=words, better="higher")
+    def part(value: Annotated[Number, PERCENT], /, *, points: Points) -> Points:
+        """A share of the points."""
+        return points * value / divisor
+
+    sector.measure("files", Quantity("count", low=0), vi="Hồ sơ", en="Files")
+    sector.measure("rate", PERCENT, vi=words, en=words)
+    sector.measure("other", PERCENT, vi="Khác", en="Other")
+    source = Citation("Quy chế", read="text")
+    for name in ("rate", "other"):
+        indicator = {"figure": f"desk.{name}", "better": "higher"}
+        sector.criterion(f"by_{name}", vi=name, en=name, source=source, indicator=indicator)
+    return cr.Registry.of(sector)
+
+
+def load(registry, unit="a", *, points=60, title="Share", slot=None, signed=None, awards=None):
+    criteria = [
+        {
+            "id": "1.1",
+            "title": "Share",
+            "points": points,
+            "rule": "desk.part",
+            "from": {"value": "desk.rate"},
+        }
+    ]
+    units = [{"unit": unit, "title": unit}]
+    if slot is not None:
+        criteria.append(
+            {
+                "id": "1.2",
+                "title": "Own",
+                "points": 40,
+                "registered": {"unfilled": "pending", "with": slot},
+            }
+        )
+        units[0]["slots"] = {"1.2": {"use": "desk.by_rate", "with": {"target": 80}}}
+    covenant = {
+        "covenant": "own",
+        "edition": "2026",
+        "title": title,
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "when_missing": "pending",
+        "contents": [{"id": "1", "title": "Tasks", "points": 100, "criteria": criteria}],
+    }
+    registrations = {"covenant": "own", "units": units} | (signed or {})
+    reports = [{"unit": unit, "desk.rate": 50}]
+    return cr.load(
+        covenant, registry=registry, registrations=registrations, reports=reports, awards=awards
+    )
+
+
+def own_measures(**more):
+    return {
+        "measures": {"done": {"title": "Done", **COUNT, **more}, "due": {"title": "Due", **COUNT}}
+    }
+
+
+ASKING_FOR_FILES = {
+    "covenant": "own",
+    "compare": "rounded",
+    "awards": [
+        {
+            "id": "busy",
+            "title": "Busy",
+            "quota": {"at_most": "none"},
+            "when": [{"measure": {"of": "desk.files", "is": ">= 1"}}],
+        }
+    ],
+}
+PROPORTION = {"below": "proportion"}
+
+
+@pytest.mark.parametrize(
+    ("earlier", "own", "total"),
+    [
+        ({}, {}, 30),
+        ({"points": 80}, {}, 30),
+        ({"title": "Another"}, {}, 30),
+        ({"signed": own_measures(part_of="due")}, {"signed": own_measures()}, 30),
+        ({"awards": ASKING_FOR_FILES}, {}, 30),
+        ({}, {"awards": ASKING_FOR_FILES}, 30),
+        ({"slot": PROPORTION}, {"slot": PROPORTION}, 55),
+        ({"slot": {"below": "nothing"}}, {"slot": PROPORTION}, 55),
+        ({"slot": PROPORTION | {"each": 1, "most": 2}}, {"slot": PROPORTION | {"each": 1}}, 55),
+    ],
+)
+def test_a_year_is_the_same_after_one_that_differs_in_one_thing(earlier, own, total):
+    registry = desk()
+    year = partial(load, registry, **own)
+
+    assert after(partial(load, registry, "b", **earlier), year) == after(year)
+    assert cr.score(year())["a"].total == total
+    assert cr.score(load(registry, "b", **earlier))["b"].total is not None
+
+
+@pytest.mark.parametrize("difference", [{"divisor": 200}, {"words": "Other words"}])
+def test_a_year_is_the_same_after_one_with_another_plugin_of_that_name(difference):
+    year = partial(load, desk())
+
+    assert after(partial(load, desk(**difference), "b"), year) == after(year)
+
+
+def test_signers_share_one_formula_and_keep_their_digests():
+    registry = desk()
+    with patch.object(compiled, "whole", wraps=compiled.whole) as built:
+        blocs = [load(registry, unit) for unit in "abc"]
+        totals = [result.total for bloc in blocs for result in cr.score(bloc)]
+
+    assert (totals, built.call_count) == ([30, 30, 30], 1)
+    assert len({bloc.covenant.digest for bloc in blocs}) == 3
+
+
+@pytest.fixture
+def built():
+    """Return what gives the ids of the criteria that were built so far."""
+    build = whole._Builder.build_criterion
+    with patch.object(whole._Builder, "build_criterion", autospec=True, side_effect=build) as spy:
+        yield lambda: [call.args[1].id for call in spy.call_args_list]
+
+
+def test_a_criterion_is_built_once_for_all_choices_and_signers(built):
+    registry = desk()
+    for unit, use in {"a": "desk.by_rate", "b": "desk.by_other"}.items():
+        units = [
+            {"unit": unit, "title": unit, "slots": {"1.2": {"use": use, "with": {"target": 80}}}}
+        ]
+        cr.score(load(registry, unit, slot=PROPORTION, signed={"units": units}))
+
+    assert built().count("1.1") == 1
+
+
+def test_a_replay_neither_takes_nor_leaves_a_prepared_criterion(built):
+    covenant = load(desk()).covenant
+    today = whole.whole(covenant).nodes["1.1"]
+    with undoing(["caps-see-rounded-points"]):
+        whole.whole(covenant)
+
+    assert built() == ["1.1", "1.1"]
+    assert whole.whole(covenant).nodes["1.1"] is today
