@@ -10,10 +10,11 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from benchmarks import report
-from benchmarks.comparisons import GROUPS, ON_THE_PAGE
+from benchmarks.comparisons import GROUPS, LEAD, ON_THE_PAGE
+from benchmarks.own_covenants import PUBLICODES
 from benchmarks.workloads import ROOT
 
-NEEDED_TO_WRITE = ("matplotlib", "pyspark", "zen")
+PAGE = ROOT / "docs/benchmarks.md"
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
@@ -29,19 +30,33 @@ def main(arguments: Sequence[str] | None = None) -> None:
         help="rewrite the tables and the chart of docs/benchmarks.md",
     )
     options = parser.parse_args(arguments)
-    absent = [package for package in NEEDED_TO_WRITE if not find_spec(package)]
+    absent = _absent_packages(options.only)
     if options.write and absent:
         parser.error(f"the page would lack figures without {', '.join(absent)}")
-    measurements = []
+    leading = []
+    others = []
     for name in options.only:
+        measurements = leading if name == LEAD else others
         with TemporaryDirectory() as folder:
             for measurement in GROUPS[name](Path(folder), options.scale):
                 measurements.append(measurement)
                 print(report.table_row(measurement), file=sys.stderr)  # noqa: T201
-    print(report.tables(measurements), report.describe_machine(), sep="\n\n")  # noqa: T201
-    if options.write:
-        report.update_page(ROOT / "docs/benchmarks.md", measurements)
-        report.draw_chart(ROOT / "docs/benchmarks.svg", measurements)
+    print(report.tables([*leading, *others]), report.describe_machine(), sep="\n\n")  # noqa: T201
+    if options.write and leading:
+        report.update_lead(PAGE, leading)
+    if options.write and others:
+        report.update_page(PAGE, others)
+        report.draw_chart(PAGE.with_suffix(".svg"), others)
+
+
+def _absent_packages(groups: Sequence[str]) -> list[str]:
+    needed = ["zen"]
+    if set(groups) != {LEAD}:
+        needed += ["matplotlib", "pyspark"]
+    absent = [package for package in needed if not find_spec(package)]
+    if LEAD in groups and not PUBLICODES.exists():
+        absent.append("publicodes")
+    return absent
 
 
 if __name__ == "__main__":

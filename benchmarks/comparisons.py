@@ -17,6 +17,7 @@ from benchmarks import workloads
 from benchmarks.agencies import agencies
 from benchmarks.officials import officials
 from benchmarks.on_spark import spark
+from benchmarks.own_covenants import own_covenants
 from benchmarks.own_targets import own_targets
 from benchmarks.peers import queries, script
 from benchmarks.proofs import proofs
@@ -198,6 +199,7 @@ def province(folder: Path, scale: float) -> Iterator[Comparison]:
 GROUPS = {
     group.__name__: group
     for group in (
+        own_covenants,
         own_targets,
         families,
         criterion,
@@ -212,4 +214,5 @@ GROUPS = {
         proofs,
     )
 }
-ON_THE_PAGE = ("own_targets", "families", "criterion", "agencies", "officials", "spark")
+LEAD = "own_covenants"
+ON_THE_PAGE = (LEAD, "own_targets", "families", "criterion", "agencies", "officials", "spark")

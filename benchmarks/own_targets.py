@@ -123,7 +123,7 @@ def own_targets(folder: Path, scale: float) -> Iterator[Comparison]:
         command = [sys.executable, "-c", METER, sys.executable, "-m", __name__, name, str(count), out]
         _, megabytes = subprocess.check_output(command, cwd=ROOT, text=True).split()  # noqa: S603
         seconds, peer_seconds, differing = json.loads(out.read_bytes())
-        call = f"{count:,} {name} with their own targets, from rows to awards"
+        call = f"{count:,} {name} under one covenant, with their own targets, from rows to awards"
         yield Comparison(call, seconds, SCRIPT, peer_seconds, verdict(differing), megabytes=float(megabytes))
 
 

@@ -23,19 +23,17 @@ FAMILIES_HEADER = (
     "|---|---:|---|---:|---:|---:|---|---|"
 )
 TIMINGS_HEADER = "| work without a peer | time | longest | longest on |\n|---|---:|---:|---|"
-BEGIN = "<!-- measured: begin -->"
-END = "<!-- measured: end -->"
 UNITS = {"h": 3600, "min": 60, "s": 1, "ms": 1e-3, "µs": 1e-6}
 PACKAGES = ("covenant-rules", "polars", "duckdb", "zen-engine", "pyspark")
 ANSWERS_HEADER = "| How long does it take to score… | time | beside a peer |\n|---|---:|---|"
-# The rows that open the page, each with the call and the peer of its measurement.
+# The rows of the summary, each with the call and the peer of its measurement.
 QUESTIONS = {
-    "510 blocs of different bodies with their own targets, from rows to awards": (
-        "510 blocs of four different bodies with their own targets, from rows to awards",
+    "510 blocs that share one covenant of 12 criteria, with their own targets, from rows to awards": (
+        "510 blocs of four different bodies under one covenant, with their own targets, from rows to awards",
         SCRIPT,
     ),
-    "the country's 3,321 communes with their own targets, from rows to awards": (
-        "3,321 communes with their own targets, from rows to awards",
+    "the country's 3,321 communes under one covenant, with their own targets, from rows to awards": (
+        "3,321 communes under one covenant, with their own targets, from rows to awards",
         SCRIPT,
     ),
     "one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
@@ -162,12 +160,22 @@ def describe_machine() -> str:
     return ", ".join(parts) + "."
 
 
+def update_lead(page: Path, measurements: Sequence[Measurement]) -> None:
+    """Replace the tables that open the page."""
+    _replace(page, "lead", tables(measurements), describe_machine())
+
+
 def update_page(page: Path, measurements: Sequence[Measurement]) -> None:
-    """Replace what stands between `BEGIN` and `END`."""
-    before, rest = page.read_text(encoding="utf-8").split(BEGIN)
-    _, after = rest.split(END)
-    parts = [BEGIN, answers(measurements), describe_machine(), "## In detail", tables(measurements), END]
-    page.write_text(before + "\n\n".join(parts) + after, encoding="utf-8")
+    """Replace the other tables."""
+    _replace(page, "measured", answers(measurements), describe_machine(), "## In detail", tables(measurements))
+
+
+def _replace(page: Path, section: str, *parts: str) -> None:
+    begin = f"<!-- {section}: begin -->"
+    end = f"<!-- {section}: end -->"
+    before, rest = page.read_text(encoding="utf-8").split(begin)
+    _, after = rest.split(end)
+    page.write_text(before + "\n\n".join([begin, *parts, end]) + after, encoding="utf-8")
 
 
 def draw_chart(path: Path, measurements: Sequence[Measurement]) -> None:

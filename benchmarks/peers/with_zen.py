@@ -12,7 +12,7 @@ Scorer = Callable[[Sequence[dict]], list[dict]]
 
 def scorers(steps: Mapping[str, str], results: Mapping[str, str]) -> dict[str, Scorer]:
     """Return both ways to compute the *results* of rows, by name; an expression reads a step as `$.name`."""
-    decision = _decision({**steps, **results})
+    decision = decision_of({**steps, **results})
     assignments = [f"{name} = {text}" for name, text in steps.items()]
     fields = ", ".join(f"{name}: {text}" for name, text in results.items())
     source = "; ".join([*assignments, f"{{{fields}}}"])
@@ -23,7 +23,8 @@ def scorers(steps: Mapping[str, str], results: Mapping[str, str]) -> dict[str, S
     }
 
 
-def _decision(values: Mapping[str, str]) -> zen.ZenDecision:
+def decision_of(values: Mapping[str, str]) -> zen.ZenDecision:
+    """Return the decision that computes these expressions, by name."""
     expressions = [{"id": key, "key": key, "value": value} for key, value in values.items()]
     nodes = [
         {"id": "in", "name": "in", "type": "inputNode"},

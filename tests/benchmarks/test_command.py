@@ -5,6 +5,7 @@ import pytest
 from benchmarks import report
 from benchmarks.__main__ import main
 from benchmarks.comparisons import folders
+from benchmarks.own_covenants import own_covenants
 from benchmarks.peers import script
 from benchmarks.results import compare
 from benchmarks.timing import Comparison, Timing
@@ -13,7 +14,7 @@ from benchmarks.workloads import ROOT
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("group", ["own_targets", "families", "agencies", "officials", "folders", "tables"])
+@pytest.mark.parametrize("group", ["own_covenants", "own_targets", "families", "agencies", "officials", "folders", "tables"])
 def test_exact_peers_get_our_results(group, capsys, monkeypatch):
     monkeypatch.setattr("benchmarks.timing.MAX_ROUNDS", 1)
     monkeypatch.setattr("benchmarks.comparisons.find_spec", lambda _: None)  # the group `bench` is optional
@@ -27,6 +28,12 @@ def test_exact_peers_get_our_results(group, capsys, monkeypatch):
 def test_a_peer_with_other_results_is_noticed(tmp_path, monkeypatch):
     monkeypatch.setattr(script, "HALF", 5)
     assert next(folders(tmp_path, 0.004)).results == "4 differ"
+
+
+def test_a_bloc_with_other_results_is_noticed(tmp_path, monkeypatch):
+    monkeypatch.setattr("benchmarks.peers.drawn_rules._points", lambda rule, _: rule.points)
+    results = [row.results for row in own_covenants(tmp_path, 0) if "script" in getattr(row, "peer", "")]
+    assert results == ["3 differ", "3 differ"]
 
 
 def test_the_families_lead_with_their_median_and_worst():
@@ -65,4 +72,6 @@ def test_the_page_gets_the_table(tmp_path):
     page = tmp_path / "benchmarks.md"
     page.write_bytes((ROOT / "docs/benchmarks.md").read_bytes())
     report.update_page(page, [Comparison("ours", 3, "theirs", 1, "equal")])
+    report.update_lead(page, [Comparison("first", 1, "theirs", 2, "equal")])
+    assert "| first | 1 s | theirs | 2 s | 0.50 | equal |\n\n" in page.read_text(encoding="utf-8")
     assert "| ours | 3 s | theirs | 1 s | 3.00 | equal |\n\n" in page.read_text(encoding="utf-8")

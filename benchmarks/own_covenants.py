@@ -1,0 +1,165 @@
+"""Blocs that each signed a covenant of their own, from dicts and from folders to awards.
+
+All sides take turns bloc by bloc, so a machine that changes its pace slows them alike.
+"""
+
+from __future__ import annotations
+
+import csv
+import json
+import subprocess
+import sys
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack
+from functools import partial
+from importlib.util import find_spec
+from pathlib import Path
+from statistics import median
+from time import process_time
+
+import yaml
+from attrs import frozen
+
+from benchmarks.drawn_blocs import DrawnBloc, draw_bloc
+from benchmarks.own_targets import ROOT, SCRIPT
+from benchmarks.peers import drawn_rules
+from benchmarks.timing import METER, Comparison, Timing, rounds_for, scaled, verdict
+
+BLOCS = 500
+ROUTES = ("dicts", "folders")
+PUBLICODES = ROOT / "benchmarks/node_modules/publicodes"
+FIRST_TOTAL = "import sys, covenant_rules as cr; next(iter(cr.score(cr.load(sys.argv[1])))).total"
+
+
+@frozen
+class Answer:
+    """The time of one side for one bloc, and by unit the total in hundredths, the rank and the flag."""
+
+    seconds: float
+    results: Mapping[str, list]
+    megabytes: float | None = None
+
+
+def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
+    """Both routes beside each peer that is installed, a tenth of the blocs, and the start of a process."""
+    count = scaled(BLOCS, scale)
+    answers = defaultdict(list)
+    with ExitStack() as stack:
+        workers = {
+            route: _start(stack, sys.executable, "-m", "benchmarks.bloc_worker") for route in ROUTES
+        }
+        peers = _peers(stack)
+        for number in range(count):
+            bloc = draw_bloc(number)
+            path = _write_folder(bloc.arguments, folder / str(number))
+            answers["dicts"].append(Answer(**_ask(workers["dicts"], bloc.arguments)))
+            answers["folders"].append(Answer(**_ask(workers["folders"], {"path": str(path)})))
+            for peer, score in peers.items():
+                answers[peer].append(score(bloc))
+    for route in ROUTES:
+        call = f"{count} blocs, each with its own covenant, from {route} to awards"
+        for peer in peers:
+            yield _compare(call, answers[route], peer, answers[peer])
+    tenth = scaled(count, 0.1)
+    yield Timing(
+        f"the first {tenth} of these blocs, from dicts", _seconds(answers["dicts"][:tenth])
+    )
+    starts = [_first_total(folder / "1") for _ in range(rounds_for(scale))]
+    yield Timing("a new process to the first total of one bloc with slots", median(starts))
+
+
+def _compare(call: str, ours: Sequence[Answer], peer: str, theirs: Sequence[Answer]) -> Comparison:
+    differing = sum(own.results != other.results for own, other in zip(ours, theirs, strict=True))
+    return Comparison(
+        call,
+        _seconds(ours),
+        peer,
+        _seconds(theirs),
+        verdict(differing),
+        megabytes=ours[-1].megabytes,
+    )
+
+
+def _seconds(answers: Sequence[Answer]) -> float:
+    return sum(answer.seconds for answer in answers)
+
+
+def _start(stack: ExitStack, *command: str) -> subprocess.Popen:
+    pipe = subprocess.PIPE
+    worker = subprocess.Popen(command, cwd=ROOT, stdin=pipe, stdout=pipe, text=True)  # noqa: S603
+    return stack.enter_context(worker)
+
+
+def _ask(worker: subprocess.Popen, request: object) -> dict:
+    print(json.dumps(request), file=worker.stdin, flush=True)
+    return json.loads(worker.stdout.readline())
+
+
+def _peers(stack: ExitStack) -> dict[str, Callable[[DrawnBloc], Answer]]:
+    peers = {}
+    if PUBLICODES.exists():
+        release = json.loads((PUBLICODES / "package.json").read_bytes())["version"]
+        worker = _start(stack, "node", "benchmarks/peers/with_publicodes.mjs")
+        peers[f"publicodes {release}"] = partial(_by_publicodes, worker)
+    if find_spec("zen"):
+        peers["zen-engine, decision"] = _by_zen
+    peers[f"{SCRIPT}, as a floor"] = _by_script
+    return peers
+
+
+def _by_publicodes(worker: subprocess.Popen, bloc: DrawnBloc) -> Answer:
+    answer = _ask(worker, drawn_rules.for_publicodes(bloc))
+    return Answer(answer["seconds"], _ranked(answer["totals"]))
+
+
+def _by_zen(bloc: DrawnBloc) -> Answer:
+    from benchmarks.peers.with_zen import decision_of  # noqa: PLC0415  (the group `bench` is optional)
+
+    expressions = drawn_rules.for_zen(bloc.rules)
+    start = process_time()
+    decision = decision_of(expressions)
+    totals = {unit: decision.evaluate(row)["result"]["total"] for unit, row in bloc.figures.items()}
+    return Answer(process_time() - start, _ranked(totals))
+
+
+def _by_script(bloc: DrawnBloc) -> Answer:
+    start = process_time()
+    totals = drawn_rules.by_script(bloc)
+    return Answer(process_time() - start, _ranked(totals))
+
+
+def _ranked(totals: Mapping[str, int]) -> dict[str, list]:
+    """Add ranks and the flag, which a shared first place leaves undecided."""
+    order = sorted(totals.values(), reverse=True)
+    return {
+        unit: [total, 1 + order.index(total), total > order[1]] for unit, total in totals.items()
+    }
+
+
+def _write_folder(arguments: Mapping, folder: Path) -> Path:
+    folder.mkdir()
+    for name, key in {
+        "covenant": "path",
+        "registrations": "registrations",
+        "awards": "awards",
+    }.items():
+        text = yaml.dump(
+            arguments[key],
+            Dumper=yaml.CSafeDumper,
+            allow_unicode=True,
+            sort_keys=False,
+            default_flow_style=None,
+        )
+        (folder / f"{name}.yaml").write_text(text, encoding="utf-8")
+    with (folder / "reports.csv").open("w", newline="", encoding="utf-8") as file:
+        writer = csv.DictWriter(file, ["unit", "measure", "value"])
+        writer.writeheader()
+        writer.writerows(arguments["reports"])
+    return folder
+
+
+def _first_total(folder: Path) -> float:
+    command = [sys.executable, "-c", METER, sys.executable, "-c", FIRST_TOTAL, folder]
+    seconds, _ = subprocess.check_output(command, text=True).split()  # noqa: S603
+    return float(seconds)
