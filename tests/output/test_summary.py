@@ -11,6 +11,7 @@ from attrs import evolve
 from tests.output.provinces import bloc, prose, report, summary
 
 import covenant_rules as cr
+from covenant_rules import model
 from covenant_rules.cli import run
 from covenant_rules.text.stages import deciding_stage, in_order
 
@@ -53,6 +54,26 @@ def test_no_unit_counts_twice():
 
     assert "Jobs (3 units): 807," in text
     assert re.search("“An”.*counted once.\n“Binh”.*as 2 units", text)
+
+
+def test_a_unit_without_its_figure_is_named():
+    text = summary(bloc("north", {"An": {}, "Binh": {"jobs": None}}), bloc("south", SOUTH))
+
+    assert "Jobs (3 units): 1,500," in text
+    assert "Figures are missing for: Binh." in text
+
+
+def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    covenant = cr.covenant_of("Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")])
+    for name in ("north", "south"):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
+        (tmp_path / name / "reports.csv").write_text(f"unit,rate\n{name}-1,80\n", encoding="utf-8")
+    (tmp_path / "north/office.yaml").write_text("name: Highlands", encoding="utf-8")
+
+    assert run(["papers", "north", "south", "--only", "tong-hop", "--out", "out"]) == 0
+    assert re.findall(r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())) == ["Highlands", "south"]
 
 
 def test_a_province_stands_for_its_blocs():

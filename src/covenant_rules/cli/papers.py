@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+from contextlib import suppress
 from itertools import cycle
 from pathlib import Path
 from typing import Annotated
@@ -16,14 +17,14 @@ from covenant_rules.cli.screen import CLEAN, backing_up, document_language, lang
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.disk import Backups
 from covenant_rules.files.loader import Files, Seen, inspect
-from covenant_rules.files.office import office_beside
+from covenant_rules.files.office import office_beside, read_office
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import ReportError, Span, diagnostic, unknown
+from covenant_rules.text.diagnostics import ReportError, Span, SpecError, diagnostic, unknown
 from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import deciding_stage, is_half_year
@@ -74,10 +75,10 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     """
     import logging  # noqa: PLC0415
 
-    from covenant_rules.office.papers import papers  # noqa: PLC0415  (help does not wait for Word)
+    from covenant_rules.office.papers import labelled_papers  # noqa: PLC0415  (help does not wait for Word)
 
     # The command shows the warnings itself, in its own language.
-    logging.getLogger(papers.__module__).addHandler(logging.NullHandler())
+    logging.getLogger(labelled_papers.__module__).addHandler(logging.NullHandler())
 
     def scored(
         folder: Path, other_reports: Path | None = None, *, after: Standings | None = None
@@ -97,8 +98,13 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     earlier = []
     for folder, year in zip(previous, cycle(years)):  # a province has one for each of its blocs
         earlier.append(scored(folder, after=year))
-    files = papers(
+    labels = []
+    if others:
+        for folder, year in zip((path, *others), years, strict=True):
+            labels.append(_label(folder, year.bloc, document_language(lang)))
+    files = labelled_papers(
         years if others else years[0],
+        labels,
         office=office if office or others else office_beside(path),
         previous=earlier[0] if len(earlier) == 1 else earlier or None,
         templates=templates,
@@ -138,6 +144,15 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
             template = template_builder.default_template(name, document_language(lang))
             _write(out / f"{name}.docx", template, backups, replace=replace)
     return CLEAN
+
+
+def _label(folder: Path, bloc: Bloc, language: Language) -> str:
+    """Return the name of the office in *folder*, or else the folder as it was typed."""
+    with suppress(SpecError):  # a fault there stops the bloc's own papers, and not the province's
+        name = read_office(office_beside(folder), bloc).name
+        if name is not None:
+            return name.in_(language)
+    return str(folder)
 
 
 def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:

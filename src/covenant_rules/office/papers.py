@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from os import PathLike
@@ -11,7 +12,7 @@ from pathlib import Path
 from attrs import evolve
 
 from covenant_rules.compiler.documents.problems import read_data
-from covenant_rules.files.office import Body, read_office
+from covenant_rules.files.office import Body, OfficeSource, read_office
 from covenant_rules.office.docx.account import write_account
 from covenant_rules.office.docx.covenant import write_covenant
 from covenant_rules.office.docx.minutes import write_minutes
@@ -71,6 +72,18 @@ def papers(
     >>> files["to-trinh.docx"][:2]
     b'PK'
     """
+    return labelled_papers(standings, (), office, previous, templates, language)
+
+
+def labelled_papers(
+    standings: Standings | Sequence[Standings],
+    labels: Sequence[str],
+    office: OfficeSource,
+    previous: Standings | Sequence[Standings | None] | None,
+    templates: str | PathLike[str] | None,
+    language: Language,
+) -> Mapping[str, bytes]:
+    """Return `papers`; blocs whose covenants have the same title are called by their *labels*."""
     several = list(standings) if isinstance(standings, Sequence) else [standings]
     if not several:
         raise ValueError("`standings` is empty; wanted is what `score` returned")
@@ -84,6 +97,8 @@ def papers(
     issuer = read_office(office, *(scored.bloc for scored in several))
     own_templates = {} if templates is None else read_templates(Path(templates))
     years = [Year(scored, language, issuer, own_templates) for scored in several]
+    if labels:
+        years = [evolve(year, label=label) for year, label in zip(years, labels, strict=True)]
     years = [_compared(year, earlier) for year in years]
     first = years[0]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
@@ -209,12 +224,16 @@ def _blocs(year: Year) -> list[Year]:
 
 def _distinct(blocs: Iterable[Year]) -> list[Year]:
     """Return each bloc once, though it was given twice, or both alone and in its province."""
-    distinct: dict[object, Year] = {}
-    for bloc in blocs:
+    distinct: dict[object, tuple[Year, Year]] = {}
+    for labelled in blocs:
+        bloc = evolve(labelled, label="") if labelled.label else labelled
         units = frozenset((result.unit, result.title) for result in bloc.standings)
         key = (bloc.standings.covenant.id, bloc.bloc_name, bloc.years, bloc.is_interim, units)
-        distinct.setdefault(key, bloc)
-    return list(distinct.values())
+        distinct.setdefault(key, (bloc, labelled))
+    names = Counter(bloc.bloc_name for bloc, _ in distinct.values())
+    return [
+        bloc if names[bloc.bloc_name] == 1 else labelled for bloc, labelled in distinct.values()
+    ]
 
 
 def _members(standings: Standings) -> dict[str, Standings]:
@@ -228,17 +247,17 @@ def _write_summary(council: Year, years: Sequence[Year], earlier: YearsBefore) -
     blocs = []
     provinces = []
     for year in years:
-        members = list(_members(year.standings).values())
+        members = _members(year.standings)
         stage = year.standings.stage
         if not members:
             blocs += _blocs(year)
-        elif is_half_year(stage) and not all(is_half_year(one.stage) for one in members):
+        elif is_half_year(stage) and not all(is_half_year(one.stage) for one in members.values()):
             # Its links take the year's end, so its own awards are not of these months.
-            members = [_same_months(member, stage) or member for member in members]
+            members = {name: _same_months(one, stage) or one for name, one in members.items()}
         else:
             provinces.append(year)
-        for member in members:
-            blocs += _blocs(_compared(evolve(year, standings=member), earlier))
+        for name, member in members.items():
+            blocs += _blocs(_compared(evolve(year, standings=member, label=name), earlier))
     return write_summary(council, _distinct(blocs), _distinct(provinces))
 
 

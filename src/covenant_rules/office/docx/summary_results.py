@@ -14,6 +14,7 @@ from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.bloc_sums import Addend, add_up
 from covenant_rules.output.wording.overview import Overview
+from covenant_rules.output.wording.read_reports import lacking_figures
 from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.text.language import say
@@ -65,12 +66,13 @@ def result_values(council: Year, seats: Sequence[Seat]) -> dict[str, object]:
                 sums.append(council.say("province_sum", title, len(total.addends), words.result))
             else:
                 rows.append(Row([names[total.addends[0].unit], title, words.result]))
+    results = [seat.bloc.standings[seat.unit] for seat in seats]
     keys = ("minutes.unit", "papers.head_target", "sentences.result")
     heads = [upper_first(say(key, language)) for key in keys]
     return {
         "sums": sums,
         "single_results": table(heads, rows, [38, 58, 0], "lll") if rows else "",
-        "sum_notes": list(_namesakes(council, seats)),
+        "sum_notes": [*lacking_figures(results, language), *_namesakes(council, seats)],
     }
 
 

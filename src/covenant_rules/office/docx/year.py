@@ -45,6 +45,7 @@ class Year:
     Attributes:
         templates: the office's own, each with the name of its file.
         bloc: the name of this bloc, where it is one of several that *whole* holds.
+        label: its name among blocs whose covenants have the same title.
     """
 
     standings: Standings
@@ -54,6 +55,7 @@ class Year:
     previous: Standings | None = None
     bloc: str = ""
     whole: Year | None = None
+    label: str = ""
 
     @property
     def body(self) -> Body:
@@ -64,7 +66,7 @@ class Year:
     def bloc_name(self) -> str:
         """The name of the bloc, as far as the title of its covenant gives it."""
         title = self.standings.covenant.title.in_(self.language)
-        return self.bloc or upper_first(_BEFORE_NAME.sub("", title))
+        return self.bloc or self.label or upper_first(_BEFORE_NAME.sub("", title))
 
     @property
     def kind(self) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
 from covenant_rules.analysis.farthest_results import Gap, farthest_results
@@ -10,7 +10,7 @@ from covenant_rules.compiled.printed_numbers import format_figure, format_number
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiled.titles import upper_first, with_period
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules.scoring.standing import Standings
+from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import FINAL, stage_name
@@ -46,7 +46,7 @@ def _lines(standings: Standings, language: Language) -> Iterator[str]:
         yield say("targets.units_read", language, *numbers)
     else:
         yield say("targets.units_read_at", language, stage_name(standings.stage), *numbers)
-    yield from _lacking(standings, "targets.lack_figures", (None,), language)
+    yield from lacking_figures(standings, language)
     yield from _lacking(standings, "targets.lack_targets", (Role.TARGET, Role.SLOT), language)
     gaps = farthest_results(units)
     if gaps:
@@ -59,13 +59,18 @@ def _has_reported(evidence: UnitEvidence) -> bool:
     return bool(evidence.report.values or evidence.report.stated or evidence.merged_figures)
 
 
+def lacking_figures(results: Iterable[Result], language: Language) -> Iterator[str]:
+    """Yield the line that names the units which lack figures, if there are any."""
+    return _lacking(results, "targets.lack_figures", (None,), language)
+
+
 def _lacking(
-    standings: Standings, key: str, roles: tuple[Role | None, ...], language: Language
+    results: Iterable[Result], key: str, roles: tuple[Role | None, ...], language: Language
 ) -> Iterator[str]:
     """Yield the line that names the units which lack something of these *roles*, if there are any."""
     names = [
         result.title.in_(language)
-        for result in standings
+        for result in results
         if any(role_of(name)[0] in roles for name in result.card.missing)
     ]
     if len(names) > MAX_UNITS_NAMED:

@@ -74,8 +74,7 @@ class SumWords:
         reference = format_number(total.reference, language)
         if subject.against is Against.CEILING:
             # Less than such a goal is no shortfall, so the two sums only stand side by side.
-            goal = say("sentences.goal", language, say("sentences.target", language), reference)
-            return f", {say('sentences.against', language, goal)}"
+            return say("overview.with_ceiling", language, "", reference)
         if self.is_mid_year and subject.pace == 1:
             # After six months, the rest of a year's plan is no shortfall either.
             done = rounded_beside(100 * total.value / total.reference, Fraction(100))
