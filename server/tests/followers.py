@@ -88,8 +88,8 @@ def finish_form(person, page, questions, random):
         typed = {}
         for row in page.main.xpath(".//div[contains(@class, ' due')][textarea or (contains(@class, ' cell') and (input or select))]"):
             key = row.get("id")
-            if row.find("textarea") is not None:  # the cells of a target take no note
-                typed[f"note:{key}"] = f"theo sổ {random.random()}"
+            for box in row.xpath("textarea | ../p[contains(@class, 'reason')]/textarea"):  # the cells of a target share one
+                typed[box.name] = f"theo sổ {random.random()}"
             is_empty = not row.xpath(".//input[@value != ''] | .//option[@selected]")
             is_figure = questions[key].kind in ("measure", "tasks")  # cleared stated points only need a reason
             if is_figure and (is_empty or "wrong" in row.classes):
