@@ -7,7 +7,6 @@ with the formulas, measures and profiles that it holds. Nothing is written on th
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from datetime import date, datetime
 from pathlib import Path
 from typing import TypeAlias
@@ -15,6 +14,7 @@ from typing import TypeAlias
 from attrs import evolve, frozen
 
 from covenant_rules.compat.corrections import corrections_since
+from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc, is_as_loaded
 from covenant_rules.files.loader import GivenSource
 from covenant_rules.output.data.reports_csv import reports_csv
@@ -121,12 +121,12 @@ def make(
     for name in applied_rules(bloc):
         if sector := registry.sector_missing(name):
             raise SpecError(diagnostic(SECTOR_NOT_GIVEN, sector=sector))
-    needed = needed_registry(bloc, registry)
     if is_as_loaded(bloc, registry):
         texts: dict[str, Json] = dict(bloc.texts)
         reloaded = bloc
     else:
-        texts, reloaded = _faithful_texts(bloc, needed, stage)
+        texts, reloaded = _faithful_texts(bloc, registry, stage)
+    needed = needed_registry(reloaded, registry)
     standings = score(reloaded, stage=stage)
     rules = applied_rules(reloaded)
     plugins = {sector: package_of(registry, sector) for sector in needed.sectors}
@@ -160,28 +160,39 @@ def _faithful_texts(
         texts["sources"] = store_extracts(bloc.links.extracts)
     if INPUTS[0] not in texts:
         raise RecordError(diagnostic("E717"))
+    needed = needed_registry(bloc, registry)
     if REPORTS in texts or not bloc.reports:
-        with suppress(SpecError):
-            reloaded = load_texts(texts, registry)
-            if is_alike(bloc, reloaded):
-                return texts, reloaded
+        reloaded = _load_alike(bloc, texts, needed)
+        if reloaded is not None:
+            return texts, reloaded
     texts[REPORTS] = reports_csv(bloc)
-    reloaded = load_texts(texts, registry)
-    if is_alike(bloc, reloaded):
+    reloaded = _load_alike(bloc, texts, needed)
+    if reloaded is not None:
         return texts, reloaded
-    if _is_of_an_earlier_release(bloc, texts, registry):
+    reloaded = load_texts(texts, registry)  # today they may name rules that the bloc does not apply
+    if _is_of_an_earlier_release(bloc, texts, needed):
         kept_results = results_of(score(bloc, stage=stage))
         if kept_results == results_of(score(reloaded, stage=stage)):
             return texts, reloaded
     raise RecordError(diagnostic("E717"))
 
 
+def _load_alike(bloc: Bloc, texts: dict[str, Json], registry: Registry) -> Bloc | None:
+    """Return what *texts* load to, if that is like *bloc*."""
+    try:
+        reloaded = load_texts(texts, registry)
+    except SpecError:
+        return None
+    return reloaded if is_alike(bloc, reloaded) else None
+
+
 def _is_of_an_earlier_release(kept: Bloc, texts: dict[str, Json], registry: Registry) -> bool:
     """Say whether *kept*, such as a pickle, is what *texts* loaded to before some corrections."""
     for semantics in reversed(range(1, SEMANTICS)):
         later = [correction.name for correction in corrections_since(semantics)]
-        with undoing(later), suppress(SpecError):
-            if is_alike(kept, load_texts(texts, registry)):
+        with undoing(later):
+            former = with_former_profiles(registry, applied_rules(kept))
+            if _load_alike(kept, texts, former) is not None:
                 return True
     return False
 
