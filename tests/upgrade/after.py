@@ -10,6 +10,7 @@ from tests.upgrade import releases, routes
 
 import covenant_rules as cr
 from covenant_rules.compat.corrections import corrections_since, decisive_corrections
+from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.records.record import first_difference
 from covenant_rules.text.semantics import undoing
 
@@ -55,7 +56,7 @@ def check_case(case, semantics):
     if folder is None:
         return outcome
     stage = routes.stages_of(folder)[0]
-    for route in ("rows", Random(case.name).choice(["folder", "form", "pickle", "pickle"])):
+    for route in ("rows", "pickle", Random(case.name).choice(["folder", "form"])):
         bloc = blocs.get(route)
         # A pickle keeps its formulas, and no record may state points that a correction has since changed.
         if bloc is None or (
@@ -118,7 +119,8 @@ def _is_corrected(case, route, before, semantics, outcome):
 def _decided(case, route, undone):
     try:
         with undoing(correction.name for correction in undone):
-            return routes.decisions_by_stage(routes.ROUTES[route](case))
+            registry = with_former_profiles(cr.Registry.discover(), ())
+            return routes.decisions_by_stage(routes.ROUTES[route](case, registry))
     except cr.CovenantError:
         return None
 

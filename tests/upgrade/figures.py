@@ -4,7 +4,9 @@ from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
+from functools import cache
 
+import pyarrow as pa
 from attrs import evolve
 
 import covenant_rules as cr
@@ -17,11 +19,8 @@ FACTORS = ("1.1", "0.9", "0.75", "2", "0.5", "0.02", "0")
 def rows_for(bloc, worked, dice):
     """Return reports at two stages: at `self` all units do well, and at `final` they do anything."""
     alone = evolve(bloc, registrations=bloc.registrations[:1])
-    measures = {}
-    for sector in cr.Registry.discover().sectors.values():
-        measures |= sector.measures
     asked = _card(alone, {}).missing
-    quantities = {name: measures[name].quantity for name in asked if name in measures}
+    quantities = {name: _quantities()[name] for name in asked if name in _quantities()}
     starts = [_start(quantities, figures) for figures in worked or [{}]]
     choices = {name: _choices(quantity, starts[0][name]) for name, quantity in quantities.items()}
     met = _climb(alone, starts[0], choices, 1)
@@ -30,17 +29,25 @@ def rows_for(bloc, worked, dice):
         mixed.append(_varied(alone, met, choices, dice))
     rows = []
     for registration, own in zip(bloc.registrations, mixed, strict=True):
-        for stage, figures in (("self", met), ("final", own)):
-            for name, value in figures.items():
-                rows.append(
-                    {
-                        "unit": registration.unit,
-                        "stage": stage,
-                        "measure": name,
-                        "value": _typed(value, quantities[name]),
-                    }
-                )
+        rows += _rows(registration.unit, "self", met)
+        rows += _rows(registration.unit, "final", own)
     return rows
+
+
+@cache
+def _quantities():
+    sectors = cr.Registry.discover().sectors.values()
+    return {
+        name: measure.quantity for sector in sectors for name, measure in sector.measures.items()
+    }
+
+
+def _rows(unit, stage, figures):
+    typed = {name: _typed(value, _quantities()[name]) for name, value in figures.items()}
+    return [
+        {"unit": unit, "stage": stage, "measure": name, "value": value, "note": ""}
+        for name, value in typed.items()
+    ]
 
 
 def _start(quantities, worked):
@@ -103,7 +110,9 @@ def _earned(bloc, figures):
 
 def _card(bloc, figures):
     unit = bloc.registrations[0].unit
-    return cr.score(evolve(bloc, reports=(cr.Report(unit, "final", figures),)))[unit].card
+    if figures:  # the first release takes a frame, but no rows
+        bloc = cr.with_frame(bloc, pa.Table.from_pylist(_rows(unit, "final", figures)))
+    return cr.score(bloc)[unit].card
 
 
 def _typed(value, quantity):

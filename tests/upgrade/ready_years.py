@@ -47,7 +47,7 @@ def ready_years():
         for profile in sector.profiles.values():
             name = f"{sector.id}.{profile.id}"
             years[f"profile-{name}"] = {
-                way: partial(_profile, name, profile, rule) for way, rule in SLOT_RULES.items()
+                way: partial(_profile, profile, rule) for way, rule in SLOT_RULES.items()
             }
         for ready in getattr(sector, "ready", {}).values():
             years[f"{ready.kind}-{ready.id}"] = _ways(ready)
@@ -84,17 +84,17 @@ def _in_slot(ready, rule, case):
     _write_figures(case, _worked_figures(ready))
 
 
-def _profile(name, profile, rule, case):
+def _profile(profile, rule, case):
     covenant = _covenant([_slot(rule, POINTS) for _ in profile.slots])
-    _write_definition(case, covenant, {"profile": name})
+    _write_definition(case, covenant, {"profile": profile.id})
     _free_unfit_slots(case, covenant)
-    _write_definition(case, covenant, {"profile": name})
+    _write_definition(case, covenant, {"profile": profile.id})
     targets = {}
     for key in cr.score(routes.from_folder(case))["unit-1"].card.missing:
         if key.startswith("target:"):
             _, line, setting = key.split(":")
             targets.setdefault(line, {})[setting] = TARGET
-    _write_definition(case, covenant, {"profile": name, "targets": targets})
+    _write_definition(case, covenant, {"profile": profile.id, "targets": targets})
     _write_figures(case, [])
 
 
@@ -130,9 +130,9 @@ def _quota(ready, case):
 def _write_award(case, conditions, quota, reports):
     covenant = _covenant([MARK])
     covenant["measures"] = {
-        "faults": {"title": "Số lỗi", "unit": "count", "low": 0, "high": POINTS}
+        "faults": {"title": _title("Số lỗi"), "unit": "count", "low": 0, "high": POINTS}
     }
-    award = {"id": "flag", "title": "Cờ", "when": conditions, "quota": quota}
+    award = {"id": "flag", "title": _title("Cờ"), "when": conditions, "quota": quota}
     awards = {"covenant": covenant["covenant"], "compare": "exact", "awards": [award]}
     _write_definition(case, covenant, awards=awards, units=len(reports))
     rows = []
@@ -183,6 +183,11 @@ def _worked_figures(ready):
     return reports
 
 
+def _title(text):
+    """The first release needs both languages."""
+    return {"vi": text, "en": text}
+
+
 def _slot(rule, points):
     registered = {"unfilled": "pending"}
     if rule is not None:
@@ -192,26 +197,28 @@ def _slot(rule, points):
 
 def _covenant(criteria):
     numbered = [
-        {"id": f"1.{number}", "title": f"Chỉ tiêu {number}", **keys}
+        {"id": f"1.{number}", "title": _title(f"Chỉ tiêu {number}"), **keys}
         for number, keys in enumerate(criteria, start=1)
     ]
     points = sum(criterion["points"] for criterion in criteria)
     return {
         "covenant": "khoi",
         "edition": "2026",
-        "title": "Khối thử",
+        "title": _title("Khối thử"),
         "source": "tự đặt",
         "year": {"from": "2026-01-01", "to": "2026-12-31"},
         "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
         "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
         "when_missing": "pending",
-        "contents": [{"id": "1", "title": "Nhiệm vụ", "points": points, "criteria": numbered}],
+        "contents": [
+            {"id": "1", "title": _title("Nhiệm vụ"), "points": points, "criteria": numbered}
+        ],
     }
 
 
 def _write_definition(case, covenant, signed=None, awards=None, units=UNITS):
     members = [
-        {"unit": f"unit-{number}", "title": f"Đơn vị {number}", **(signed or {})}
+        {"unit": f"unit-{number}", "title": _title(f"Đơn vị {number}"), **(signed or {})}
         for number in range(1, units + 1)
     ]
     parts = {

@@ -16,28 +16,28 @@ DATABASE = "server"
 ANSWERS = "answers.json"
 
 
-def from_folder(case):
-    return cr.load(case / YEAR)
+def from_folder(case, registry=None):
+    return cr.load(case / YEAR, registry=registry)
 
 
-def from_rows(case):
-    return cr.load(case / YEAR, reports=read_json(case / ROWS))
+def from_rows(case, registry=None):
+    return cr.load(case / YEAR, reports=read_json(case / ROWS), registry=registry)
 
 
-def from_form(case):
-    return cr.load(case / YEAR, reports=case / FORM)
+def from_form(case, registry=None):
+    return cr.load(case / YEAR, reports=case / FORM, registry=registry)
 
 
-def from_workbook(case):
-    return cr.load(case / WORKBOOK)
+def from_workbook(case, registry=None):
+    return cr.load(case / WORKBOOK, registry=registry)
 
 
-def from_pickle(case):
+def from_pickle(case, registry=None):
     return pickle.loads((case / PICKLE).read_bytes())
 
 
-def from_next_year(case):
-    return cr.load(case / NEXT_YEAR)
+def from_next_year(case, registry=None):
+    return cr.load(case / NEXT_YEAR, registry=registry)
 
 
 ROUTES = {

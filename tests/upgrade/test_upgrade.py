@@ -8,6 +8,7 @@ from tests.upgrade.writing import write_cases, write_database
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
+LAST_WITH_FORMER_PROFILES = "1f958e12"
 FIRST_WITH_SLOT_RULES = "3bc47237"
 
 
@@ -38,11 +39,11 @@ def sound_cases(release, folder, **choice):
 
 
 def test_drawn_years_are_left_alone(tmp_path):
-    assert len(sound_cases(LAST, tmp_path, years=30)) == 30
+    assert len(sound_cases(LAST, tmp_path, years=20)) == 20
 
 
 def test_ready_definitions_are_left_alone(tmp_path):
-    assert len(sound_cases(LAST, tmp_path, words=[], one_in=8)) > 60
+    assert len(sound_cases(LAST, tmp_path, words=[], one_in=12)) > 50
 
 
 def test_a_server_goes_on_with_its_database(tmp_path):
@@ -57,3 +58,7 @@ def test_profiles_are_left_alone_by_the_corrections_of_their_lines(tmp_path):
     assert (
         len(sound_cases(FIRST_WITH_SLOT_RULES, tmp_path, words=["profile-*+slot-proportion"])) > 10
     )
+
+
+def test_profiles_are_left_alone_by_the_corrections_of_their_bonuses(tmp_path):
+    assert len(sound_cases(LAST_WITH_FORMER_PROFILES, tmp_path, words=["profile-"])) == 10

@@ -12,6 +12,7 @@ import covenant_rules as cr
 from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
+LINKS_SINCE = 4  # releases of earlier semantics pass over a links.yaml
 DRAWS_FOR_A_YEAR = 60  # the first releases know few of today's keys
 
 
@@ -39,7 +40,7 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0)
         taken = 0
         for number in range(seed, seed + years * DRAWS_FOR_A_YEAR):
             case = folder / f"drawn-{number}"
-            _write_drawn(case, number)
+            _write_drawn(case, number, may_link=releases.RELEASES[release] >= LINKS_SINCE)
             taken += offer(case)
             if taken == years:
                 break
@@ -71,10 +72,10 @@ def _chosen(ways_by_definition, words, one_in, seed):
     return [name for name in names if Random(f"{seed}/{name}").randrange(one_in) == 0]
 
 
-def _write_drawn(case, seed):
+def _write_drawn(case, seed, *, may_link):
     dice = Random(f"options/{seed}")
     features = get_args(Feature)
-    is_linked = dice.random() < 0.2
+    is_linked = dice.random() < 0.2 and may_link
     year = draw_year(
         seeded_tape(seed),
         dice.choice([cr.Registry.of(), cr.Registry.discover()]),
