@@ -40,7 +40,7 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0)
         taken = 0
         for number in range(seed, seed + years * DRAWS_FOR_A_YEAR):
             case = folder / f"drawn-{number}"
-            _write_drawn(case, number, may_link=releases.RELEASES[release] >= LINKS_SINCE)
+            _write_drawn(case, number, releases.RELEASES[release])
             taken += offer(case)
             if taken == years:
                 break
@@ -72,10 +72,10 @@ def _chosen(ways_by_definition, words, one_in, seed):
     return [name for name in names if Random(f"{seed}/{name}").randrange(one_in) == 0]
 
 
-def _write_drawn(case, seed, *, may_link):
+def _write_drawn(case, seed, semantics):
     dice = Random(f"options/{seed}")
     features = get_args(Feature)
-    is_linked = dice.random() < 0.2 and may_link
+    is_linked = dice.random() < 0.2 and semantics >= LINKS_SINCE
     year = draw_year(
         seeded_tape(seed),
         dice.choice([cr.Registry.of(), cr.Registry.discover()]),
@@ -85,5 +85,18 @@ def _write_drawn(case, seed, *, may_link):
         linked=is_linked,
         mid_year=not is_linked and dice.random() < 0.25,
     )
+    if semantics == 1:
+        _give_both_languages([year.covenant, year.registrations, year.awards])
     year.write(case / routes.YEAR)
     routes.write_json(case / routes.ROWS, year.reports)
+
+
+def _give_both_languages(part):
+    """Write each title within *part* in both languages, as the first release demands."""
+    if isinstance(part, dict):
+        if isinstance(part.get("title"), str):
+            part["title"] = {"vi": part["title"], "en": part["title"]}
+        part = list(part.values())
+    if isinstance(part, list):
+        for inner in part:
+            _give_both_languages(inner)
