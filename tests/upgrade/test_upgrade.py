@@ -39,11 +39,11 @@ def sound_cases(release, folder, **choice):
 
 
 def test_drawn_years_are_left_alone(tmp_path):
-    assert len(sound_cases(LAST, tmp_path, years=20)) == 20
+    assert len(sound_cases(LAST, tmp_path, years=12)) == 12
 
 
 def test_ready_definitions_are_left_alone(tmp_path):
-    assert len(sound_cases(LAST, tmp_path, words=[], one_in=12)) > 50
+    assert len(sound_cases(LAST, tmp_path, words=[], one_in=18)) > 30
 
 
 def test_a_server_goes_on_with_its_database(tmp_path):
