@@ -18,6 +18,8 @@ TOO_LARGE = "E577"
 MIN_SCORES_OF_UNIT = 10
 # A usual criterion has at most this many lines, and as many measures.
 PARTS_OF_CRITERION = 4
+# Making a record holds the results several times over.
+RECORD_WEIGHT = 2
 RECORDED_PARTS = {"path": "covenant.yaml", "registrations": "registrations.yaml", "reports": "reports.csv"}
 # Parsing megabytes of YAML takes seconds, so its keys are only searched for.
 UNIT_KEY = re.compile(rb"""\bunit["']? *:\s*([^,}\n]+)""")
@@ -39,13 +41,13 @@ class YearSize:
         return self.units * self.stages * max(self.criteria * self.periods, MIN_SCORES_OF_UNIT)
 
 
-def check_year(parts: Mapping[str, Any]) -> None:
+def check_year(parts: Mapping[str, Any], *, makes_record: bool = False) -> None:
     """Refuse the arguments of `load` if the year and its sources together are above the limit."""
     sources = [_size_of(_recorded_parts(record)) for record in parts.get("sources", {}).values()]
     linked_units = 0
     if _takes_units(parts.get("links")):
         linked_units = sum(source.units for source in sources)
-    _check([_size_of(parts, linked_units), *sources])
+    _check([_size_of(parts, linked_units), *sources], RECORD_WEIGHT if makes_record else 1)
 
 
 def check_record(record: object) -> None:
@@ -53,8 +55,8 @@ def check_record(record: object) -> None:
     check_year(_recorded_parts(record))
 
 
-def _check(years: list[YearSize]) -> None:
-    scores = sum(year.scores for year in years)
+def _check(years: list[YearSize], weight: int) -> None:
+    scores = weight * sum(year.scores for year in years)
     if scores <= settings.MAX_SCORES:
         return
     numbers = {"units": sum(year.units for year in years), "scores": scores, "limit": settings.MAX_SCORES}

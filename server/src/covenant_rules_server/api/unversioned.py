@@ -40,7 +40,8 @@ class Year(FewUnknownKeys, extra="forbid"):
 
     def read(self, by: Callable[..., Found]) -> Found:
         """Return what `check` or `load` makes of the parts."""
-        check_year({"path": self.covenant, "registrations": self.registrations, "reports": self.reports})
+        parts = {"path": self.covenant, "registrations": self.registrations, "reports": self.reports}
+        check_year(parts, makes_record=isinstance(self, Decision))
         return by(self.covenant, registrations=self.registrations, reports=self.reports, awards=self.awards)
 
 

@@ -12,7 +12,7 @@ from ninja.errors import ValidationError
 
 from covenant_rules_server.api.common import BoundedParser
 from covenant_rules_server.api.size_limit import check_year
-from covenant_rules_server.api.v1_documents import BlocYear
+from covenant_rules_server.api.v1_documents import BlocYear, Decision
 
 MOST_DIGITS = 100
 SHARED_NUMBERS = 2**14
@@ -54,7 +54,7 @@ def load_arguments(year: BlocYear) -> dict[str, Any]:
         raise ValidationError([{"loc": ("body", "year", "covenant"), "type": "missing"}])
     sources = {source.name: source.record for source in year.sources}
     arguments = {"path": covenant, "sources": sources, **parts}
-    check_year(arguments)
+    check_year(arguments, makes_record=isinstance(year, Decision))
     return arguments
 
 
