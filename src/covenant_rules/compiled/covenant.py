@@ -317,7 +317,11 @@ class Criterion(AddedFields):
     @property
     def lines(self) -> Iterator[Line]:
         """All lines, those of groups included."""
-        return lines_of(self.items)
+        return iter(self._lines)
+
+    @cached_property
+    def _lines(self) -> tuple[Line, ...]:
+        return tuple(lines_of(self.items))
 
 
 @frozen

@@ -122,13 +122,12 @@ def _numbered(roots: Iterable[Node], order: dict[Node, int]) -> dict[Node, int]:
     waiting: Iterable[Node] = iter(roots)
     while True:
         for node in waiting:
-            if node in order:
-                continue
-            if isinstance(node, Apply):
+            if not isinstance(node, Apply):
+                order.setdefault(node, len(order))
+            elif node not in order:
                 above.append((node, waiting))
                 waiting = iter(node.args)
                 break
-            order[node] = len(order)
         else:
             if not above:
                 return order
