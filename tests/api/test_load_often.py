@@ -231,6 +231,20 @@ def test_fifty_covenants_stay_and_the_oldest_go(compiled):
     assert compiled.call_count == 1
 
 
+def test_a_full_cache_holds_only_the_newest_and_those_that_recur(compiled, monkeypatch):
+    def is_compiled(points):
+        compiled.reset_mock()
+        assert total(covenant(points)) == points // 2
+        return compiled.called
+
+    monkeypatch.setattr(definition_cache, "MAX_DEFINITIONS", 8)
+    assert all(map(is_compiled, range(10, 100, 10)))
+
+    assert [is_compiled(points) for points in (90, 50)] == [False, True]
+    assert all(map(is_compiled, (110, 120, 130)))
+    assert [is_compiled(points) for points in (90, 50, 110)] == [False, False, True]
+
+
 def test_the_texts_that_are_kept_are_bounded(compiled, monkeypatch):
     size = len(cr.load(covenant(10)).texts["covenant.yaml"])
     monkeypatch.setattr(definition_cache, "MAX_CHARACTERS", 4 * size)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Mapping
 from threading import Lock
 from typing import Generic, TypeVar
 
-from attrs import define, field, frozen
+from attrs import define, field
 
 from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.rules.loading import Plugin
@@ -17,16 +17,18 @@ from covenant_rules.rules.sector import LoadedSector
 from covenant_rules.text.diagnostics import CovenantError
 
 MAX_DEFINITIONS = 64  # a province has about fifty blocs
+MAX_NEWCOMERS = 2  # that a full cache holds before anybody has asked for them again
 MAX_CHARACTERS = 4_000_000  # of all their texts; memory grows in step with them
 
 Definition = TypeVar("Definition")
 
 
-@frozen
+@define
 class _Entry(Generic[Definition]):
-    definition: Definition
+    definition: Definition | None
     registry: Registry
     characters: int
+    recurs: bool
 
     def holds_for(self, registry: Registry) -> bool:
         # Registries are equal if their plugins have the same names and versions, whatever these hold.
@@ -39,7 +41,9 @@ class _Entry(Generic[Definition]):
 class DefinitionCache(Generic[Definition]):
     """Definitions by a key of their texts, each valid for the sectors that it was compiled with.
 
-    The one that has been unused for the longest time goes first.
+    The one that has been unused for the longest time goes first. A program that overflows the cache mostly loads
+    each covenant once, and the garbage collector would visit them all in vain. So from then on, one that was
+    asked for only once soon leaves just its key, and stays if it is compiled a second time.
     """
 
     _entries: dict[Hashable, _Entry[Definition]] = field(factory=dict)
@@ -56,6 +60,7 @@ class DefinitionCache(Generic[Definition]):
             entry = self._entries.pop((key, registry), None)
             if entry is None:
                 return None
+            entry.recurs = True
             self._entries[key, registry] = entry
         return entry.definition if entry.holds_for(registry) else None
 
@@ -66,8 +71,9 @@ class DefinitionCache(Generic[Definition]):
         with self._lock:
             entries = list(self._entries.values())
         for entry in reversed(entries):
-            if is_wanted(entry.definition) and entry.holds_for(registry):
-                return entry.definition
+            definition = entry.definition
+            if definition is not None and is_wanted(definition) and entry.holds_for(registry):
+                return definition
         return None
 
     def put(
@@ -78,7 +84,12 @@ class DefinitionCache(Generic[Definition]):
             return
         with self._lock:
             entries = self._entries
-            entries[key, registry] = _Entry(definition, registry, characters)
+            recurs = (key, registry) in entries
+            entries[key, registry] = _Entry(definition, registry, characters, recurs)
+            if len(entries) > MAX_DEFINITIONS:
+                newcomers = [entry for entry in entries.values() if not entry.recurs]
+                for entry in newcomers[:-MAX_NEWCOMERS]:
+                    entry.definition = None
             total = sum(entry.characters for entry in entries.values())
             while len(entries) > MAX_DEFINITIONS or total > MAX_CHARACTERS:
                 total -= entries.pop(next(iter(entries))).characters
