@@ -88,9 +88,6 @@ def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
     round_ = snapshot.round
     standings = results.standings(snapshot)
     office = round_.year.office or None
-    if standings.bloc.links.member_blocs:
-        of_blocs = blocs_year_before(request.user, round_.year, snapshot.rules)
-        return cr.papers(standings, office=office, previous=of_blocs, language=language())
     previous = None
     try:
         previous = year_before(request.user, round_)
@@ -101,5 +98,9 @@ def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
     if previous is None and round_.year.previous and not request.access.is_head:
         # Otherwise the papers would take last year's figures from the linked record.
         bloc = standings.bloc
-        standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings={})))
+        members = {name: bloc.sources[name] for name in bloc.links.member_blocs}
+        standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings=members)))
+    if standings.bloc.links.member_blocs:
+        of_blocs = blocs_year_before(request.user, round_.year, snapshot.rules)
+        return cr.papers(standings, office=office, previous=of_blocs, language=language())
     return cr.papers(standings, office=office, previous=previous, language=language())
