@@ -277,7 +277,9 @@ def _filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covena
         for content in covenant.contents
     )
     signed = evolve(covenant, contents=contents)
-    signed._memo[before_filling] = covenant  # noqa: SLF001
+    # Halfway between two editions, a filling may stand in a criterion that is no slot.
+    if all(criterion.slot for criterion in covenant.criteria if criterion.id in fillings):
+        signed._memo[before_filling] = covenant  # noqa: SLF001
     return signed
 
 
