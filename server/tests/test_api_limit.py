@@ -54,7 +54,7 @@ def test_every_route_has_the_limit(prefix, rows, route):
     if route == "verify":
         body = {"record": cr.record(cr.load(COVENANT, reports=ROWS)).decode()}
 
-    assert_counts_as(72 if route == "record" else 36, f"{prefix}/{route}", body)
+    assert_counts_as(5 * 36 if route == "record" else 36, f"{prefix}/{route}", body)
 
 
 def test_a_source_counts_and_so_do_the_units_taken_from_it():

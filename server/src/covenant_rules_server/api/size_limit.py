@@ -19,7 +19,7 @@ MIN_SCORES_OF_UNIT = 10
 # A usual criterion has at most this many lines, and as many measures.
 PARTS_OF_CRITERION = 4
 # Making a record holds the results several times over.
-RECORD_WEIGHT = 2
+RECORD_WEIGHT = 5
 RECORDED_PARTS = {"path": "covenant.yaml", "registrations": "registrations.yaml", "reports": "reports.csv"}
 # Parsing megabytes of YAML takes seconds, so its keys are only searched for.
 UNIT_KEY = re.compile(rb"""\bunit["']? *:\s*([^,}\n]+)""")
