@@ -58,7 +58,7 @@ def test_a_drawn_year_is_the_same_after_its_neighbours(seed):
     assert after(*earlier, year.load) == after(year.load)
 
 
-def desk(divisor=100, words="Share"):
+def desk(divisor=100, words="Share", rate="Rate"):
     sector = Sector("desk", vi="Một cửa", en="Front desk", api=1)
 
     @sector.rule(vi=words, en=words, better="higher")
@@ -67,7 +67,7 @@ def desk(divisor=100, words="Share"):
         return points * value / divisor
 
     sector.measure("files", Quantity("count", low=0), vi="Hồ sơ", en="Files")
-    sector.measure("rate", PERCENT, vi=words, en=words)
+    sector.measure("rate", PERCENT, vi=rate, en=rate)
     sector.measure("other", PERCENT, vi="Khác", en="Other")
     source = Citation("Quy chế", read="text")
     for name in ("rate", "other"):
@@ -157,7 +157,7 @@ def test_a_year_is_the_same_after_one_that_differs_in_one_thing(earlier, own, to
     assert cr.score(load(registry, "b", **earlier))["b"].total is not None
 
 
-@pytest.mark.parametrize("difference", [{"divisor": 200}, {"words": "Other words"}])
+@pytest.mark.parametrize("difference", [{"divisor": 200}, {"words": "Other"}, {"rate": "Other"}])
 def test_a_year_is_the_same_after_one_with_another_plugin_of_that_name(difference):
     year = partial(load, desk())
 

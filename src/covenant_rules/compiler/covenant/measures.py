@@ -198,8 +198,6 @@ def _jury(verdict: str, items: Sequence[Plain], path: PathKey, scope: LineScope)
 
 def _depth(root: Node) -> int:
     """Return how many operators stand one on the other in a formula."""
-    if not isinstance(root, Apply):
-        return 0
     depths: dict[int, int] = {}
     waiting = [root]
     while waiting:
