@@ -155,7 +155,7 @@ def test_caps_and_scaling_of_the_demos_add_up(folder, pytestconfig):
     assert_everything_adds_up(cr.score(cr.load(pytestconfig.rootpath / "specs/kien-giang" / folder)))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("figure", [8, None])
 def test_a_period_in_which_the_content_is_stated_does_not_count_for_its_criteria(figure):
     criterion = {"id": "1.1", "title": "Work", "points": 10, "graded": 1}

@@ -71,7 +71,7 @@ def test_the_bloc_of_2017_has_every_band_and_both_sides_of_a_cap(golden):
     assert {"0", "0.01", "14.99", "15"} == bonus
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("folder", ["specs/nghe-an/du-thao/2025", "specs/rule-forms/R19", "specs/rule-forms/R32"])
 def test_the_answers_are_those_of_score_on_the_same_evidence(golden, folder):
     """Read back as reports, the evidence of each case is accepted and gives its answers."""
@@ -86,7 +86,7 @@ def test_places_are_shared_by_more_and_more_units(small):
     assert ranks == [[1, 2, 2], [1, 1, 2], [1, 1, 1]]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_the_page_shows_a_case_that_is_written(golden):
     """The excerpt of the page is a part of one case of the command above it."""
     (shown,) = (json.loads(block.text) for block in blocks(DOCS / "python.md") if block.language == "json")

@@ -149,7 +149,7 @@ def bloc_of(folder: Path, ranking: str = "competition", stage: str = "total", mi
     return cr.load(write(folder, given), registry=CORE)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("ranking", "stage", "missing"),
     [("competition", "total", "zero"), ("dense", "criterion", "zero"), ("ordinal", "total", "pending")],

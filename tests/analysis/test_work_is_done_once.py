@@ -22,7 +22,7 @@ def covenant(**keys):
     return m.Covenant("own", "2026", "Own", contents=contents, measures={"a": SHARE, "b": SHARE}, when_missing="pending", **m.USUAL, **keys)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_what_if_builds_one_formula_for_a_large_bloc():
     rows = [{"unit": f"xa-{number}", "a": 20 + number % 80, "b": 100 - number % 7} for number in range(250)]
     bloc = cr.load(covenant(), reports=rows)
@@ -72,7 +72,7 @@ def test_gains_prepare_a_covenant_once_for_all_units():
     assert frames.call_count == 1
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("limit", "units_tried"), [(12, 2), (11, 0)])
 def test_the_limit_of_a_page_counts_periods(limit, units_tried):
     periods = [m.Period(name, name, 1) for name in ("t1", "t2", "t3")]

@@ -50,7 +50,7 @@ def test_an_upload_keeps_its_tasks():
         cr.read_entries(bloc, table.replace("1,5", "x").encode(), name="thang-1.csv")
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("name", ["2017", "2017-illustration"])
 def test_definition_and_entries_give_the_same_results(name):
     folder = SPECS / "kien-giang/khoi-1" / name

@@ -70,7 +70,7 @@ WRAPPED = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("wrap", WRAPPED.values(), ids=WRAPPED)
 def test_text_in_hand_is_the_file(wrap):
     """An upload or a column of a database gives the bloc-year of the folder."""
@@ -93,7 +93,7 @@ def test_uploads_are_told_by_how_they_begin(tmp_path):
         cr.load(banded(**{"< 80": 0}), registrations=SIGNED, reports=b"\xd0\xcf\x11\xe0 an old workbook")
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_real_sheets_as_values():
     """What YAML gives to a program, read without types, is the same sheet again."""
     read = {path.stem: yaml.load(path.read_bytes(), yaml.BaseLoader) for path in FOLDER.glob("*.yaml")}

@@ -94,7 +94,7 @@ def test_a_key_that_loads_is_found(year, name):
     assert LOOKUPS[name](year)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_key_finds_its_form(year, tmp_path):
     cr.write_form(year.bloc, tmp_path / "form.xlsx", unit=year.unit, prefill="final")
 

@@ -21,7 +21,7 @@ def bloc():
     return cr.load(FOLDER)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_who_passes_one_value_for_another_is_told_which_is_wanted(bloc):
     """No call fails inside, where the message speaks of attributes that the caller never used."""
     standings, kept = cr.score(bloc), cr.record(bloc)
@@ -104,7 +104,7 @@ def test_a_changed_report_stays_within_the_limits(bloc):
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_refused_cells_are_seen_where_scores_are_shown(bloc):
     """Among a thousand rows nobody sees the one that was refused."""
     scores = cr.score(bloc.covenant, {"unit": ["a", "b"], "emulation_plan": [1, -1]})

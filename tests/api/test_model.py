@@ -67,7 +67,7 @@ def test_every_file_of_specs(name):
         assert_round_trips(m.read(KINDS[name], file))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("seed", range(12))
 def test_drawn_years_load_alike_as_objects(seed):
     year = year_of(seed, linked=seed % 4 == 0)

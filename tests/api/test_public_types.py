@@ -12,7 +12,7 @@ import pytest
 
 MODULES = ["covenant_rules", *(f"covenant_rules.{name}" for name in ("model", "plugin", "spark", "testing", "types"))]
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 def public_values():

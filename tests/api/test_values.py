@@ -71,7 +71,7 @@ def test_every_error_travels(kind):
     assert pickle.loads(pickle.dumps(error)).diagnostics == error.diagnostics
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_notebook_shows_them():
     """What people look at in a notebook is drawn, and what it says cannot break out of the page."""
     bloc = cr.load(FOLDER)

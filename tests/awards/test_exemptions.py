@@ -169,7 +169,7 @@ def test_the_value_of_a_mark_may_be_its_reason(mark):
         cr.load(definition, reports=[row | {mark: "yse"}])
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @SPANS
 @pytest.mark.parametrize("part", ["1.1", "1"])
 def test_a_frame_breaks_ties_alike(part, span):

@@ -62,7 +62,7 @@ def outcome(found) -> dict[tuple[str, str], str]:
     return {(one.name, one.who): str(one.state) for one in found.verdicts}
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @few
 @for_all(blocs, st.data(), st.sampled_from([POLICY, SHARED]))
 def test_what_is_decided_stays_so_whatever_arrives(
@@ -110,7 +110,7 @@ def worlds(given: list[Candidate]) -> list[list[Candidate]]:
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @settings(max_examples=40, deadline=None)
 @for_all(candidates(), st.integers(0, 3), st.integers(0, 1), st.sampled_from(list(Ties)))
 def test_a_quota_decides_only_what_every_world_decides(

@@ -16,7 +16,7 @@ DEMO = SPECS / "kien-giang/khoi-1/2017-illustration"
 MANY = SPECS / "tien-giang/moi-truong/mau"  # eight contents: no table of 80 columns holds them all
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_no_number_is_cut_in_80_columns(capsys):
     """Where the contents do not fit beside the totals they get tables of their own; numbers stay whole."""
     assert run(["score", str(MANY), "--lang", "vi"]) == 0
@@ -41,7 +41,7 @@ PLUGINS = ("check", "doctor", "list", "new", "show")
 WORDS = [(name,) for name in COMMANDS if name != "plugins"] + [("plugins", name) for name in PLUGINS]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("language", "example"), [("vi", "Ví dụ:"), ("en", "Example:")])
 @pytest.mark.parametrize("words", WORDS, ids=" ".join)
 def test_help_shows_an_example(words, language, example, capsys):
@@ -96,7 +96,7 @@ def test_score_writes_a_page(tmp_path, capsys):
     assert "Rank" in capsys.readouterr().out
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_explain_prints_a_page_of_one_unit(capsys):
     """`--format html` is a page of its own about one unit, with the goals that were asked for."""
     asked = ["explain", str(DEMO), "toa-an", "--format", "html", "--goal-rank", "5", "--lang", "vi"]

@@ -42,7 +42,7 @@ def test_modules_that_a_command_loads(command, libraries, layers):
     assert command == "check" or "covenant_rules.model.policy" not in own
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("command", ["score", "check"])
 @pytest.mark.parametrize("argument", [YEAR, "--help"], ids=["folder", "help"])
 def test_the_parser_would_do_the_same(command, argument, capsys):

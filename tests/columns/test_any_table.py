@@ -18,7 +18,7 @@ import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.columns import batch, plan, sources, tables, titles
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 # The total is the rate, so every expected value can be read from its table.
 COVENANT = """
@@ -240,6 +240,7 @@ def test_a_part_of_the_year_is_scored(unit):
     assert (standings(scores.table), scores.warnings) == (BOTH, ())
 
 
+@pytest.mark.slow
 def test_a_folder_of_task_lists_is_scored(run_batch):
     folder = Path("specs/nghi-dinh-335/2026/cong-chuc")
     bloc = cr.load(folder)
@@ -274,6 +275,7 @@ def test_a_large_file_is_streamed_and_its_name_is_no_pattern(
     assert run_batch(load(), tmp_path / f"e[1].{suffix}")[0] == BOTH
 
 
+@pytest.mark.slow
 def test_damaged_parquet_prints_nothing(run_batch, tmp_path, capfd):
     path = tmp_path / "in.parquet"
     pq.write_table(pa.table({"unit": ["a", "b"], "rate": [95.5, 80]}), path)

@@ -136,7 +136,7 @@ def check(covenant, made, path, out, **options):
     assert sorted(p.name for p in out.parent.iterdir()) == sorted({path.name, out.name})
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("kind", "other"), [("parquet", "csv"), ("csv", "arrow"), ("arrow", "parquet")])
 def test_every_kind_of_file_is_read_and_written(covenant, tmp_path, kind, other):
     """Points, ranks and lines from and to Parquet, CSV and Arrow are those of the exact fold, bloc by bloc."""
@@ -144,7 +144,7 @@ def test_every_kind_of_file_is_read_and_written(covenant, tmp_path, kind, other)
     check(covenant, made, write(tmp_path / f"in.{kind}", evidence(made)), tmp_path / f"out.{other}")
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_long_files_are_gathered_whatever_their_order(covenant, tmp_path):
     """A long file whose rows are shuffled gives what the wide one gives."""
     made = reports(400)
@@ -202,7 +202,7 @@ def bad_rows(path):
     return pacsv.read_csv(path, convert_options=pacsv.ConvertOptions(column_types={"value": pa.string()})).to_pylist()
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_one_wrong_row_in_a_hundred_is_told_and_the_rest_is_scored(covenant, tmp_path):
     """Exactly the wrong rows stand in the side file with code and reason; all others have exact scores."""
     made = reports(MOST)
@@ -247,7 +247,7 @@ def test_a_decimal_comma_between_the_cells_of_a_long_file_is_told(covenant, tmp_
     assert [(row["row"], row["code"]) for row in bad_rows(tmp_path / "out.bad.csv")] == [(1, "E507")]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_strict_leaves_nothing(covenant, tmp_path):
     """With `strict` one wrong cell ends the run: an older result stays, nothing else is left."""
     table, told = spoilt(reports(600))

@@ -61,7 +61,7 @@ def estimate_coarsely(patch):
     patch(layout, "ESTIMATE", (0, RoundingMode.HALF_UP))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("seed", range(12))
 def test_drawn_years_are_only_rounded(seed, monkeypatch):
     estimate_coarsely(monkeypatch.setattr)
@@ -87,7 +87,7 @@ def revenue(ranking, mode="half_up"):
     }).covenant  # fmt: skip
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("ranking", "mode"), [
     ({"precision": "exact"}, "half_up"),
     ({"precision": "exact", "method": "dense", "tie_breakers": [{"points": "k"}]}, "ceiling"),

@@ -15,7 +15,7 @@ import covenant_rules as cr
 from covenant_rules.columns import batch, plan
 from covenant_rules.testing.years.drawing import Feature
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 ROWS = 300
 UNITS = [{"unit": f"u{number}", "title": f"Xã số {number}"} for number in range(ROWS)]
@@ -117,6 +117,7 @@ def has_former_units(year, bloc):
     return not {row["unit"] for row in year.reports} <= {member.unit for member in bloc.registrations}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("feature", [None, *get_args(Feature)])
 def test_a_feature_of_the_strategy_leaves_columns_only_where_the_manual_says(feature, slow_rows):
     in_columns = 0

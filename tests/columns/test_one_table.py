@@ -24,7 +24,7 @@ from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.names import name_key
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 COVENANT = """
 covenant: k
@@ -192,6 +192,7 @@ def test_codes_in_an_evenly_spaced_index_name_the_units(bloc, tmp_path):
         assert (route, found) == (route, totals_of(frame))
 
 
+@pytest.mark.slow
 def test_a_sorted_frame_of_a_real_size_keeps_its_totals(bloc, tmp_path):
     frame = figures(2100)
 
@@ -253,6 +254,7 @@ def test_plain_rows_change_no_verdict_on_an_odd_one(bloc, oddity, tmp_path, monk
     assert verdicts(bloc, tmp_path, 7, lines) == (warnings, statuses)
 
 
+@pytest.mark.slow
 def test_odd_rows_among_the_officials_of_a_province_are_found(bloc, tmp_path):
     lines = "Xã Hòa,50,0,1,1,9\nxã Hoà,50,0,1,1,9\nnt,50,0,1,1,9\nTổng cộng,99,9,1,1,9\nGhi chú: đơn vị tỷ đồng\nNgười lập biểu,,,,,"
     expected = (
@@ -513,6 +515,7 @@ def test_python_calls_do_not_grow_with_the_rows(bloc, kind):
     assert counts[1] < counts[0] + SLACK
 
 
+@pytest.mark.slow
 def test_python_calls_for_a_file_of_a_real_size_are_those_for_a_small_one(bloc, tmp_path):
     counts = []
     for size in (400, 60_000):

@@ -15,7 +15,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.formula.tree import Op, Symbol
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 PART = Symbol("part", Quantity("count", 0, 10**6))
 WHOLE = Symbol("whole", Quantity("count", 0, 10**6))
@@ -71,6 +71,7 @@ def test_wide_fractions_cost_no_python_calls():
     assert counts[1] < counts[0] + SLACK
 
 
+@pytest.mark.slow
 def test_every_pass_equals_the_exact_fold_on_generated_covenants(monkeypatch):
     monkeypatch.setattr(plan, "ROWS_FOR_A_TRIAL", Fraction(1, 20))
     trials = []

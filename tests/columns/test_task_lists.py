@@ -168,7 +168,7 @@ def years():
     return {registered: officials(registered=registered) for registered in (True, False)}
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("name", "registered"), [
     *((name, True) for name in ODDITIES | RARE),
     *((name, False) for name in ("shuffled", "stages", "blocs", "stranger", "no unit", "spelling", "second header")),
@@ -181,7 +181,7 @@ def test_an_odd_row_is_read_as_in_a_folder(years, tmp_path, name, registered):
     assert name in RARE or not is_handed_over
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_lists_in_several_files_and_under_titles(years, tmp_path):
     marks, tasks = drawn_rows(Random(2))
     titled = [{"STT": n, **{TITLES[key]: cell for key, cell in task.items()}, "Phòng làm việc": "A"} for n, task in enumerate(tasks[:30], 1)]

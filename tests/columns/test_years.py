@@ -17,7 +17,7 @@ from covenant_rules.columns import plan
 from covenant_rules.testing.years.links import draw_linked_year
 from covenant_rules.testing.years.strategy import seeded_tape
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 def rows_of(year, bloc, seed):

@@ -46,7 +46,7 @@ def test_a_record_from_before_a_correction_names_it(correction):
         cr.verify(write(forged))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_replay_lets_another_spelling_of_a_violation_escape_as_it_once_did():
     """The stored record of this correction shows only its other half, the word for no violation."""
     standings = scored({"a": 90}, """
@@ -83,7 +83,7 @@ def test_verify_shows_the_correction_and_both_results(capsys):
     assert re.search(r"xa-a: rank 1, 103.13 points.*\n +today: rank 1, 102.5 points", output)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_replay_leaves_nothing_behind():
     """What was computed the old way must not be served from a cache afterwards."""
     old = cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())

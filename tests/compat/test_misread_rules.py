@@ -15,7 +15,7 @@ PLUGINS = {"refused": PLUGIN, "lazy": PLUGIN.replace("lazy=False", "lazy=True"),
 HAMLETS = (HERE / "hamlets.py.txt").read_text(encoding="utf-8")
 RELEASES = ("dc4eef3", "1f958e1")  # the first kept no formulas in its records
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 @pytest.mark.parametrize("release", RELEASES)

@@ -74,7 +74,7 @@ def place(points, unit, weights, *, listed=False):
     return 1 + sum(t > own or (listed and t == own and k < unit) for k, t in enumerate(totals))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("seed", range(12))
 @pytest.mark.parametrize("listed", [False, True], ids=["shared", "listed"])
 def test_the_places_are_those_of_every_cell_counted_out(tmp_path, seed, listed):
@@ -141,7 +141,7 @@ def test_a_weighted_mean_has_the_places_of_its_numerators(tmp_path, seed):
         assert not own.bent
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("seed", range(4))
 def test_three_weights_are_bounded_by_many_scenarios(tmp_path, seed):
     """No scenario of a grid over the box passes the proved places, and the claimed weights have them."""
@@ -158,7 +158,7 @@ def test_three_weights_are_bounded_by_many_scenarios(tmp_path, seed):
         assert own.best.bound <= best <= worst <= own.worst.bound
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("ranking", [
     "{method: competition, precision: rounded, ties: shared}",
     "{method: dense, precision: 0, ties: shared}",

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from tests.fuzz.execute import Executor, Watch
 from tests.fuzz.kinds import KINDS
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 HERE = Path(__file__).parent
 LESSONS = tomllib.loads((HERE / "lessons.toml").read_text(encoding="utf-8"))

@@ -326,7 +326,7 @@ def expected(name: str) -> list[str]:
     return CASES[name].expected.splitlines()
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("name", CASES)
 def test_a_folder_gives_exactly_its_diagnostics(name: str, tmp_path: Path, pytestconfig: pytest.Config) -> None:
     """Each fault is found once, at the very word that is wrong, and nothing else is found.
@@ -408,7 +408,7 @@ def test_every_warning_says_whether_it_affects_results() -> None:
             assert isinstance(entry.get("affects_results"), bool) == code.startswith("W"), code
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("name", [name for name in CASES if name.startswith("W")])
 def test_a_command_shows_exactly_the_warnings_that_affect_results(
     name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
@@ -420,7 +420,7 @@ def test_a_command_shows_exactly_the_warnings_that_affect_results(
     assert set(re.findall(r"^warning\[(\w+)\]", capsys.readouterr().err, re.MULTILINE)) == wanted
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     "words",
     [

@@ -153,7 +153,7 @@ KINDS = {
 }  # fmt: skip
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_kind_of_table_gives_its_outline(kind):
     drawing, outline = KINDS[kind]

@@ -198,7 +198,7 @@ def test_a_cell_is_read_like_a_number_in_a_sentence(cell, points):
     assert number(cell) == (points and Fraction(points))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_unused_words_of_a_correction_survive_its_confirmation(tmp_path):
     book = Workbook.imported(tmp_path, [("Kỷ luật", "10", "Hội đồng xem xét theo mức độ")])
     words = "Bị nhắc nhở trừ 2 điểm, bị phê bình trừ 5 điểm (chỉ trừ theo mức cao nhất)"
@@ -238,7 +238,7 @@ def test_a_typed_rule_takes_the_whole_place_of_a_ready_criterion():
         cr.apply_wording(covenant, "1", "Mỗi trường hợp trừ 2 điểm")
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_section_without_rows_has_its_own_number_on_a_form_that_is_read_back(tmp_path):
     draft = draft_of("A|Chung|20|\n1|Đoàn kết|20|\nB|Chuyên môn|10|\n2|Báo cáo|10|\nC|Sáng kiến|5|")
     bloc = bloc_of(draft)

@@ -13,7 +13,7 @@ import covenant_rules as cr
 from covenant_rules.office.readers import old_word
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.skipif(sys.platform == "win32", reason="the stand-in is a shell script")
 def test_a_conversion_that_takes_too_long_is_stopped_whole(tmp_path, monkeypatch):
     pipe = tmp_path / "pipe"

@@ -84,7 +84,7 @@ def test_confirming_does_not_hide_words_that_say_otherwise(book):
     assert "W905" not in book.warnings()
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_confirmation_lapses_when_the_rule_changes(book):
     book.review("3", correction="Mỗi lỗi trừ 9 điểm", state="Đã xác nhận")
     book.refresh()
@@ -195,7 +195,7 @@ def test_check_writes_nothing_and_sheet_keeps_the_old_file(book, capsys):
     assert "ban-cu" not in "".join(capsys.readouterr())
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_forms_and_the_covenant_to_sign_carry_the_cautions(book):
     book.review("1", correction="Mỗi lần trừ 3 điểm")
     bloc = cr.load(book.path, registry=CORE, registrations=UNITS)
@@ -267,7 +267,7 @@ def test_a_bonus_without_a_maximum_takes_any_rule(text, best):
     assert totals(covenant, [(5, best)]) == [8]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_maximum_that_the_table_does_not_state_is_not_printed(tmp_path):
     book = Workbook.of_table(tmp_path, UNREAD_BONUS)
     bloc = cr.load(book.path, registry=CORE, registrations=UNITS)

@@ -12,7 +12,7 @@ from tests.support.folders import CORE
 
 import covenant_rules as cr
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 SKIPPED = "W614"
 
 

@@ -176,7 +176,7 @@ def test_a_frame_of_tasks_is_read_as_ever(kind, done, signed, read_both_ways):
     assert read_both_ways(signed, Given("frame", frame))[1] >= 2
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("suffix", ["csv", "parquet"])
 def test_batch_sums_more_tasks_than_a_table_may_have_cells(suffix, signed, tmp_path, monkeypatch):
     frame = pl.read_csv("\n".join([TASK_HEAD, *tasks()]).encode())

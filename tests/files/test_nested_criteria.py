@@ -63,7 +63,7 @@ def test_a_content_stated_as_a_whole_has_no_subtotals():
     assert "subtotals" not in scored({"points:I": 12}).to_dict()["units"][0]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_explanation_and_papers_show_subtotals(folder, capsys):
     assert run(["explain", str(folder), "u", "--lang", "en"]) == 0
     assert "G Heading G: 3.5" in capsys.readouterr().out
@@ -75,7 +75,7 @@ def test_explanation_and_papers_show_subtotals(folder, capsys):
     assert rows.count(("H", "Heading H", 10, 7.5)) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_workbook_and_form_are_read_back(folder):
     (folder / "book").mkdir()
     assert run(["sheet", str(folder), "--out", str(folder / "book/covenant.xlsx")]) == 0

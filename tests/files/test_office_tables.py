@@ -298,7 +298,7 @@ def test_a_file_with_the_month_first_leaves_dates_open():
     assert values(load(table.format("25/03/2026")))["a"] == {"ngay": date(2026, 5, 3).toordinal()}
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_batch_scores_no_date_that_may_have_the_month_first(tmp_path):
     (tmp_path / "in.csv").write_text("unit,ngay\na,03/05/2026\nb,12/25/2026\nc,2026-03-05\n")
     cr.batch(load(None), tmp_path / "in.csv", tmp_path / "out.csv")

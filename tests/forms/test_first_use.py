@@ -100,7 +100,7 @@ def test_a_stated_figure_is_named_and_keeps_its_digits_in_line(forms, tmp_path, 
     assert points[1:4] == ["*91,25", "88,85", "*90,75"]  # set flush right
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("kind", ["form", "score"])
 def test_rows_grow_with_what_is_typed(kind, tmp_path, capsys):
     """No row of a workbook has a height of its own that Excel would keep when more is typed into it."""

@@ -68,7 +68,7 @@ def test_a_self_score_that_is_no_number_stops_nothing(folder, typed):
     assert [(one.code, one.span.within) for one in doubts(found)] == [("W508", "Nội dung 1!H9")]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_self_scores_change_no_result(folder):
     """Points, ranks and the receipt of the reports are the same with and without them."""
     with_, without = (filled(folder, own).bloc for own in ({"1.1": 1, "2.1": 0}, {}))

@@ -15,7 +15,7 @@ from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Op, arrange, evaluate, symbols
 from covenant_rules.testing.samples import Tape
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 def reports_with_gaps(count):
@@ -30,6 +30,7 @@ def reports_with_gaps(count):
         yield root, known
 
 
+@pytest.mark.slow
 def test_end_formulas_equal_the_range_fold(count=1000):
     compared = 0
     for root, known in reports_with_gaps(count):

@@ -46,7 +46,7 @@ def conclusions(folder: str) -> Conclusions:
     return conclude(score(load(ROOT / "specs" / folder)))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("language", ["vi", "en"])
 @pytest.mark.parametrize("case", CASES)
 def test_what_is_told(case: str, language: Language, update_golden: bool) -> None:
@@ -69,7 +69,7 @@ def test_what_is_concluded_is_recorded_and_verified(folder: str) -> None:
     cr.verify(cr.record(load(ROOT / "specs" / folder)))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("language", ["vi", "en"])
 def test_the_command_prints_it(language: str, capsys: pytest.CaptureFixture[str]) -> None:
     """`awards` prints the conclusions, and with `--why` one decision, in the language asked for."""

@@ -66,7 +66,7 @@ def total(criteria, points, figures):
     return cr.score(pasted(measures, criteria, points, [figures]))["u0"].total
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("language", PAGES)
 def test_the_page_has_a_row_for_each_core_rule(language, update_golden):
     page = PAGES[language]

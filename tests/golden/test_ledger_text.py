@@ -20,7 +20,7 @@ TOLD = [
 ]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("folder", "unit", "language"), TOLD)
 def test_the_account_reads_as_agreed(folder, unit, language, update_golden) -> None:
     """The account of a unit is the text that was read and agreed; run with --update-golden to change it."""

@@ -73,7 +73,7 @@ def test_a_head_is_rated_no_better_than_the_body() -> None:
     assert people.classes["ong-hung"] == "hoan-thanh-tot"
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_each_group_has_its_place_and_six_months_are_needed() -> None:
     """20.5 a: five good ones in each of two groups. 11.1: two months are too few. 11.2: four will do before maternity."""
     people = cr.conclude(cr.score(cr.load(YEAR / "cong-chuc")))
@@ -210,7 +210,7 @@ def test_the_account_cites_article_document_and_edition() -> None:
     assert "Tháng 6" not in account
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("total", "class_"),
     [("90", "hoan-thanh-xuat-sac"), ("89.99", "hoan-thanh-tot"), ("70", "hoan-thanh-tot"), ("69.99", "hoan-thanh"), ("50", "hoan-thanh"), ("49.99", "khong-hoan-thanh")],
@@ -228,7 +228,7 @@ def test_the_share_of_the_best(good: int, best: int) -> None:
     assert [*found.values()].count("hoan-thanh-xuat-sac") == best
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("kind", ["suy-thoai", "ky-luat", "tham-nhung"])
 def test_what_bars_from_every_class_above_the_last(kind: str) -> None:
     """Article 20.4 b to d, whatever the points."""
@@ -236,7 +236,7 @@ def test_what_bars_from_every_class_above_the_last(kind: str) -> None:
     assert found["x"] == "khong-hoan-thanh"
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("body", "class_"),
     [("to-chuc-xuat-sac", "hoan-thanh-xuat-sac"), ("to-chuc-tot", "hoan-thanh-tot"), ("to-chuc-hoan-thanh", "hoan-thanh"), ("not-listed", None), ("to-chuc-khong-hoan-thanh", "khong-hoan-thanh")],

@@ -42,7 +42,7 @@ def test_kien_giang_judges_its_second_content() -> None:
     assert sheet_alone == {("W316", "2")}
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_kien_giang_has_criteria_that_separate_nobody() -> None:
     """With all scores final, criteria that every district or agency meets in full are named."""
     for folder, nodes in (("cum-1", {"1", "3"}), ("khoi-1", {"1", "2"})):

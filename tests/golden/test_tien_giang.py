@@ -221,7 +221,7 @@ AMOUNTS = {
 }  # fmt: skip
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("criterion", "measure"),
     [(node, measure) for node, given in AMOUNTS.items() for measure in given],

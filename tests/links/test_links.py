@@ -26,7 +26,7 @@ def source():
     return year(FIGURES, **PEOPLE)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("links", "total"),
     [
@@ -66,7 +66,7 @@ def test_what_is_open_there_is_open_here_and_forfeits_nothing():
     assert cr.score(pickle.loads(pickle.dumps(bloc)))["b"].card.total == result.card.total
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("history", "asked", "expected"),
     [

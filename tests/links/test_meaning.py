@@ -162,7 +162,7 @@ def test_a_linked_group_bears_a_quota(quota, last, expected):
     assert " ".join(state(bloc, "cup", unit) for unit in "abcd") == expected
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("title", "figure", "growth"), [("Thu (triệu đồng)", "0.04", True), ("Thu", "0.04", False)])
 def test_the_report_compares_the_same_units_in_the_same_multiplier(title, figure, growth):
     before = with_money(title, figure, year=2024)

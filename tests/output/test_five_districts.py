@@ -17,7 +17,7 @@ import covenant_rules as cr
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.output.wording.tables import by_bloc
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 districts = cache(five_districts.districts)
 
 
@@ -44,6 +44,7 @@ def printed(standings):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stage", ["Sơ kết", "final"])
 def test_only_what_is_printed_at_mid_year_is_provisional(stage):
     standings, _ = districts(stage=stage)
@@ -53,6 +54,7 @@ def test_only_what_is_printed_at_mid_year_is_provisional(stage):
     assert "provisional" not in standings.to_json()
 
 
+@pytest.mark.slow
 def test_tables_are_best_first_while_a_unit_is_late():
     standings, _ = districts(stage="half_year", late=(1,))
     totals = sorted((result.decimal for result in standings if result.total), reverse=True)
@@ -73,6 +75,7 @@ def test_no_unit_is_printed_below_one_that_it_surely_beats(seed):
             assert total.low is None or all(high >= total.low for high in above)
 
 
+@pytest.mark.slow
 def test_the_report_can_be_read_aloud_and_loses_no_figure():
     standings, rows = districts(2018)
     report = cr.papers(standings, previous=districts()[0])["bao-cao-tong-ket.docx"]
@@ -92,6 +95,7 @@ def test_the_report_can_be_read_aloud_and_loses_no_figure():
         assert {grouped(value) for value in row.values() if type(value) is int} <= shown
 
 
+@pytest.mark.slow
 def test_a_body_is_told_with_its_met_targets_and_last_years_count():
     """The police missed only the fall of 5 %, with 820 offences after 858."""
     text = prose(cr.papers(cr.score(cr.load("specs/mau/noi-chinh/2026")))["bao-cao-tong-ket.docx"])
@@ -101,6 +105,7 @@ def test_a_body_is_told_with_its_met_targets_and_last_years_count():
     assert "820, giảm 38 (4,43%) so với năm trước (858)" in police
 
 
+@pytest.mark.slow
 def test_a_mid_year_report_compares_only_the_same_months(caplog):
     half, _ = districts(2018, "half_year")
 

@@ -221,7 +221,7 @@ def test_an_exemption_is_scaled_as_the_paper_says(treatment, standard, total):
     assert cr.score(bloc)["xa-an"].total == total
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_linked_figure_is_named_with_its_source():
     text = terms_of(cr.load(SPECS / "kien-giang/hoi-dong/2017-illustration"))
 

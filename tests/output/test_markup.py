@@ -95,13 +95,13 @@ def test_the_policy_allows_the_style_sheet_alone(standings):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_the_same_result_gives_the_same_page(standings):
     """No time, no place, no order of chance: two pages of one result are the same bytes."""
     assert page(standings, "vi") == page(standings, "vi")
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_the_page_names_no_folder(hostile):
     """Of the files that warnings are about only the name is told."""
     bloc = cr.load(SPECS.parents[1] / "nam-dinh/noi-chinh/2023")

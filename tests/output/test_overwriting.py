@@ -16,7 +16,7 @@ from covenant_rules.cli import run
 from covenant_rules.office.docx.template_builder import default_template
 from covenant_rules.office.docx.template_renderer import fill_template
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 @pytest.fixture(autouse=True)

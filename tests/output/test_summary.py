@@ -15,7 +15,7 @@ from covenant_rules import model
 from covenant_rules.cli import run
 from covenant_rules.text.stages import deciding_stage, in_order
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 EXAMPLE = "specs/kien-giang/tinh/2018-tong-hop"
 NORTH = {"An": {}, "Binh": {"jobs": 300}}
 SOUTH = {"Cam": {}, "Dong": {}}
@@ -76,6 +76,7 @@ def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     assert re.findall(r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())) == ["Highlands", "south"]
 
 
+@pytest.mark.slow
 def test_a_province_stands_for_its_blocs():
     province = cr.score(cr.load("specs/kien-giang/hoi-dong/2017-illustration"))
 

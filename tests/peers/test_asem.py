@@ -11,7 +11,7 @@ from blocs import bloc_of, published
 
 from covenant_rules import Standings, score
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 # The published numbers are doubles from 0 to 100, computed in doubles: below 128 neighbouring
 # doubles lie 2^-46 apart. 64 such steps leave room for the rounding of every operation behind one
@@ -86,6 +86,7 @@ def test_all_51_ranks_of_every_aggregate_are_those_published(tmp_path: Path, gro
     assert differing(standings(tmp_path, group), group) == set()
 
 
+@pytest.mark.slow
 def test_the_precision_of_ranks_belongs_to_the_sheet(tmp_path: Path) -> None:
     """On unrounded values two ranks of 561 would differ: 6.6189 and 6.6160, 77.5750 and 77.5655 would be no ties."""
     found = {group: differing(standings(tmp_path, group, "exact"), group) for group in GROUPS}
@@ -95,6 +96,7 @@ def test_the_precision_of_ranks_belongs_to_the_sheet(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.slow
 def test_extremes_of_the_bloc_stand_at_the_ends_of_the_scale(index: Standings) -> None:
     """In each indicator some unit has exactly 0 and some unit exactly 100, whichever is better."""
     for name in index.results[0].card.lines:

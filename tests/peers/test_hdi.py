@@ -11,7 +11,7 @@ from blocs import REGISTRY, bloc_of, published, report, sheet_named
 from covenant_rules import Standings, score
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 MEASURES = ("le", "eys", "mys", "gnipc")
 
@@ -26,6 +26,7 @@ def indices() -> list[tuple[Fraction, Fraction]]:
     ]
 
 
+@pytest.mark.slow
 def test_all_published_values_are_reproduced(indices: list[tuple[Fraction, Fraction]]) -> None:
     """Each of the 5,808 values, half up to three decimals, is the published one."""
     assert len(indices) == 5_808

@@ -11,7 +11,7 @@ from blocs import REGISTRY, Row, bloc_of, published, report, sheet_named
 from covenant_rules import Bloc, score
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 DOMAINS = ("clinical", "engagement", "safety", "efficiency")
 TOTAL = "total_performance_score"

@@ -10,7 +10,7 @@ from covenant_rules.testing import bloc_years
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 @pytest.fixture(scope="module")
@@ -57,6 +57,7 @@ def drawn_keys(value, schema, place, definitions):
                     yield from drawn_keys(value[part], definitions[f"{part}.{inner}"], f"{part}.{inner}", definitions)
 
 
+@pytest.mark.slow
 def test_every_key_of_the_schemas_is_drawn(years):
     declared = set()
     drawn = set()
@@ -74,6 +75,7 @@ def test_every_key_of_the_schemas_is_drawn(years):
     assert declared - drawn - figures_as_settings == gaps
 
 
+@pytest.mark.slow
 def test_units_often_sign_different_targets_for_one_indicator(years):
     def targets_differ(year):
         indicators = [node["id"] for node in nodes_of(year.covenant) if "indicator" in node]
@@ -98,6 +100,7 @@ def test_every_mark_of_a_report_is_drawn_for_the_year_and_for_a_period(years):
         assert {(mark, False), (mark, True)} <= marks
 
 
+@pytest.mark.slow
 @settings(max_examples=15, phases=[Phase.generate], derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))
 @given(bloc_years(units=3, complete=False, without=["awards"]))
 def test_a_year_is_as_it_was_asked_for(year):
@@ -112,6 +115,7 @@ def test_a_written_year_has_the_same_reports(years, tmp_path):
     assert cr.score(written).receipt.reports == cr.score(year.load()).receipt.reports
 
 
+@pytest.mark.slow
 def test_years_with_the_rules_of_the_installed_sectors_load():
     registry = cr.Registry.discover()
     blocs = [draw_year(seeded_tape(seed), registry, complete=False).load() for seed in range(25)]

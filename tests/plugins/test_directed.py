@@ -10,7 +10,7 @@ from covenant_rules.rules.rule import Better
 from covenant_rules.testing import checks, kit
 from covenant_rules.testing.subject import LAST_CHECK
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 (K07,) = [check for check in checks.CHECKS if check.code == "K07"]
 DAY = 'FIGURES["sent"] = Annotated[Number, Quantity("date", low=739617, high=739981)]'  # the year 2026

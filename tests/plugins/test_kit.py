@@ -33,7 +33,7 @@ from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import checks
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 FAULTY = Path(__file__).parent / "faulty"
 WRONG_WAY = "K07 wrong_way.share"
@@ -89,6 +89,7 @@ def kit_tests(environment):
     )
 
 
+@pytest.mark.slow
 def test_one_line_under_pytest(kit_tests):
     """`conformance` is rules × 15 tests, and one of the sector; expected failures are strict, reasoned, and name a check."""
     said = kit_tests.stdout
@@ -120,6 +121,7 @@ def check(environment, sector, *options, **variables):
     return done.returncode, (done.stdout.splitlines() or [""])[-1], done
 
 
+@pytest.mark.slow
 def test_the_closing_line_counts(environment):
     """The last line says how many rules, checks, passes and failures there were, and the exit code agrees."""
     environment.install("wrong_way", FAULTY / "wrong_way.py")
@@ -131,6 +133,7 @@ def test_the_closing_line_counts(environment):
     )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_expected_failures_are_counted_apart(environment):
     """What is expected to fail and does is no failure; what is expected and passes is one."""
     environment.install("wrong_way", FAULTY / "wrong_way.py")
@@ -149,6 +152,7 @@ def test_expected_failures_are_counted_apart(environment):
     ], done.stderr
 
 
+@pytest.mark.slow
 def test_a_function_cannot_end_the_kit(environment):
     """A function that exits with 0 when it is called does not end the kit as if all were well."""
     environment.install("exits_when_called", FAULTY / "exits_when_called.py")
@@ -158,6 +162,7 @@ def test_a_function_cannot_end_the_kit(environment):
     )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_another_sector_behind_the_entry_point(environment):
     """K01 fails where the sector that the kit is given is not the one that was loaded."""
     environment.install("two_sectors", FAULTY / "two_sectors.py")
@@ -168,6 +173,7 @@ def test_another_sector_behind_the_entry_point(environment):
     assert failed["K01"] == "the sector is called `other`, its entry point `two_sectors`"
 
 
+@pytest.mark.slow
 def test_strict_mode_and_a_faulty_neighbour(environment):
     """The kit of a healthy plugin passes beside a faulty one, even where programs want all plugins."""
     environment.install("imports_missing", FAULTY / "imports_missing.py")
@@ -175,6 +181,7 @@ def test_strict_mode_and_a_faulty_neighbour(environment):
     assert check(environment, "parks", "--commit", **strict)[0] == 0
 
 
+@pytest.mark.slow
 def test_a_published_edition_stays_as_it_is(environment):
     """A changed formula is refused with the old edition, and the old edition must stay."""
     source = FAULTY / "silent_change.py"

@@ -79,7 +79,7 @@ def test_without_the_solver_the_command_says_what_to_install(tmp_path, capsys, m
     assert "pip install z3-solver" in capsys.readouterr().err
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_without_the_solver_invariants_try_the_extremes_and_say_so(monkeypatch):
     monkeypatch.setitem(sys.modules, "z3", None)
 

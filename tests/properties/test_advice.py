@@ -21,7 +21,7 @@ from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw
 from .test_rule_source import SOUND_SEEDS, covenant_of, row_of
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 
 def with_values(bloc, unit, stage, values):
@@ -80,6 +80,7 @@ def bloc_of_drawn_rule(seed):
     return cr.load(covenant, reports=rows, registry=cr.Registry.of(sector))
 
 
+@pytest.mark.slow
 def test_advice_on_drawn_covenants_earns_more():
     counts = []
 
@@ -92,6 +93,7 @@ def test_advice_on_drawn_covenants_earns_more():
     assert sum(counts) > len(counts)
 
 
+@pytest.mark.slow
 def test_advice_on_drawn_rules_earns_more():
     counts = [follow_all_advice(bloc_of_drawn_rule(seed)) for seed in SOUND_SEEDS]
 

@@ -69,7 +69,7 @@ def test_a_quotient_earns_its_points_on_every_route(quotient, scale):
     assert_earns(covenant, forms(part, whole, scale), Fraction(hundredths, 100))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("decimals", [None, 1])
 @pytest.mark.parametrize(("part", "better"), [(29, "higher"), (7, "lower")])
 def test_a_rate_on_its_target_meets_it(part, better, decimals):

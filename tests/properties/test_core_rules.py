@@ -10,7 +10,7 @@ from tests.support.years import core
 
 import covenant_rules as cr
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 POINTS = 6
 JUST = Fraction(1, 1000)

@@ -22,7 +22,7 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 CORE = Registry.of()
 
@@ -243,6 +243,7 @@ def test_bytes(name: str, data: bytes) -> None:
     looked_into(SMALL, **{name: data})
 
 
+@pytest.mark.slow
 @many(max_examples=examples(500))
 @given(name=NAMES, text=st.text(max_size=300))
 def test_text(name: str, text: str) -> None:
@@ -272,6 +273,7 @@ def flow(tree: Any) -> str:
     return tree if re.fullmatch(r"[\w.@/+-]*", tree) else json.dumps(tree, ensure_ascii=False)
 
 
+@pytest.mark.slow
 @many(max_examples=examples(500))
 @given(name=st.sampled_from(["covenant.yaml", "registrations.yaml"]), tree=trees)
 def test_the_words_of_a_sheet_in_any_order(name: str, tree: Any) -> None:
@@ -279,6 +281,7 @@ def test_the_words_of_a_sheet_in_any_order(name: str, tree: Any) -> None:
     looked_into(SMALL, **{name: flow(tree)})
 
 
+@pytest.mark.slow
 @many(max_examples=examples(300))
 @given(data=st.data())
 def test_a_value_of_another_shape(data: st.DataObject) -> None:
@@ -336,6 +339,7 @@ MUTATIONS: list[Callable[[list[str], st.DataObject], None]] = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @many(max_examples=examples(300))
 @given(name=NAMES, data=st.data())
 def test_mutations_of_a_right_file(name: str, data: st.DataObject) -> None:

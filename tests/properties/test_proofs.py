@@ -28,7 +28,7 @@ from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, arrange, evaluate, symbols
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 MANY = settings(
     max_examples=examples(1000),
@@ -111,6 +111,7 @@ def test_every_operator_is_translated(op):
             assert_translated(applied(op, a, tree.subtract(b, tree.ONE), c, mode), values)
 
 
+@pytest.mark.slow
 @MANY
 @given(st.data())
 def test_the_solver_gives_a_formula_its_exact_value(data):
@@ -127,6 +128,7 @@ def space_and_grid(condition):
     return Space({one.name: one for one in SYMBOLS}, conditions, Solver.installed()), grid
 
 
+@pytest.mark.slow
 @MANY
 @given(SMALL_FORMULAS, st.just(tree.ONE) | SMALL_FORMULAS, st.integers(-2, 4))
 def test_extremes_and_bands_agree_with_brute_force(formula, condition, low):
@@ -151,6 +153,7 @@ def test_extremes_and_bands_agree_with_brute_force(formula, condition, low):
         assert band.holds(space.value(formula, within))
 
 
+@pytest.mark.slow
 @MANY
 @given(SMALL_FORMULAS, st.just(tree.ONE) | SMALL_FORMULAS, st.sampled_from((1, -1)))
 def test_losses_agree_with_brute_force(formula, condition, sign):
@@ -200,6 +203,7 @@ CRITERIA = st.builds(
 )
 
 
+@pytest.mark.slow
 @FEW
 @given(
     st.lists(CRITERIA, min_size=1, max_size=3),
@@ -254,6 +258,7 @@ def drawn_year(seed):
     return draw_year(seeded_tape(seed), cr.Registry.of(), units=2, complete=seed % 3 > 0)
 
 
+@pytest.mark.slow
 @FEW
 @given(st.integers(0, 10**6))
 def test_no_drawn_report_leaves_the_proved_totals(seed):
@@ -283,6 +288,7 @@ def planted_criteria(kind, at):
     return [small.criterion(5, small.banded("planted", table)) for table in tables]
 
 
+@pytest.mark.slow
 @FEW
 @given(
     st.integers(0, 10**6), st.sampled_from(("at_most", "better", "full_points")), st.integers(1, 99)

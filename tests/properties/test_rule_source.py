@@ -14,7 +14,7 @@ from covenant_rules.plugin import Sector
 from .effort import examples
 from .rule_source import EVIDENCE, Writer, draw, judge
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 MEASURES = {
     "share": model.Measure("Share", model.Unit.PERCENT, low=0, high=100, decimals=1),
@@ -26,6 +26,7 @@ MEASURES = {
 }
 
 
+@pytest.mark.slow
 def test_a_rule_equals_its_function_or_is_refused():
     seeds = range(examples(3000))
 

@@ -31,7 +31,7 @@ from covenant_rules.rules.registry import Registry
 
 from .effort import examples
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.bulk
 
 SHEET = """\
 measures:
@@ -187,6 +187,7 @@ def doubts(found):
     return sorted(one.code for one in found if one.code not in ("W164", "W770"))
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(150) // 4, deadline=None)
 @given(REPORTS, REPORTS)
 def test_every_file_of_a_report_is_that_report(one, other):

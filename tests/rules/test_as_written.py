@@ -220,7 +220,7 @@ def test_the_objects_of_the_author_stay_as_they_are(monkeypatch):
     assert met(80, points=10) == 10
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_rule_is_traced_once():
     criterion = cr.Criterion("1", "Đạt", 10, rule=met)
     cr.evaluate(criterion, {"share": 75})

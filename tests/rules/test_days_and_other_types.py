@@ -100,7 +100,7 @@ def test_days_work_as_in_python(body, names):
     assert_as_python(body, names.split())
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("other", OTHER_TYPES)
 def test_a_value_of_another_type_gives_pythons_answer_or_a_message(other):
     before = f"OTHER = {other}"

@@ -92,7 +92,7 @@ def test_a_faulty_plugin_is_named_with_its_own_error(name, install):
     assert (found.origin.package, found.origin.version) == ("covenant-rules-wards", "1.0")
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_plugin_that_blocks_is_given_up(install, monkeypatch):
     """A plugin that waits for ever is failed after the time it is given; the others load."""
     monkeypatch.setenv("COVENANT_RULES_PLUGIN_SECONDS", "1")
@@ -112,7 +112,7 @@ def test_a_program_that_is_its_own_plugin_loads_off_the_main_thread(install):
     assert in_a_thread(__import__, "zz_host").LOADED.id == "wards"
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_another_plugin_keeps_its_time_limit_off_the_main_thread(install, monkeypatch):
     monkeypatch.setenv("COVENANT_RULES_PLUGIN_SECONDS", "1")
     install("wards", "import time\ntime.sleep(4)", module="zz_sleeping")
@@ -130,7 +130,7 @@ while True:
 """
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.skipif(os.name != "posix", reason="alarms of POSIX")
 def test_a_plugin_that_passes_over_every_error_is_given_up(install, monkeypatch, capfd):
     """A loop that tries again whatever happens is ended too, and nothing is said but why."""

@@ -29,7 +29,7 @@ def test_a_slip_is_a_warning_of_the_evaluation(body, figures, codes):
     assert [warning.code for warning in evaluation.warnings] == codes
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_no_shipped_rule_has_a_slip():
     rules = cr.Registry.discover(strict=True).rules
 

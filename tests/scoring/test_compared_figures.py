@@ -144,7 +144,7 @@ def test_the_form_asks_for_the_plan_and_states_the_formula():
     assert any("the bloc's highest result in per cent" in text for row in rows for text in row.texts)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_frame_gives_the_same():
     frame = pl.DataFrame([{"unit": unit, **row} for unit, row in FIGURES.items()])
 
@@ -155,7 +155,7 @@ def test_a_frame_gives_the_same():
     } == RIGHT
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_batch_gives_the_same(tmp_path):
     pl.DataFrame([{"unit": unit, **row} for unit, row in FIGURES.items()]).write_csv(
         tmp_path / "figures.csv"

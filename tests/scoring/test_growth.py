@@ -279,7 +279,7 @@ def test_a_command_scores_each_unit_once(tmp_path):
     assert counts[cards._card.__code__] == SMALL
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_classes_are_gathered_once(tmp_path):
     conclusions = cr.conclude(cr.score(cr.load(write_year(tmp_path / "year", SMALL))))
     conclusions.classes.clear()

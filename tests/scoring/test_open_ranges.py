@@ -10,7 +10,7 @@ from covenant_rules.scoring.evaluation import Evaluation
 from covenant_rules.scoring.evidence import evidence_of, known_values
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("seed", range(20))
 def test_every_number_of_a_card_equals_the_reference(seed):
     bloc = year_of(seed, complete=False).load()

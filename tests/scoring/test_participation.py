@@ -132,7 +132,7 @@ def trimmed(marks):
     return mean(sorted(marks)[1:-1] or marks)
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("size", [2, 3, 5, 6, 11])
 @pytest.mark.parametrize(
     ("verdict", "expected"),
@@ -267,7 +267,7 @@ def test_a_stage_of_corrections_keeps_everything_else():
     assert dict(pl.DataFrame(cr.score(bloc, pl.DataFrame(rows))).select("unit", "total").rows()) == final
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_a_large_jury_is_one_step_in_the_account():
     sheet = with_jury("median", *[True] * 21, periods=TWO_MONTHS)
     criteria = sheet["contents"][0]["criteria"]

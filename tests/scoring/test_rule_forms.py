@@ -108,7 +108,7 @@ def test_every_unit_is_a_case(form: str) -> None:
     assert {case.unit for case in cases(form)} == {r.card.unit for r in standings(form)}
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize("case", CASES, ids=str)
 def test_case(case: Case) -> None:
     """Scoring a unit gives exactly the points of the independent calculation, in total and for each criterion."""

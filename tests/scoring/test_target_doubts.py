@@ -45,7 +45,7 @@ def ways_to_sign(name, target):
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("name", "target", "told"),
     [("military.drills", "4", {"W422"}), ("military.recruits", "1200", {"W422"}), ("police.clearance", "0.75", {"W319", "W503", "W504"})],
@@ -79,7 +79,7 @@ def test_a_tiny_step(target, rule, told):
     assert codes(one_slot(own(target), rule=rule, measures=MONEY)) == told
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(
     ("better", "result", "told"),
     [("higher", 360_000, ["W424"]), ("higher", 36, ["W424"]), ("higher", 400, []), ("higher", 0, []), ("lower", 36, []), ("lower", 4, ["W424"])],
@@ -118,7 +118,7 @@ def test_the_paper_says_how_a_slots_figure_is_computed():
     assert "85 % or more" in indicator_text(Method(next(signed.criteria), signed, "en"))
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 @pytest.mark.parametrize(("language", "words"), [("en", "in % of “Drills planned”, at least"), ("vi", "% của “Số cuộc diễn tập theo kế hoạch”, tối thiểu")])
 def test_the_workbook_describes_its_choices_and_columns(language, words):
     parts = {"covenant.yaml": covenant_with(ready("military.drills", "registered"))}

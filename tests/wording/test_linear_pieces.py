@@ -93,7 +93,7 @@ def test_a_line_is_told_as_people_say_it(tmp_path, line):
     assert told(tmp_path, line, **given) == expected
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_limits_are_told_as_people_say_them():
     """The sheet of Tiền Giang takes at most 1.5 points in a1, and nets what d2 gives and takes within 7."""
     covenant = cr.load(SPECS / "tien-giang/moi-truong/mau").covenant

@@ -80,7 +80,7 @@ def test_a_fact_that_follows_again_has_its_number_again(session):
     assert session.facts("nomination") == before
 
 
-@pytest.mark.slow
+@pytest.mark.bulk
 def test_numbers_of_what_no_longer_follows_are_forgotten(session):
     """A long session does not remember every derived fact that there ever was."""
     for n in range(1500):
