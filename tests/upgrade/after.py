@@ -134,6 +134,8 @@ def _record_again(bloc, stage, previous):
 def _go_on(bloc, record):
     """Start the next year on the old record, as the server does."""
     parts = cr.next_year(bloc, "2027")
+    if not parts["registrations"]["units"]:  # all have ended, so no release could go on
+        return
     sources = {"last-year": record} if parts["links"] else None
     cr.score(cr.load(parts.pop("covenant"), **parts, sources=sources))
 
