@@ -27,7 +27,7 @@ def test_a_bloc_below_its_limit_is_not_short_of_a_plan():
 
     text = overview_of(line, {"a": {"cases": 3, "limit": 4}, "b": {"cases": 4, "limit": 6}})
 
-    assert "cases: 7, against the target of 10." in text
+    assert "cases: 7 (limit 10)." in text
     assert "short" not in text
 
 

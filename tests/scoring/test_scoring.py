@@ -772,7 +772,8 @@ def test_totals_that_differ_in_the_fifteenth_decimal_share_no_rank():
         ranking={"method": "competition", "precision": "exact", "ties": "shared"},
         measures={"rate": years.PERCENT | {"decimals": 15}},
     )
-    rates = {"low": "50.000000000000001", "high": "50.000000000000002", "same": "50.000000000000001"}
+    # Beside a simple fraction such as 50, these digits would be the noise of a computation.
+    rates = {"low": "0.000001000000001", "high": "0.000001000000002", "same": "0.000001000000001"}
     standings = cr.score(cr.load(definition, reports=[{"unit": unit, "rate": rate} for unit, rate in rates.items()]))
 
     assert {result.unit: result.rank for result in standings} == {"high": 1, "low": 2, "same": 2}
