@@ -251,9 +251,9 @@ def _write_summary(council: Year, years: Sequence[Year], earlier: YearsBefore) -
         stage = year.standings.stage
         if not members:
             blocs += _blocs(year)
-        elif is_half_year(stage) and not all(is_half_year(one.stage) for one in members.values()):
+        elif is_half_year(stage) and not all(is_half_year(bloc.stage) for bloc in members.values()):
             # Its links take the year's end, so its own awards are not of these months.
-            members = {name: _same_months(one, stage) or one for name, one in members.items()}
+            members = {name: _same_months(bloc, stage) or bloc for name, bloc in members.items()}
         else:
             provinces.append(year)
         for name, member in members.items():

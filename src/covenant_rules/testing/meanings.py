@@ -100,4 +100,10 @@ def _range_text(ends: Interval) -> str:
 
 def _parse_range(text: str) -> Interval:
     low, _, high = text.partition("..")
-    return Interval(Fraction(low) if low else None, Fraction(high) if high else None)
+    return Interval(_parse_end(low), _parse_end(high))
+
+
+def _parse_end(text: str) -> Fraction | None:
+    if not text:
+        return None
+    return Fraction(text)

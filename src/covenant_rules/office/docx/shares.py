@@ -19,7 +19,9 @@ def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
     """Yield each share, added over the blocs that set the same goal for the same awards."""
     goals = defaultdict[object, dict[Year, ShareFound]](dict)
     for bloc in blocs:
-        for share in bloc.conclusions.shares if bloc.conclusions else ():
+        if not bloc.conclusions:
+            continue
+        for share in bloc.conclusions.shares:
             # The blocs of one covenant have one share between them.
             goals[share.rule.non_leaders, frozenset(share.rule.of)][bloc.whole or bloc] = share
     for shares in goals.values():

@@ -79,7 +79,7 @@ def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
             counts[rule.title.in_(council.language)] += len(given)
             non_leaders += len(staff.intersection(given))
             is_open = is_open or bool(undecided)
-            if rule.to_people and given and not any(rule.id in one.of for one in policy.shares):
+            if rule.to_people and given and not any(rule.id in goal.of for goal in policy.shares):
                 lacks_goal = True
     rows = [Row([title, str(units[title]), str(people[title])]) for title in {**units, **people}]
     rows.append(Row([council.say("sum"), str(units.total()), str(people.total())], bold=True))

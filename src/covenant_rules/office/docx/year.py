@@ -224,7 +224,9 @@ class Year:
 
     def awards_in_brief(self) -> Iterator[str]:
         """Yield a line for each award, which counts people; the proposal has their names and grounds."""
-        for rule in self.conclusions.policy.awards if self.conclusions else ():
+        if not self.conclusions:
+            return
+        for rule in self.conclusions.policy.awards:
             if rule.elected:
                 continue
             if not rule.to_people:
@@ -296,7 +298,9 @@ class Year:
 
     def missed_shares(self) -> Iterator[str]:
         """Yield the shares that the awards do not meet; a share is about all blocs of a covenant."""
-        for share in self.conclusions.shares if self.conclusions else ():
+        if not self.conclusions:
+            return
+        for share in self.conclusions.shares:
             if share.state is not State.REFUSED:
                 continue
             text = share_remark(share).in_(self.language)

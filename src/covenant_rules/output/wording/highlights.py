@@ -192,7 +192,9 @@ class Highlights:
         outcomes = [] if card.filled.periods else self.overview.outcomes(card, slot)
         main = goals_of(outcomes)
         if not main:
-            main = [one for one in outcomes if one.indicator.quantity.unit is Unit.PERCENT]
+            main = [
+                outcome for outcome in outcomes if outcome.indicator.quantity.unit is Unit.PERCENT
+            ]
         results = list(self._results(card, main, outcomes)) or [self._points(card, slot)]
         return f"“{title}” {', '.join(results)}".strip()
 
@@ -221,7 +223,9 @@ class Highlights:
         language = self.overview.language
         last_year = self.overview.last_year
         phrases = self._phrases(card)
-        changes = {one.indicator.result: one for one in last_year.changes(card.unit, outcomes)}
+        changes = {
+            change.indicator.result: change for change in last_year.changes(card.unit, outcomes)
+        }
         for outcome in main:
             if outcome.result is None or not outcome.has_cases:
                 continue

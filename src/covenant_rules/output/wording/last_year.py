@@ -121,7 +121,11 @@ class LastYear:
         self, unit: str, outcomes: Sequence[Outcome], period: str | None = None
     ) -> Iterator[Outcome]:
         """Yield each result of *outcomes* that is known for both years, held against last year's."""
-        changes = [one for one in _with_baselines(outcomes) if one.indicator.basis is Basis.BEFORE]
+        changes = [
+            outcome
+            for outcome in _with_baselines(outcomes)
+            if outcome.indicator.basis is Basis.BEFORE
+        ]
         for outcome in outcomes:
             if not outcome.indicator.is_index:
                 changes += self._unscored_changes(unit, outcome, period)
