@@ -543,6 +543,8 @@ def day_text(value: Fraction) -> str:
 
 def like(own: Quantity, other: Quantity) -> Quantity | None:
     """Return *other* within the limits of *own*, or None where the two share no value."""
+    if own.low is None and own.high is None and other.step is None:
+        return other
     low = max((end for end in (own.low, other.low) if end is not None), default=None)
     high = min((end for end in (own.high, other.high) if end is not None), default=None)
     if low is not None and high is not None and low > high:

@@ -320,6 +320,8 @@ def _declared_names(value: object) -> Iterator[DeclaredName]:
     seen = set()  # a list may hold itself, which loading reports
     while waiting:
         value = waiting.pop()
+        if type(value) in (str, int, float):
+            continue
         if isinstance(value, Rule):
             value = name_of_rule(value)
         name = getattr(value, DECLARED_AS, value) if callable(value) else value

@@ -114,7 +114,10 @@ def _content(shape: shapes.Content, around: Combine, path: PathKey, scope: LineS
         here = leaf.path
         if combine is not Combine.MEAN:
             scope.problems.idle(one, ("weight",), here, "idle_weight")
-        criteria.append(evolve(_criterion(one, here, inner), headings=leaf.headings))
+        criterion = _criterion(one, here, inner)
+        if leaf.headings:
+            criterion = evolve(criterion, headings=leaf.headings)
+        criteria.append(criterion)
         whole = combine if one.not_applicable is NotApplicable.RESCALE else around
         _check_rescale(one.not_applicable, whole, here, scope.problems)
     if not shape.criteria:

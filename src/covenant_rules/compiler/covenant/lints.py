@@ -132,6 +132,10 @@ def sourceless(covenant: Covenant, problems: Problems) -> None:
 
 def mixed_percent(covenant: Covenant, problems: Problems) -> None:
     """Name a title, or a target, that a criterion takes in per cent and in percentage points (W311)."""
+    if Unit.PERCENTAGE_POINT not in {
+        measure.quantity.unit for measure in covenant.measures.values()
+    }:
+        return
     for criterion in covenant.criteria:
         taken: dict[tuple[str, Text], dict[Unit, tuple[str, PathKey]]] = defaultdict(dict)
         for line in criterion.lines:
@@ -378,12 +382,14 @@ def _reach(covenant: Covenant, formula: Whole, found: Ranges, problems: Problems
         parts, standard = formula.nodes[criterion.id], criterion.points
         if not criterion.items:  # what fills a slot is not known yet
             continue
-        roles = {symbol.name: role_of(symbol.name)[0] for symbol in symbols(parts.points)}
-        usual = {name: Interval.of(USUAL[r], USUAL[r]) for name, r in roles.items() if r in USUAL}
         most, least = found[parts.award].high, found[parts.points].low
         points, shown = (*path, "points"), ANY.text(standard)
         if most is not None and most < standard:
             problems.add("W304", points, node=criterion.id, high=ANY.text(most), points=shown)
+        if (most is None or most <= standard) and (least is None or least >= 0):
+            continue
+        roles = {symbol.name: role_of(symbol.name)[0] for symbol in symbols(parts.points)}
+        usual = {name: Interval.of(USUAL[r], USUAL[r]) for name, r in roles.items() if r in USUAL}
         # A range says nothing of how a unit and its own bloc go together.
         silent = Role.BLOC not in roles.values() and criterion.limits.ceiling is None
         silent = silent and not any(

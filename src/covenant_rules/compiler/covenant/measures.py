@@ -159,7 +159,7 @@ def source(value: Plain, path: PathKey, scope: LineScope) -> Source | None:
     before = len(scope.ratios)
     verdict = _verdict_of_jury(value, scope)
     found = _source(value, path, scope) if verdict is None else _jury(*verdict, path, scope)
-    if found is not None and _depth(found.node) > DEEPEST:
+    if found is not None and isinstance(found.node, Apply) and _depth(found.node) > DEEPEST:
         scope.problems.add("E259", path)
         return None
     if found is not None and scope.ratios[before:]:
@@ -374,8 +374,10 @@ def _ratio(value: Any, path: PathKey, scope: LineScope) -> Source | None:
         _text(value["capped"]), SWITCH, (*path, "capped")
     )
     share = _share(part, whole, if_zero, quantity)
-    scope.ratios.append(evolve(share, is_capped=bool(is_capped)))
-    return scope.ratios[-1]
+    if is_capped:
+        share = evolve(share, is_capped=True)
+    scope.ratios.append(share)
+    return share
 
 
 def _text(value: Plain) -> str:
