@@ -11,7 +11,7 @@ from covenant_rules.rules.registry import ALLOWED
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import ConformanceFailure, kit
-from covenant_rules.testing.ready_fingerprints import ready_fingerprints
+from covenant_rules.testing.ready_fingerprints import fingerprints_of
 from covenant_rules.testing.subject import LAST_CHECK, Subject, fingerprints
 from covenant_rules.testing.worked_cases import COVENANT
 
@@ -133,7 +133,9 @@ def release(tmp_path, monkeypatch):
 
 
 def commit_as_0_7_did(plugin):
-    marks = fingerprints(plugin.sector) | ready_fingerprints(plugin.sector)
+    marks = fingerprints(plugin.sector)
+    for ready in plugin.sector.ready.values():
+        marks |= fingerprints_of(ready, plugin.sector)
     plugin.file.write_text(json.dumps({**marks, "works.visits@1": "fp:deleted", LAST_CHECK: "K18"}))
 
 

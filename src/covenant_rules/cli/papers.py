@@ -98,6 +98,9 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     earlier = []
     for folder, year in zip(previous, cycle(years)):  # a province has one for each of its blocs
         earlier.append(scored(folder, after=year))
+    compared: Standings | list[Standings] | None = earlier or None
+    if len(earlier) == 1:
+        compared = earlier[0]
     labels = []
     if others:
         for folder, year in zip((path, *others), years, strict=True):
@@ -106,7 +109,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         years if others else years[0],
         labels,
         office=office if office or others else office_beside(path),
-        previous=earlier[0] if len(earlier) == 1 else earlier or None,
+        previous=compared,
         templates=templates,
         language=document_language(lang),
     )

@@ -16,7 +16,7 @@ from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
 from covenant_rules.formula.words import describe
 from covenant_rules.office.covenant_xlsx.cell_syntax import choices
-from covenant_rules.rules.editions import lasting_name
+from covenant_rules.rules.editions import edition_name, lasting_name
 from covenant_rules.rules.loading import PluginStatus
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
@@ -171,7 +171,7 @@ def rule_lines(rule: Rule, language: Language) -> Iterator[str]:
 
 def formula_lines(rule: Rule, language: Language) -> Iterator[str]:
     """Yield a rule's fingerprint, its parameters and its general formulas."""
-    yield f"{rule.id}@{rule.edition}  {rule.title.in_(language)}  {rule.fingerprint}"
+    yield f"{edition_name(rule)}  {rule.title.in_(language)}  {rule.fingerprint}"
     for parameter in (*rule.evidence, *rule.settings):
         key = "from" if parameter.is_evidence else "with"
         yield f"  {key}: {parameter.name} ({_values(parameter, rule, language)})"

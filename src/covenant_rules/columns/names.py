@@ -17,7 +17,7 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.bloc import FACTS, Bloc
 from covenant_rules.compiled.covenant import Covenant, Effect
 from covenant_rules.compiled.one_target import setting_names
-from covenant_rules.compiled.setting_units import SCALED, Setting, SettingUnit, setting_unit
+from covenant_rules.compiled.setting_units import AMOUNTS, Setting, SettingUnit, setting_unit
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.mark_reader import UNKNOWN_MEASURE
@@ -211,7 +211,7 @@ def _targets(sheet: Covenant) -> Iterator[Word]:
                 free = evolve(symbol.quantity, decimals=None, step=None)
                 setting = Setting(line.rule, key[1], line.bound)
                 unit = setting_unit(setting, symbol.quantity, line.sources, sheet)
-                title = (unit.title or "") if unit.quantity.unit in SCALED else ""
+                title = (unit.title or "") if unit.quantity.unit in AMOUNTS else ""
                 for name in setting_names(sheet)[line.id, key[1]]:
                     yield Word(Kind.TARGET, ".".join(name), free, title, unit=unit)
 

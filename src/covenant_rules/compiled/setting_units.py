@@ -21,7 +21,7 @@ from covenant_rules.text.diagnostics import NumberError, diagnostic
 
 STEP_IN_PER_CENT = "E278"
 RATES = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
-SCALED = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
+AMOUNTS = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
 
 
 class Figures(Protocol):
@@ -52,7 +52,7 @@ class SettingUnit:
                 raise NumberError(diagnostic(STEP_IN_PER_CENT, value=text, unit=quantity.name))
             quantity = evolve(quantity, unit=Unit.PERCENT)
         number, unit = compound_amount(text) or split_amount(text)
-        if unit and self.title is None and quantity.unit in SCALED:
+        if unit and self.title is None and quantity.unit in AMOUNTS:
             raise NumberError(
                 diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
             )

@@ -8,6 +8,7 @@ from functools import cached_property
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant, Effect
+from covenant_rules.compiled.setting_units import RATES
 from covenant_rules.compiled.targets import TARGET_NAMES, Target
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit
@@ -17,7 +18,6 @@ from covenant_rules.rules.ready import Ready, indicator_of
 from covenant_rules.text.language import Text
 
 WHOLE = 100
-PERCENTS = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
 AMOUNTS = (Unit.MONEY, Unit.NUMBER, Unit.COUNT, Unit.AREA)
 # Units promise so many per cent of a plan; any other number is rather the plan itself.
 LEAST_OF_PLAN = 50
@@ -53,7 +53,7 @@ class Doubts:
     @cached_property
     def is_percent(self) -> bool:
         """Whether the target is in per cent, or in percentage points."""
-        return self.target.quantity.unit in PERCENTS
+        return self.target.quantity.unit in RATES
 
     @cached_property
     def is_promise(self) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from covenant_rules.records.record import Record, cut
 from covenant_rules.records.spelling import comparable_definitions
+from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
@@ -104,4 +105,4 @@ def _editions(registry: Registry, name: str) -> list[str]:
     rule_id, sector = name.partition("@")[0], name.partition(".")[0]
     found = registry.sector(sector)
     rules = () if found is None else found.editions.values()
-    return [f"{r.id}@{r.edition}" for r in rules if rule_id in (r.id, *r.formerly)]
+    return [edition_name(r) for r in rules if rule_id in (r.id, *r.formerly)]

@@ -20,8 +20,9 @@ from covenant_rules.records.installed import compare_sectors, missing_rules, ver
 from covenant_rules.records.misread_rules import as_released
 from covenant_rules.records.record import INPUTS, Difference, Json, Record, cut, first_difference
 from covenant_rules.records.results import comparable, results_of
-from covenant_rules.records.sectors import MALFORMED, applied_rules, edition_name, restore_sectors
+from covenant_rules.records.sectors import MALFORMED, applied_rules, restore_sectors
 from covenant_rules.records.sources import compare_sources, restore_extracts
+from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule
 from covenant_rules.scoring.score import score

@@ -27,7 +27,7 @@ from covenant_rules.records.formulas import (
 )
 from covenant_rules.records.record import MOST_NAMED, Json, canonical
 from covenant_rules.rules.definitions import as_written
-from covenant_rules.rules.editions import bare_names
+from covenant_rules.rules.editions import bare_names, edition_name
 from covenant_rules.rules.loading import Plugin
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
@@ -78,11 +78,6 @@ class _StoredSector:
     measures: tuple[Measure, ...] = ()
     profiles: tuple[Profile, ...] = ()
     ready: tuple[Ready, ...] = ()
-
-
-def edition_name(rule: Rule) -> str:
-    """Return the name of *rule* in a record: `sector.rule@edition`."""
-    return f"{rule.id}@{rule.edition}"
 
 
 def applied_rules(bloc: Bloc) -> dict[str, Rule]:

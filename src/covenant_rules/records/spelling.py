@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from attrs import evolve
 
+from covenant_rules.compiled.covenant import Effect
 from covenant_rules.rules.definitions import Definition, definitions_of
 from covenant_rules.rules.editions import lasting_name
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import PLACEHOLDER, Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
+
+NAMING_A_RULE = ("rule", *Effect)
 
 
 def comparable_definitions(
@@ -20,7 +24,10 @@ def comparable_definitions(
     """Return the definitions of *sector*, with plain indicators written out and the bare names of *rules* pinned."""
     ready = {name: written_out(one) for name, one in sector.ready.items()}
     definitions = definitions_of(evolve(sector, ready=ready))
-    return {name: evolve(one, parts=_pinned(one.parts, rules)) for name, one in definitions.items()}
+    pinned = {name: lasting_name(rule) for name, rule in rules.items()}
+    return {
+        name: evolve(one, parts=respelt(one.parts, pinned)) for name, one in definitions.items()
+    }
 
 
 def written_out(ready: Ready) -> Ready:
@@ -34,11 +41,10 @@ def written_out(ready: Ready) -> Ready:
     return evolve(ready, definition={**ready.definition, "lines": [line]})
 
 
-def _pinned(part: object, rules: Mapping[str, Rule]) -> object:
-    if isinstance(part, dict):
-        return {key: _pinned(inner, rules) for key, inner in part.items()}
-    if isinstance(part, list):
-        return [_pinned(inner, rules) for inner in part]
-    if isinstance(part, str) and part in rules:
-        return lasting_name(rules[part])
-    return part
+def respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
+    """Return the *part* of a definition that stands under *key*, with other *names* for its rules."""
+    if isinstance(part, Mapping):
+        return {name: respelt(inner, names, name) for name, inner in part.items()}
+    if isinstance(part, list | tuple):
+        return [respelt(inner, names) for inner in part]
+    return names.get(part, part) if key in NAMING_A_RULE else part

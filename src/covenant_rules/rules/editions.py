@@ -7,6 +7,11 @@ from collections.abc import Iterable
 from covenant_rules.rules.rule import Rule
 
 
+def edition_name(rule: Rule) -> str:
+    """Return the pinned name of *rule*."""
+    return f"{rule.id}@{rule.edition}"
+
+
 def follows_newest(rule_id: str) -> bool:
     """Say whether the bare name of a rule means its newest edition, and not its first."""
     # Stored covenants name the core rules without an edition, and keep their fingerprints.
@@ -35,4 +40,4 @@ def lasting_name(rule: Rule) -> str:
     """Return the shortest name that will always mean this edition of *rule*."""
     if rule.edition == 1 and not follows_newest(rule.id):
         return rule.id
-    return f"{rule.id}@{rule.edition}"
+    return edition_name(rule)

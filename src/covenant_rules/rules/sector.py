@@ -21,7 +21,7 @@ from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.copying import is_of_the_library
 from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
 from covenant_rules.formula.source import keep_source
-from covenant_rules.rules.editions import bare_names
+from covenant_rules.rules.editions import bare_names, edition_name
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.ready import Citation, Kind, Ready, check_ready, day_text
 from covenant_rules.rules.rule import Better, Origin, Rule, build
@@ -112,7 +112,7 @@ def declared_name(function: Callable[..., object]) -> str:
 
 def name_of_rule(rule: Rule) -> str:
     """Return `sector.rule@edition`, as a `DeclaredName` if the rule's function was first declared so."""
-    name = f"{rule.id}@{rule.edition}"
+    name = edition_name(rule)
     declared: str | None = getattr(rule.function, DECLARED_AS, None)
     return declared if declared is not None and declared == name else name
 

@@ -29,6 +29,7 @@ from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
 from covenant_rules.formula.words import spoken, steps_of
+from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Better, Rule, build, keeps
 from covenant_rules.rules.sector import IDENTIFIER
@@ -220,7 +221,7 @@ def pure(subject: Subject, rule: Rule) -> Failures:
             yield "two readings in one process differ"
         if read(rule.function).parameters != rule.parameters:
             yield "two readings have different parameters"
-    name = f"{rule.id}@{rule.edition}"
+    name = edition_name(rule)
     for seed, marks in elsewhere(subject.name).items():
         if marks.get(name) != rule.fingerprint:
             yield f"a fresh process ({seed}) reads {marks.get(name)}"
@@ -308,7 +309,7 @@ def light(subject: Subject, _: Rule) -> Failures:
 
 def isolated(subject: Subject, rule: Rule) -> Failures:
     """Check that a broken neighbour changes nothing."""
-    name = f"{rule.id}@{rule.edition}"
+    name = edition_name(rule)
     alone, beside = beside_broken(subject.name)
     if name not in beside or beside[name] != alone.get(name):
         yield "beside a broken plugin the rule reads differently"
@@ -317,7 +318,7 @@ def isolated(subject: Subject, rule: Rule) -> Failures:
 def stable(subject: Subject, rule: Rule) -> Failures:
     """Check that the rule is the committed one."""
     if subject.name != CORE:
-        yield from Publication(subject).faults([f"{rule.id}@{rule.edition}"])
+        yield from Publication(subject).faults([edition_name(rule)])
 
 
 def _shown(call: Call) -> str:

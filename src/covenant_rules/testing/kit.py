@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from attrs import frozen
 
 from covenant_rules.rules.definitions import INDICATOR, USE
+from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Rule
@@ -31,7 +32,7 @@ Checked = Rule | Ready | LoadedSector
 
 def _all_else_is_kept(found: Subject, sector: LoadedSector) -> Iterator[str]:
     """Check the definitions that K15 does not meet: measures, profiles, older editions and all that is gone."""
-    met = {f"{rule.id}@{rule.edition}" for rule in sector.rules.values()}
+    met = {edition_name(rule) for rule in sector.rules.values()}
     met.update(kind + name for kind in (USE, INDICATOR) for name in sector.ready)
     publication = Publication(found)
     return publication.faults(name for name in publication.names if name not in met)

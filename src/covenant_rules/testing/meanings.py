@@ -9,13 +9,13 @@ from typing import Any
 
 from attrs import field, frozen
 
-from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.words import fingerprint
+from covenant_rules.records.spelling import NAMING_A_RULE
 from covenant_rules.rules.definitions import Definition
+from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import Registry
 
-NAMING_A_RULE = ("rule", *Effect)
 _FOR_PEOPLE = ("title", "source", "wording")
 # The keys under these are the author's own names, which may be `source` or `bonus`.
 _BY_NAME = ("from", "measures")
@@ -62,8 +62,7 @@ def pinned(name: str, registry: Registry) -> str:
     """Return today's `sector.rule@edition` of the rule *name*; an unknown name stays."""
     if name not in registry:
         return name
-    rule = registry[name]
-    return f"{rule.id}@{rule.edition}"
+    return edition_name(registry[name])
 
 
 @frozen

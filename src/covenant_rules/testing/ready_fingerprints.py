@@ -8,16 +8,15 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Mapping
 from itertools import islice, product
-from typing import Any
 
 from attrs import evolve
 
 from covenant_rules.formula.words import fingerprint
+from covenant_rules.records.spelling import respelt
 from covenant_rules.rules.definitions import INDICATOR, USE
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
-from covenant_rules.testing.meanings import NAMING_A_RULE
 
 READY = "ready: "  # before the id, which a rule may have too
 # Words for people, and whether a share beyond its limits is scored or refused.
@@ -45,15 +44,15 @@ def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> boo
         names = dict(zip(applied, spellings, strict=True))
         bare = {names[name]: rule for name, rule in applied.items() if "@" not in names[name]}
         measures = {
-            name: evolve(measure, computed=_respelt(measure.computed, names))
+            name: evolve(measure, computed=respelt(measure.computed, names))
             for name, measure in sector.measures.items()
         }
         former_sector = evolve(sector, rules={**sector.rules, **bare}, measures=measures)
         former_ready = evolve(
             ready,
-            definition=_respelt(ready.definition, names),
-            optional=_respelt(ready.optional, names),
-            indicator=_respelt(ready.indicator, names),
+            definition=respelt(ready.definition, names),
+            optional=respelt(ready.optional, names),
+            indicator=respelt(ready.indicator, names),
         )
         if fingerprints_of(former_ready, former_sector)[key] == committed:
             return True
@@ -63,23 +62,6 @@ def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> boo
 def _spellings(rule: Rule, sector: LoadedSector) -> list[str]:
     ids = [rule.id, *sector.rules[rule.id].formerly]
     return [*ids, *(f"{rule_id}@{rule.edition}" for rule_id in ids)]
-
-
-def _respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
-    """Return the *part* of a definition that stands under *key*, with other *names* for its rules."""
-    if isinstance(part, Mapping):
-        return {name: _respelt(inner, names, name) for name, inner in part.items()}
-    if isinstance(part, list | tuple):
-        return [_respelt(inner, names) for inner in part]
-    return names.get(part, part) if key in NAMING_A_RULE else part
-
-
-def ready_fingerprints(sector: LoadedSector) -> dict[str, str]:
-    """Return the fingerprint of every ready definition of *sector*, by its key in `fingerprints.json`."""
-    marks: dict[str, str] = {}
-    for ready in sector.ready.values():
-        marks |= fingerprints_of(ready, sector)
-    return marks
 
 
 def fingerprints_of(ready: Ready, sector: LoadedSector) -> dict[str, str]:

@@ -17,6 +17,7 @@ from typing import Any
 
 from attrs import frozen
 
+from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.loading import GROUP, Claim, Plugin, PluginStatus, find_claims
 from covenant_rules.rules.registry import ALLOWED, CORE, Registry
 from covenant_rules.rules.rule import Origin
@@ -80,7 +81,7 @@ class Subject:
 
 def fingerprints(sector: LoadedSector) -> dict[str, str]:
     """Return the fingerprint of every rule of *sector*, by rule and edition."""
-    return {f"{r.id}@{r.edition}": r.fingerprint for r in sector.editions.values()}
+    return {edition_name(r): r.fingerprint for r in sector.editions.values()}
 
 
 @cache

@@ -42,7 +42,7 @@ class Year(FewUnknownKeys, extra="forbid"):
         """Return what `check` or `load` makes of the parts."""
         parts = {"path": self.covenant, "registrations": self.registrations, "reports": self.reports}
         check_year(parts, makes_record=isinstance(self, Decision))
-        return by(self.covenant, registrations=self.registrations, reports=self.reports, awards=self.awards)
+        return by(**parts, awards=self.awards)
 
 
 class YearOfUnit(Year):

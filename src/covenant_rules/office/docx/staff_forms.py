@@ -21,11 +21,10 @@ from covenant_rules.scoring.periods import for_period
 from covenant_rules.scoring.standing import Position, Result, Standings
 from covenant_rules.text.language import say
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.stages import SELF
 
 if TYPE_CHECKING:
     from markupsafe import Markup
-
-SELF = "self"
 
 
 def write_form_01(year: Year, unit: str) -> bytes:

@@ -12,11 +12,11 @@ from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
+from covenant_rules.compiled.setting_units import AMOUNTS
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.formula.quantity import POINTS, Unit
 from covenant_rules.formula.units_of_measure import last_brackets, split_unit, states_denomination
 from covenant_rules.output.wording.overview import (
-    AMOUNTS,
     MAX_LISTED,
     Overview,
     goals_of,

@@ -14,9 +14,9 @@ from covenant_rules.account.outcomes import Outcome, outcomes_of
 from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
+from covenant_rules.compiled.setting_units import AMOUNTS
 from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import Unit
 from covenant_rules.output.wording.bloc_sums import Addend, UnitFigures, add_up
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.sum_words import SumWords
@@ -31,7 +31,6 @@ from covenant_rules.wording.line_clauses import GRADED
 MAX_LISTED = 15  # units whose results are all named
 HIGHEST_LISTED = 5  # in a larger bloc
 MAX_PERIODS_LISTED = 4  # of more, a unit's line gives the mean
-AMOUNTS = (Unit.COUNT, Unit.MONEY, Unit.NUMBER, Unit.ANY)
 ROUND_SHARES = (90, 75, 60, 50)  # per cent of the standard points
 
 
