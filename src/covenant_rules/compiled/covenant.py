@@ -317,11 +317,7 @@ class Criterion(AddedFields):
     @property
     def lines(self) -> Iterator[Line]:
         """All lines, those of groups included."""
-        return iter(self._lines)
-
-    @cached_property
-    def _lines(self) -> tuple[Line, ...]:
-        return tuple(lines_of(self.items))
+        return lines_of(self.items)
 
 
 @frozen

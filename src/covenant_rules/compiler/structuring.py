@@ -49,14 +49,9 @@ def made(kind: type[S], shape: object, **own: Any) -> S:
 
     What is not written, and None, is left to the defaults of *kind*.
     """
-    names = _common_fields(kind, type(shape))  # type: ignore[arg-type]
-    written = {name: getattr(shape, name) for name in names} | own
+    fields = attrs.fields(kind)  # type: ignore[arg-type]
+    written = {one.name: getattr(shape, one.name, None) for one in fields} | own
     return kind(**{name: value for name, value in written.items() if value is not None})
-
-
-@cache
-def _common_fields(kind: Any, shape: Any) -> tuple[str, ...]:
-    return tuple(field.name for field in attrs.fields(kind) if hasattr(shape, field.name))
 
 
 Hooks = Callable[[Converter], None]

@@ -50,12 +50,16 @@ class Op(StrEnum):
 CONDITIONS = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.ALL, Op.ANY, Op.NOT)  # their value is 1 or 0
 
 
-@frozen(cache_hash=True)
+@frozen
 class Constant:
     """A number that the formula fixes; the *quantity* of a setting says how people read it."""
 
     value: Fraction = field(eq=methodcaller("as_integer_ratio"))  # a fraction is slow to hash
     quantity: Quantity = field(default=ANY, eq=False)
+
+    def __hash__(self) -> int:
+        """Hash anew each time: a cached hash would be one more object for the garbage collector."""
+        return hash(self.value.as_integer_ratio())
 
 
 @frozen
