@@ -3,19 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.compiled.covenant import Effect
 from covenant_rules.rules.definitions import Definition, definitions_of
-from covenant_rules.rules.editions import lasting_name
+from covenant_rules.rules.editions import lasting_name, respelt
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import PLACEHOLDER, Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
-
-NAMING_A_RULE = ("rule", *Effect)
 
 
 def comparable_definitions(
@@ -39,12 +35,3 @@ def written_out(ready: Ready) -> Ready:
     settings = {TARGET: indicator.get(TARGET, PLACEHOLDER + TARGET), "better": indicator["better"]}
     line = {"award": "core.target_met", "with": settings, "from": {"actual": indicator["figure"]}}
     return evolve(ready, definition={**ready.definition, "lines": [line]})
-
-
-def respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
-    """Return the *part* of a definition that stands under *key*, with other *names* for its rules."""
-    if isinstance(part, Mapping):
-        return {name: respelt(inner, names, name) for name, inner in part.items()}
-    if isinstance(part, list | tuple):
-        return [respelt(inner, names) for inner in part]
-    return names.get(part, part) if key in NAMING_A_RULE else part

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from covenant_rules.rules.rule import Rule
+
+NAMING_A_RULE = ("rule", "award", "bonus", "penalty", "veto")  # keys of a definition
 
 
 def edition_name(rule: Rule) -> str:
@@ -41,3 +44,12 @@ def lasting_name(rule: Rule) -> str:
     if rule.edition == 1 and not follows_newest(rule.id):
         return rule.id
     return edition_name(rule)
+
+
+def respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
+    """Return the *part* of a definition that stands under *key*, with other *names* for its rules."""
+    if isinstance(part, Mapping):
+        return {name: respelt(inner, names, name) for name, inner in part.items()}
+    if isinstance(part, list | tuple):
+        return [respelt(inner, names) for inner in part]
+    return names.get(part, part) if key in NAMING_A_RULE else part

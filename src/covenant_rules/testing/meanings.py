@@ -11,9 +11,8 @@ from attrs import field, frozen
 
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.words import fingerprint
-from covenant_rules.records.spelling import NAMING_A_RULE
 from covenant_rules.rules.definitions import Definition
-from covenant_rules.rules.editions import edition_name
+from covenant_rules.rules.editions import NAMING_A_RULE, edition_name
 from covenant_rules.rules.registry import Registry
 
 _FOR_PEOPLE = ("title", "source", "wording")

@@ -12,8 +12,8 @@ from itertools import islice, product
 from attrs import evolve
 
 from covenant_rules.formula.words import fingerprint
-from covenant_rules.records.spelling import respelt
 from covenant_rules.rules.definitions import INDICATOR, USE
+from covenant_rules.rules.editions import respelt
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
