@@ -1,5 +1,6 @@
 """What several folders of tests share: plugins as installed packages."""
 
+import gc
 import importlib
 import os
 import sys
@@ -37,6 +38,12 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     for item in items:
         if {*UNMEASURED} & {item.path, *item.path.parents}:
             item.add_marker(pytest.mark.no_cover)
+
+
+def pytest_collection_finish() -> None:
+    """Spare the garbage collector the modules and the collected tests, which live to the end."""
+    gc.freeze()
+    gc.set_threshold(*gc.get_threshold()[:2], 100)
 
 
 @pytest.hookimpl(wrapper=True)

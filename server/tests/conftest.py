@@ -1,5 +1,6 @@
 """Django in a database of its own: SQLite, or PostgreSQL with `--postgresql NAME`."""
 
+import gc
 import runpy
 import shutil
 from functools import partial
@@ -49,6 +50,12 @@ def pytest_collection_modifyitems(items):
     for item in items:
         if {"any_database", "installation"} & set(item.fixturenames):
             item.add_marker(pytest.mark.sqlite)
+
+
+def pytest_collection_finish():
+    """Spare the garbage collector the modules and the collected tests, which live to the end."""
+    gc.freeze()
+    gc.set_threshold(*gc.get_threshold()[:2], 100)
 
 
 def execute(database, statement):
