@@ -43,9 +43,9 @@ def main(arguments: Sequence[str] | None = None) -> None:
                 print(report.table_row(measurement), file=sys.stderr)  # noqa: T201
     print(report.tables([*leading, *others]), report.describe_machine(), sep="\n\n")  # noqa: T201
     if options.write and leading:
-        report.update_lead(PAGE, leading)
+        report.update_page(PAGE, "lead", leading)
     if options.write and others:
-        report.update_page(PAGE, others)
+        report.update_page(PAGE, "measured", others)
         report.draw_chart(PAGE.with_suffix(".svg"), others)
 
 

@@ -5,14 +5,13 @@ from __future__ import annotations
 import os
 import platform
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from importlib.metadata import PackageNotFoundError, version
 from operator import attrgetter
 from pathlib import Path
 from statistics import median
 
-from benchmarks.own_targets import SCRIPT
 from benchmarks.timing import EQUAL, Comparison, Timing
 
 Measurement = Comparison | Timing
@@ -25,46 +24,6 @@ FAMILIES_HEADER = (
 TIMINGS_HEADER = "| work without a peer | time | longest | longest on |\n|---|---:|---:|---|"
 UNITS = {"h": 3600, "min": 60, "s": 1, "ms": 1e-3, "µs": 1e-6}
 PACKAGES = ("covenant-rules", "polars", "duckdb", "zen-engine", "pyspark")
-ANSWERS_HEADER = "| How long does it take to score… | time | beside a peer |\n|---|---:|---|"
-# The rows of the summary, each with the call and the peer of its measurement.
-QUESTIONS = {
-    "510 blocs that share one covenant of 12 criteria, with their own targets, from rows to awards": (
-        "510 blocs of four different bodies under one covenant, with their own targets, from rows to awards",
-        SCRIPT,
-    ),
-    "the country's 3,321 communes under one covenant, with their own targets, from rows to awards": (
-        "3,321 communes under one covenant, with their own targets, from rows to awards",
-        SCRIPT,
-    ),
-    "one unit, in a running program": ("`evaluate` of one unit, later calls", "zen-engine, compiled expression"),
-    "a bloc of 30 units under a new covenant": ("`score(load(…))` of 30 units, a new covenant", ""),
-    "a data frame of 3,321 loaded units that sign alike": ("`score`, frame of 3,321, first call", "polars, in memory"),
-    "30,000 units, from file to file": ("`batch`, CSV of 30,000", "polars, in memory"),
-    "3,000 officials with leaders and leave, to their classes": (
-        "3,000 officials with leaders and leave to classes, as one year",
-        "polars",
-    ),
-    "two million of them in parts of 3,000 (projected)": (
-        "two million such officials in parts of 3,000, projected",
-        "",
-    ),
-    "two million of them in agencies of 50 (projected)": ("two million such officials in parts of 50, projected", ""),
-}
-
-
-def answers(measurements: Sequence[Measurement]) -> str:
-    """Return the table of those `QUESTIONS` that were measured."""
-    rows = [ANSWERS_HEADER]
-    for question, (call, peer) in QUESTIONS.items():
-        chosen = [own for own in measurements if (own.call, getattr(own, "peer", "")) == (call, peer)]
-        if not chosen:
-            continue
-        time = _duration(median(own.seconds for own in chosen)) + _memory(chosen[0])
-        beside = ""
-        if peer:
-            beside = f"{median(own.ratio for own in chosen):.1f} times as long as {peer}"
-        rows.append(f"| {question} | {time} | {beside} |")
-    return "\n".join(rows)
 
 
 def tables(measurements: Sequence[Measurement]) -> str:
@@ -74,7 +33,19 @@ def tables(measurements: Sequence[Measurement]) -> str:
     others = [table_row(own[0]) for own in comparisons if not own[0].family]
     timings = [_timings_row(own) for own in _by_call(measurements, Timing)]
     parts = ((FAMILIES_HEADER, families), (HEADER, others), (TIMINGS_HEADER, timings))
-    return "\n\n".join("\n".join([header, *rows]) for header, rows in parts if rows)
+    return "\n\n".join("\n".join([header, *_without_repeats(rows)]) for header, rows in parts if rows)
+
+
+def _without_repeats(rows: Sequence[str]) -> Iterator[str]:
+    """Yield the rows; one that only sets another peer beside the call above it leaves out our side."""
+    above = None
+    for row in rows:
+        call, time, rest = row.split(" | ", 2)
+        if (call, time) == above:
+            yield f"||| {rest}"
+        else:
+            yield row
+        above = (call, time)
 
 
 def _by_call(measurements: Sequence[Measurement], kind: type) -> list[list]:
@@ -160,22 +131,14 @@ def describe_machine() -> str:
     return ", ".join(parts) + "."
 
 
-def update_lead(page: Path, measurements: Sequence[Measurement]) -> None:
-    """Replace the tables that open the page."""
-    _replace(page, "lead", tables(measurements), describe_machine())
-
-
-def update_page(page: Path, measurements: Sequence[Measurement]) -> None:
-    """Replace the other tables."""
-    _replace(page, "measured", answers(measurements), describe_machine(), "## In detail", tables(measurements))
-
-
-def _replace(page: Path, section: str, *parts: str) -> None:
+def update_page(page: Path, section: str, measurements: Sequence[Measurement]) -> None:
+    """Replace the tables between the two comments that name *section*."""
     begin = f"<!-- {section}: begin -->"
     end = f"<!-- {section}: end -->"
     before, rest = page.read_text(encoding="utf-8").split(begin)
     _, after = rest.split(end)
-    page.write_text(before + "\n\n".join([begin, *parts, end]) + after, encoding="utf-8")
+    parts = [begin, tables(measurements), describe_machine(), end]
+    page.write_text(before + "\n\n".join(parts) + after, encoding="utf-8")
 
 
 def draw_chart(path: Path, measurements: Sequence[Measurement]) -> None:

@@ -44,6 +44,12 @@ def test_the_families_lead_with_their_median_and_worst():
     assert first_row == "| call | 6 s | peer | 2 s | **3.00** | 10.00 | c | equal |"
 
 
+def test_our_time_stands_once_for_all_its_peers():
+    rows = [Comparison("call", 6, "a", 2, "equal"), Comparison("call", 6, "b", 3, "equal"), Comparison("other", 6, "b", 3, "equal")]
+
+    assert report.tables(rows).splitlines()[3:] == ["||| b | 3 s | 2.00 | equal |", "| other | 6 s | b | 3 s | 2.00 | equal |"]
+
+
 def test_a_time_without_a_peer_has_its_median_and_longest():
     timings = [Timing("work", seconds, name) for name, seconds in {"a": 0.00005, "b": 0.01234, "c": 90}.items()]
 
@@ -71,7 +77,7 @@ def test_contents_are_compared_too(total, content, decimals, verdict):
 def test_the_page_gets_the_table(tmp_path):
     page = tmp_path / "benchmarks.md"
     page.write_bytes((ROOT / "docs/benchmarks.md").read_bytes())
-    report.update_page(page, [Comparison("ours", 3, "theirs", 1, "equal")])
-    report.update_lead(page, [Comparison("first", 1, "theirs", 2, "equal")])
+    report.update_page(page, "measured", [Comparison("ours", 3, "theirs", 1, "equal")])
+    report.update_page(page, "lead", [Comparison("first", 1, "theirs", 2, "equal")])
     assert "| first | 1 s | theirs | 2 s | 0.50 | equal |\n\n" in page.read_text(encoding="utf-8")
     assert "| ours | 3 s | theirs | 1 s | 3.00 | equal |\n\n" in page.read_text(encoding="utf-8")
