@@ -13,8 +13,12 @@ pytestmark = pytest.mark.slow
 UNITS = ("xa-a", "xa-b", "xa-c")
 
 
-def publish_mid_year(bloc, head, trees):
-    bloc.round = bloc.year.rounds.get(kind="midyear")
+def paper_text(person, path):
+    return ZipFile(BytesIO(person.get(path).content)).read("word/document.xml").decode()
+
+
+def publish_round(bloc, kind, head, trees):
+    bloc.round = bloc.year.rounds.get(kind=kind)
     for unit in UNITS:
         bloc.enter(unit).fill(unit, {"rate": "40", "trees": trees, "plan": "có"}, then="hand-in")
     head.at(bloc.round).approve(*UNITS)
@@ -24,29 +28,40 @@ def publish_mid_year(bloc, head, trees):
 def test_the_board_gets_the_mid_year_summary_against_the_same_months(bloc):
     head = bloc.enter("@head")
     bloc.set(**{"add-midyear": "on"})
-    publish_mid_year(bloc, head, "200")
+    publish_round(bloc, "midyear", head, "200")
     head.at(bloc.year.final_round()).approve(*UNITS)
     head.publish()
     head.post("next-year")
-    publish_mid_year(Bloc(Year.objects.get(edition="2027")), head, "250")
+    publish_round(Bloc(Year.objects.get(edition="2027")), "midyear", head, "250")
     board = account("ban", (None, "board", ""))
 
-    paper = board.get("/board?edition=2027&paper=midyear").content
+    text = paper_text(board, "/board?edition=2027&paper=midyear")
 
-    text = ZipFile(BytesIO(paper)).read("word/document.xml").decode()
     assert "(3 đơn vị): 750; tăng 150 (25%) so với cùng kỳ năm trước (600)" in text
     assert len(board.get("/board?edition=2026").main.xpath(".//a[contains(@href, 'paper=')]")) == 2
 
 
-def test_a_province_gets_its_summary(bloc):
+def take_the_bloc(board):
+    (choice,) = board.get("setup/links/blocs").main.xpath(".//input[starts-with(@name, 'bloc:')]/@name")
+    board.change("setup/links/blocs", {choice: "on"})
+
+
+def test_a_province_compares_with_last_year_only_for_those_who_may_read_it(bloc):
     head = bloc.enter("@head")
     head.approve(*UNITS)
     head.publish()
     board = account("ban", (None, "board", ""))
-    board.open_year("Toàn tỉnh", starter="toan-tinh")
-    (choice,) = board.get("setup/links/blocs").main.xpath(".//input[starts-with(@name, 'bloc:')]/@name")
-    board.change("setup/links/blocs", {choice: "on"})
+    province = board.open_year("Toàn tỉnh", starter="toan-tinh")
+    take_the_bloc(board)
+    board.change("setup/awards", {"name": "Cờ", "places": "", "group": "dan-dau"})
+    board.approve(*UNITS)
+    board.publish()
+    head.post("next-year")
+    publish_round(Bloc(bloc.year.successors.get()), "final", head, "250")
+    board.at(province.round).post("next-year")
+    year = province.year.successors.get()
+    take_the_bloc(board.at(year.final_round()))
+    newcomer = account("tham-dinh", (year, "appraiser", "")).at(year.final_round())
 
-    paper = board.get("papers?name=tong-hop.docx").content
-
-    assert "(3 đơn vị): " in ZipFile(BytesIO(paper)).read("word/document.xml").decode()
+    assert "(3 đơn vị): 750." in paper_text(newcomer, "papers?name=tong-hop.docx")
+    assert "(3 đơn vị): 750; giảm" in paper_text(board, "papers?name=tong-hop.docx")

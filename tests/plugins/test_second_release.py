@@ -144,7 +144,7 @@ def objections(plugin):
     return "".join(kit.check_one(plugin, check, checked).message for check, checked in planned)
 
 
-def signed_year(plugin, rule="works.ladder@1"):
+def signed_year(plugin, rule="works.ladder@1", signer="A"):
     """Return the total of the only unit, and the codes of the warnings that affect it."""
     ways = [
         {"rule": rule, "from": {"source": "works.share"}},
@@ -160,7 +160,7 @@ def signed_year(plugin, rule="works.ladder@1"):
             "year": {"from": "2026-01-01", "to": "2026-12-31"},
             "contents": [{"id": "1", "title": "Tasks", "points": 50, "criteria": criteria}],
         },
-        registrations={"covenant": "case", "units": [{"unit": "a", "title": "A", "profile": "works.factory"}]},
+        registrations={"covenant": "case", "units": [{"unit": "a", "title": signer, "profile": "works.factory"}]},
         reports=[{"unit": "a", "works.share": 25}],
         registry=cr.Registry.of(plugin.author),
     )
@@ -199,7 +199,8 @@ def test_a_new_edition_leaves_a_pinned_name_alone_and_warns_of_a_bare_one(releas
     assert signed_year(release({}), "works.ladder") == (SIGNED_TOTAL, [])
     assert signed_year(second, "works.ladder@1") == (SIGNED_TOTAL, [])
     assert signed_year(second, "works.ladder@2") == (SIGNED_TOTAL - 10, [])
-    assert signed_year(second, "works.ladder") == (SIGNED_TOTAL - 10, ["W205"])
+    for signer in ("A", "B"):  # the second shares the formulas of the first
+        assert signed_year(second, "works.ladder", signer) == (SIGNED_TOTAL - 10, ["W205"])
     assert "`works.ladder@1` changed" in objections(release(SECOND_EDITION | PINNED | {">= 20": ">= 21"}))
 
 

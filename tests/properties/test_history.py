@@ -151,8 +151,9 @@ PROPORTION = {"below": "proportion"}
 def test_a_year_is_the_same_after_one_that_differs_in_one_thing(earlier, own, total):
     registry = desk()
     year = partial(load, registry, **own)
+    alone = after(partial(load, desk(), **own))  # a sector's ready criteria remember too
 
-    assert after(partial(load, registry, "b", **earlier), year) == after(year)
+    assert after(partial(load, registry, "b", **earlier), year) == alone
     assert cr.score(year())["a"].total == total
     assert cr.score(load(registry, "b", **earlier))["b"].total is not None
 
