@@ -41,8 +41,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_collection_finish() -> None:
-    """Spare the garbage collector the modules and the collected tests, which live to the end."""
-    gc.freeze()
+    """Make full collections rare, since each visits all tests. `gc.freeze` would hide objects from Hypothesis."""
     gc.set_threshold(*gc.get_threshold()[:2], 100)
 
 
