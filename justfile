@@ -14,6 +14,13 @@ setup:
 quick *options:
     {{python}} -m pytest -q -n auto --dist worksteal -m "not slow and not external" {{options}}
 
+# Before you hand in a change: the lint, and the tests of library and server that need no other program.
+check $CI="true" $OPENBLAS_NUM_THREADS="1":
+    .ci/run lint
+    {{python}} -m pytest -q -n auto --dist worksteal -m "not external" --hypothesis-profile=unshrunk \
+        --ignore tests/scoring/test_growth.py --ignore tests/benchmarks
+    {{python}} -m pytest -q server -n auto --dist loadfile -m "not external"
+
 # All tests of the library, with coverage. `.ci/run` adds the plugins and the server.
 test:
     {{python}} -m pytest -n auto --dist worksteal --cov

@@ -33,7 +33,7 @@ SEEN = "at => { const { x, y } = at.getBoundingClientRect(); return at === docum
 @pytest.fixture
 def enter(any_database, pytestconfig):
     """Return the function by which somebody accepts an invitation. No page may complain, or ask another host."""
-    chromium = program("COVENANT_RULES_BROWSER", "chromium", "chromium-browser", "google-chrome", "chrome")
+    chromium = program("COVENANT_RULES_BROWSER", "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome")
     noise = []
 
     def enter(link, name, *, keyboard=False, **screen):

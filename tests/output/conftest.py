@@ -6,7 +6,7 @@ import shutil
 import pytest
 from tests.output import blocs
 
-NAMES = ("chromium", "chromium-browser", "google-chrome", "chrome")
+NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome")
 FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-first-run"]
 REQUIRED = "COVENANT_RULES_BROWSER"  # set to `required` where these tests may not be left out
 
@@ -16,7 +16,7 @@ def browser():
     """A browser for one module; where the machine has none the tests are left out, but never in CI."""
     found = next(filter(None, map(shutil.which, NAMES)), None)
     if found is None:
-        reason = "no Chromium on this machine: apt-get install chromium"
+        reason = "no Chromium on this machine: apt-get install chromium-headless-shell"
         assert os.environ.get(REQUIRED) != "required", reason
         pytest.skip(reason)
     from playwright.sync_api import sync_playwright  # the quick tests do without it
