@@ -26,7 +26,7 @@ from covenant_rules.analysis.editions import (
 )
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.compiled.bloc import Bloc, fill
-from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.report_checks import choose_stage, matching_stage
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import expect
@@ -144,7 +144,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     expect(old, Bloc, "old")
     expect(new, Bloc, "new")
     chosen = choose_stage(new, stage)
-    first = score(old, stage=choose_stage(old, chosen))
+    first = score(old, stage=matching_stage(old, new, chosen))
     last = score(new, stage=chosen)
     start = prepared(old, new)
     current = score(start, stage=chosen)

@@ -21,7 +21,7 @@ from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.interval import Interval, maximum
 from covenant_rules.formula.tree import symbols
 from covenant_rules.scoring.cards import score_units
-from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.report_checks import choose_stage, matching_stage
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.stages import SELF, in_order, is_half_year
 
@@ -218,7 +218,7 @@ def review_against(bloc: Bloc, earlier: Bloc, stage: str | None = None) -> Revie
         ReportError: one of them has no such stage, or which one is meant is not clear.
     """
     chosen = choose_stage(bloc, stage)
-    before = View(EARLIER, earlier, choose_stage(earlier, chosen))
+    before = View(EARLIER, earlier, matching_stage(earlier, bloc, chosen))
     return _compare([before, View(LATER, bloc, chosen)])
 
 

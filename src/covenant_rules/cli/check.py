@@ -16,7 +16,7 @@ from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order
 from covenant_rules.text.language import Language, harmless
 from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import in_order
+from covenant_rules.text.stages import latest_first
 
 AUDIT = "audit.yaml"
 
@@ -82,7 +82,7 @@ def _show_reports(bloc: Bloc, language: Language) -> None:
     from covenant_rules.output.wording.read_reports import describe_reports  # noqa: PLC0415  (a covenant alone needs no words)
 
     shown: set[str] = set()
-    for stage in reversed(in_order(bloc.stages, bloc.covenant.corrects)):
+    for stage in latest_first(bloc.stages, bloc.covenant.corrects):
         units = {unit for unit, report in bloc.at(stage).items() if report.values or report.stated}
         if shown and units <= shown:
             continue

@@ -7,7 +7,7 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
-from covenant_rules.compiled.bloc import unknown_unit
+from covenant_rules.compiled.bloc import Bloc, unknown_unit
 from covenant_rules.files.loader import Files, Loaded, inspect
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -17,10 +17,21 @@ from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.text.diagnostics import ReportError, diagnostic
 from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import stage_in_file_name, stage_key
+from covenant_rules.text.stages import (
+    FINAL,
+    HALF_YEAR,
+    SELF,
+    corrected_stages,
+    deciding_stage,
+    find_stage,
+    is_half_year,
+    stage_in_file_name,
+    stage_key,
+)
 
 KIND = ".xlsx"
 NO_UNITS = "W573"
+WOULD_NOT_COUNT = "W542"
 
 
 def form_command(
@@ -55,6 +66,12 @@ def form_command(
     known = Vocabulary.of(bloc).reporters
     if not known:
         show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
+    reported = bloc
+    if not bloc.reports and stage_key(stage) not in (HALF_YEAR, SELF, FINAL):
+        reported = inspect(files, installed_rules()).bloc or bloc  # an appraisal on blank forms
+    if deciding := _overruling_stage(reported, stage):
+        warning = diagnostic(WOULD_NOT_COUNT, stage=stage, deciding=deciding)
+        show_warnings([warning], language_of(lang))
     if out.suffix.lower() == KIND:
         wanted = {out: unit}
     elif out.suffix[1:].isalpha() and not out.is_dir():
@@ -82,6 +99,20 @@ def form_command(
             write_over_form(file, data, backups)
             write(f"{file}\n")
     return CLEAN
+
+
+def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
+    """Return the reported stage that would decide without the figures of *stage*, if there is one."""
+    if is_half_year(stage):  # it has papers of its own
+        return None
+    stages = list(bloc.stages)
+    if find_stage(stage, stages) is None:
+        stages.append(stage)
+    deciding = deciding_stage(stages, bloc.covenant.corrects)
+    if deciding is None:  # every command then asks for the stage
+        return None
+    counted = [stage_key(deciding), *corrected_stages(deciding, bloc.covenant.corrects)]
+    return None if stage_key(stage) in counted else deciding
 
 
 def _loaded(files: Files, *, reads_reports: bool) -> Loaded:

@@ -25,7 +25,6 @@ from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import say
-from covenant_rules.text.stages import deciding_stage
 
 NOT_EMPTY = "E477"
 NO_HISTORY = "W457"
@@ -56,7 +55,7 @@ def next_year_command(
     if LAST_YEAR in sources:
         sources[LAST_YEAR]["path"] = _path_from(out, folder)
         # Where the stage is in doubt, ask now: the new folder would not load.
-        chosen = choose_stage(bloc, stage or deciding_stage(bloc.stages, bloc.covenant.corrects))
+        chosen = choose_stage(bloc, stage or bloc.deciding_stage)
         if stage:
             sources[LAST_YEAR]["stage"] = chosen
     notices = [*review_lines(bloc, parts, language), say("links.next_steps", language)]

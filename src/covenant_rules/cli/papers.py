@@ -27,7 +27,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import ReportError, Span, SpecError, diagnostic, unknown
 from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import deciding_stage, is_half_year
+from covenant_rules.text.stages import is_half_year
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
@@ -161,7 +161,7 @@ def _label(folder: Path, bloc: Bloc, language: Language) -> str:
 def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:
     """Return the *wanted* stage, or else the deciding one. An error says which folder it is about."""
     try:
-        return choose_stage(bloc, wanted or deciding_stage(bloc.stages, bloc.covenant.corrects))
+        return choose_stage(bloc, wanted or bloc.deciding_stage)
     except ReportError as error:
         place = Span(str(folder), 1, 1, path="")
         raise ReportError([evolve(problem, span=place) for problem in error.diagnostics]) from None
@@ -169,7 +169,7 @@ def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:
 
 def _stage_before(last_year: Bloc, stage: str) -> str:
     """Return the stage of *last_year* with which this year's *stage* is compared."""
-    deciding = deciding_stage(last_year.stages, last_year.covenant.corrects)
+    deciding = last_year.deciding_stage
     if deciding is None or is_half_year(deciding) or is_half_year(stage):
         return stage
     return deciding

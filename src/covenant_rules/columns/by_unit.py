@@ -50,7 +50,7 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import clean_name, name_key
-from covenant_rules.text.stages import corrected_stages, stage_key
+from covenant_rules.text.stages import corrected_stages, find_stage, stage_key
 
 OF_THE_BLOC = (CANNOT_BE_SCORED, NO_BLOC)
 
@@ -70,7 +70,8 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     signing = {
         name: word for name, word in words.items() if word.kind in (Kind.RANKED, Kind.TARGET)
     }
-    stage = pick_stage(list(dict.fromkeys(cell.stage for cell in cells)), request.stage)
+    reported_stages = list(dict.fromkeys(cell.stage for cell in cells))
+    stage = pick_stage(reported_stages, request.stage, request.year.corrects)
     stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
     at_stage = [cell for key in stages for cell in cells if stage_key(cell.stage) == key]
     signings: dict[str, list[Cell]] = {}
@@ -104,7 +105,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
         }
     present = tuple(members[unit] for unit in named_blocs if unit in members)
     bloc = evolve(bloc, covenant=request.roll.bloc.covenant, registrations=present)
-    stage = next((name for name in bloc.stages if stage_key(name) == stage_key(stage)), stage)
+    stage = find_stage(stage, bloc.stages) or stage
     refused = {unit for cell, _ in errors for unit in units[cell.unit]}
     cards = [
         scorecard_of(bloc, member.unit, stage) for member in present if member.unit not in refused

@@ -197,7 +197,7 @@ def _stage(tables: Sequence[DataFrame], request: Request) -> tuple[str, list[str
         else:
             written.update(_distinct(numbered(table), table.columns.index(column)))
     stages = {spelling: spelling or DEFAULT_STAGE for spelling in sorted(written)}
-    chosen = pick_stage(list(stages.values()), request.stage)
+    chosen = pick_stage(list(stages.values()), request.stage, request.year.corrects)
     spellings = []
     for spelling, stage in stages.items():
         if stage_key(stage) == stage_key(chosen):

@@ -148,7 +148,7 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     source = _agreed_as_stated(_without_torn_cells(source), words)
     if _may_be_month_first(source, roll):
         raise NotPlainError  # its dates are held against each other
-    rows, findings = _at_stage(source.rows.lazy(), stage)
+    rows, findings = _at_stage(source.rows.lazy(), stage, roll.bloc.covenant.corrects)
     warnings = [*source.warnings, *_lost_digits(source, heads)]
     if STAGE in heads and not roll.bloc.registrations:
         warnings += warn_of_absent_units(roll, _units_left_out(source, rows), source.file)
@@ -290,8 +290,8 @@ def _repeated_units(table: Table) -> Iterator[Wrong]:
     yield row, UNIT, diagnostic(REPEATED_UNIT, unit=unit, count=len(repeated))
 
 
-def pick_stage(stages: Sequence[str], wanted: str | None) -> str:
-    """Return the stage to score: the wanted one in any spelling, else the only one, else `final`.
+def pick_stage(stages: Sequence[str], wanted: str | None, corrects: Mapping[str, str]) -> str:
+    """Return the stage to score: the wanted one in any spelling, or else the deciding one.
 
     Raises:
         ReportError: no row has it.
@@ -299,10 +299,12 @@ def pick_stage(stages: Sequence[str], wanted: str | None) -> str:
     spellings: dict[str, str] = {}
     for stage in stages:
         spellings.setdefault(stage_key(stage), stage)
-    return choose_among(list(spellings.values()), wanted)
+    return choose_among(list(spellings.values()), wanted, corrects)
 
 
-def _at_stage(rows: pl.LazyFrame, wanted: str | None) -> tuple[pl.LazyFrame, list[Wrong]]:
+def _at_stage(
+    rows: pl.LazyFrame, wanted: str | None, corrects: Mapping[str, str]
+) -> tuple[pl.LazyFrame, list[Wrong]]:
     """Return the rows of one stage without that column, and warnings about the stages."""
     if STAGE not in rows.collect_schema():
         return rows, []
@@ -326,7 +328,7 @@ def _at_stage(rows: pl.LazyFrame, wanted: str | None) -> tuple[pl.LazyFrame, lis
         if shared.collect().is_empty():
             row = first_rows[spellings[stage_key(stage)][0]]
             warnings.append((row, STAGE, diagnostic(SIMILAR_STAGES, stage=stage, near=near)))
-    return rows_of(pick_stage(stages, wanted)).drop(STAGE), warnings
+    return rows_of(pick_stage(stages, wanted, corrects)).drop(STAGE), warnings
 
 
 def _said(rows: pl.LazyFrame) -> pl.LazyFrame:

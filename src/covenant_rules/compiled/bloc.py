@@ -37,6 +37,7 @@ from covenant_rules.text.frozen import FrozenDict, frozen_dict
 from covenant_rules.text.language import Text, exact_text, unmarked
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.stages import deciding_stage
 
 if TYPE_CHECKING:
     from covenant_rules.model.policy import Policy
@@ -474,6 +475,18 @@ class Bloc(AddedFields):
     def stages(self) -> tuple[str, ...]:
         """The stages that have reports, in the order in which they first appear."""
         return tuple(dict.fromkeys(report.stage for report in self.reports))
+
+    @property
+    def deciding_stage(self) -> str | None:
+        """The stage whose results count: the last one with reports, which may be a correction of `final`.
+
+        It is None without reports, and where the order of the last stages is open.
+
+        >>> import covenant_rules as cr
+        >>> cr.load("specs/nghe-an/du-thao/2025").deciding_stage
+        'final'
+        """
+        return deciding_stage(self.stages, self.covenant.corrects)
 
     def at(self, stage: str) -> dict[str, Report]:
         """Return the reports of *stage* by unit."""

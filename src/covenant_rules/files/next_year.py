@@ -29,7 +29,7 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, placeholders, shared_name
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
 from covenant_rules.text.names import distinct_ids
-from covenant_rules.text.stages import FINAL, SELF, deciding_stage, stage_key, year_end_stages
+from covenant_rules.text.stages import FINAL, SELF, stage_key, year_end_stages
 from covenant_rules.text.unit_names import UnitNames
 
 NO_YEAR_IN_EDITION = "E476"
@@ -305,7 +305,7 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
 
 def _stage_to_name(bloc: Bloc) -> str | None:
     """Return the appraisal that decided a year. A link finds any other stage, and follows a later one."""
-    stage = deciding_stage(bloc.stages, bloc.covenant.corrects)
+    stage = bloc.deciding_stage
     if stage is None or len(bloc.stages) == 1 or stage_key(stage) in (SELF, FINAL):
         return None
     return stage

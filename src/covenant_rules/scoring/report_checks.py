@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from math import ceil, floor
 
 from attrs import evolve
@@ -20,7 +20,7 @@ from covenant_rules.text.diagnostics import (
     did_you_mean,
 )
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.stages import FINAL, stage_key
+from covenant_rules.text.stages import FINAL, corrected_stages, deciding_stage, find_stage
 
 UNCLEAR_STAGE = "E540"
 UNKNOWN_STAGE = "E541"
@@ -37,32 +37,39 @@ def checked_stage(bloc: Bloc, stage: str | None) -> str:
 
 
 def choose_stage(bloc: Bloc, stage: str | None) -> str:
-    """Return the stage to score: the named one, else the only one, else `final`.
+    """Return the stage to score: the named one, or else the deciding one.
 
     Raises:
-        ReportError: no report has the stage, or there are several and none is `final`.
+        ReportError: no report has the stage, or it must be named, as among several without `final`.
     """
-    return choose_among(bloc.stages, stage)
+    return choose_among(bloc.stages, stage, bloc.covenant.corrects)
 
 
-def choose_among(stages: Sequence[str], stage: str | None) -> str:
+def matching_stage(earlier: Bloc, bloc: Bloc, stage: str) -> str:
+    """Return the stage of *earlier* to compare with *stage* of *bloc*: the same, or the one that it corrects."""
+    for name in (stage, *corrected_stages(stage, bloc.covenant.corrects)):
+        if matching := find_stage(name, earlier.stages):
+            return matching
+    return choose_stage(earlier, stage)
+
+
+def choose_among(stages: Sequence[str], stage: str | None, corrects: Mapping[str, str]) -> str:
     """Return the one of *stages* to score; see `choose_stage`."""
-    if (stage or FINAL) not in stages:
-        for known in stages:
-            if stage_key(known) == stage_key(stage or FINAL):
-                return known
+    if not stages:
+        return FINAL if stage is None else stage
     if stage is None:
-        if len(stages) == 1:
-            return stages[0]
-        if FINAL in stages or not stages:
-            return FINAL
-        raise ReportError(diagnostic(UNCLEAR_STAGE, stages=", ".join(stages)))
-    if stages and stage not in stages:
+        deciding = deciding_stage(stages, corrects)
+        is_in_progress = len(stages) > 1 and find_stage(FINAL, stages) is None
+        if deciding is None or is_in_progress:
+            raise ReportError(diagnostic(UNCLEAR_STAGE, stages=", ".join(stages)))
+        return deciding
+    named = find_stage(stage, stages)
+    if named is None:
         near = did_you_mean(stage, stages)
         raise ReportError(
             diagnostic(UNKNOWN_STAGE, stage=stage, stages=", ".join(stages), suggestion=near)
         )
-    return stage
+    return named
 
 
 def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:

@@ -31,6 +31,13 @@ def stage_key(name: str) -> str:
     return usual_stage(name) or name_key(name)
 
 
+def find_stage(name: str, stages: Sequence[str]) -> str | None:
+    """Return the stage *name* as it is spelt among *stages*, or None."""
+    if name in stages:
+        return name
+    return next((stage for stage in stages if stage_key(stage) == stage_key(name)), None)
+
+
 def is_half_year(stage: str) -> bool:
     """Say whether *stage* is the mid-year review, by any of its names.
 
@@ -62,6 +69,12 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
     return chain[1:]
 
 
+def corrections_of_final(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
+    """Return those of *stages* that correct `final` or one of its corrections, in their order."""
+    corrections = [stage for stage in stages if FINAL in corrected_stages(stage, corrects)]
+    return in_order(corrections, corrects)
+
+
 def in_order(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
     """Return *stages* as they follow each other in a year; each comes after those that it corrects.
 
@@ -77,22 +90,38 @@ def in_order(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
 
 
 def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | None:
-    """Return `final`, or else the last of *stages*; None where a bloc's own names leave that open.
+    """Return the last of *stages*, whose results count; None where their order is open.
 
     >>> deciding_stage(["cross", "self"], {}), deciding_stage(["cross", "đợt 2"], {})
     ('cross', None)
+    >>> deciding_stage(["council", "final"], {"council": "final"})
+    'council'
     """
     if not stages:
         return None
     superseded = {HALF_YEAR, SELF}
     for stage in stages:
-        if stage_key(stage) == FINAL:
-            return stage
         superseded.update(corrected_stages(stage, corrects))
+
+    final = find_stage(FINAL, stages)
+    if final is not None:
+        corrections = corrections_of_final(stages, corrects)
+        latest = [stage for stage in corrections if stage_key(stage) not in superseded]
+        if len(latest) > 1:
+            return None  # to take one would drop the corrections of the other
+        return latest[0] if latest else final
+
     appraisals = [stage for stage in stages if stage_key(stage) not in superseded]
     if len(appraisals) > 1 and not all(map(usual_stage, appraisals)):
         return None
     return in_order(appraisals or stages, corrects)[-1]
+
+
+def latest_first(stages: Sequence[str], corrects: Mapping[str, str]) -> list[str]:
+    """Return *stages* from the deciding one backwards, for checks that run even where none decides."""
+    deciding = deciding_stage(stages, corrects)
+    backwards = in_order(stages, corrects)[::-1]
+    return sorted(backwards, key=lambda stage: stage != deciding)
 
 
 def _usual_place(key: str) -> int:

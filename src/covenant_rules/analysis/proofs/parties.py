@@ -18,7 +18,7 @@ from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import name_key
-from covenant_rules.text.stages import FINAL, in_order
+from covenant_rules.text.stages import FINAL, latest_first
 
 SUPPOSED_BLOC = 5  # the units around a witness where nobody has signed; no claim rests on it
 
@@ -58,9 +58,9 @@ class Party:
 
 def stage_of(bloc: Bloc) -> str:
     """Return the stage whose results count."""
-    if FINAL in bloc.stages or not bloc.stages:
+    if not bloc.stages:
         return FINAL
-    return in_order(bloc.stages, bloc.covenant.corrects)[-1]
+    return latest_first(bloc.stages, bloc.covenant.corrects)[0]
 
 
 def is_open_to_all(bloc: Bloc) -> bool:

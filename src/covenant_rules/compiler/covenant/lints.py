@@ -60,7 +60,7 @@ from covenant_rules.scoring.parts import grouped
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.whole import SHEET, Whole, whole
 from covenant_rules.text.language import Text, exact_text, word
-from covenant_rules.text.stages import in_order
+from covenant_rules.text.stages import latest_first
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc
@@ -501,7 +501,7 @@ def check_results(bloc: Bloc, places: Places) -> list[Diagnostic]:
     if not bloc.stages:
         return []
     problems = Problems(places)
-    stage = in_order(bloc.stages, bloc.covenant.corrects)[-1]
+    stage = latest_first(bloc.stages, bloc.covenant.corrects)[0]
     check_scales(bloc, stage, problems)
     every = score_units(bloc, stage)
     cards = [card for card in every if card.status is not Status.EXCLUDED]

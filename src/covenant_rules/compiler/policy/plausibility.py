@@ -30,7 +30,6 @@ from covenant_rules.model.policy import NEXT, ClassRule, Order, Policy, Quota, T
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of, word
-from covenant_rules.text.stages import FINAL
 
 OVERLAPPING_GROUPS = "W670"
 READ_OF_THE_UNIT = "W671"
@@ -212,11 +211,11 @@ def _implies(met: Condition, asked: Condition) -> bool:
 
 def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
     """Warn of a decision that has no effect, or that replaces a class which the rules give."""
-    if not policy.year.decided or (len(bloc.stages) > 1 and FINAL not in bloc.stages):
+    if not policy.year.decided or (bloc.stages and bloc.deciding_stage is None):
         return
     from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (few years need it to load)
 
-    standings = score(bloc)
+    standings = score(bloc, stage=bloc.deciding_stage)
     conclusions = conclude(standings)
     by_rules = conclude(standings, evolve(policy, year=evolve(policy.year, decided=()))).classes
     takes_choice = {

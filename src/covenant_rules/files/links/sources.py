@@ -21,7 +21,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import CovenantError, SpecError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.semantics import undoing
-from covenant_rules.text.stages import FINAL, deciding_stage, stage_key
+from covenant_rules.text.stages import FINAL, corrections_of_final, find_stage, stage_key
 
 NOT_GIVEN = "E451"
 NOT_FOUND = "E452"
@@ -33,6 +33,7 @@ OTHER_SIGNER = "E478"
 UNKNOWN_SIGNER = "W454"
 NO_REPORTS = "W455"
 NOT_FINAL = "W450"
+CORRECTED_LATER = "W470"
 SOURCE_HAS_WARNINGS = "W495"
 UNKNOWN_VETOES = "W497"
 
@@ -55,6 +56,21 @@ def lacks_reports(bloc: Bloc) -> bool:
     """Say whether *bloc* has no reports, though its figures do not all come from links."""
     linked = {key.partition("@")[0] for figures in bloc.links.figures.values() for key in figures}
     return not bloc.reports and not bloc.covenant.measures.keys() <= linked
+
+
+def _check_unnamed_stage(
+    name: str, taken: str, standings: Standings | None, problems: Problems
+) -> None:
+    """Warn where a link that names no stage has *taken* another than the last word of its source."""
+    path = ("sources", name)
+    corrections = []
+    if standings is not None:
+        corrections = corrections_of_final(standings.bloc.stages, standings.bloc.covenant.corrects)
+    if stage_key(taken) != FINAL and taken not in corrections:
+        problems.add(NOT_FINAL, path, key=True, source=name, stage=taken)
+    elif corrections and taken != corrections[-1]:
+        later = corrections[-1]
+        problems.add(CORRECTED_LATER, path, key=True, source=name, stage=taken, later=later)
 
 
 def _pass_on_warnings(source: Bloc, name: str, problems: Problems) -> None:
@@ -117,9 +133,9 @@ class SourceFinder:
                 problems.add(NO_REPORTS, path, key=True, source=name)
         if source.hash not in (None, extract.hash):
             problems.add(OTHER_HASH, (*path, "hash"), source=name, hash=extract.hash)
-        if source.stage is None and stage_key(extract.stage) != FINAL:
-            problems.add(NOT_FINAL, path, key=True, source=name, stage=extract.stage)
-        elif source.stage is not None and stage_key(source.stage) != stage_key(extract.stage):
+        if source.stage is None:
+            _check_unnamed_stage(name, extract.stage, standings, problems)
+        elif stage_key(source.stage) != stage_key(extract.stage):
             problems.add(OTHER_STAGE, (*path, "stage"), source=name, stage=extract.stage)
         return extract, standings
 
@@ -166,7 +182,8 @@ class SourceFinder:
         elif isinstance(year, Bloc | Standings):
             _pass_on_warnings(year if isinstance(year, Bloc) else year.bloc, name, problems)
         if isinstance(year, Bloc):
-            stage = source.stage or deciding_stage(year.stages, year.covenant.corrects)
+            # `final` comes before its corrections, since stored records took it.
+            stage = source.stage or find_stage(FINAL, year.stages) or year.deciding_stage
             year = score(year, stage=stage)
         if not isinstance(year, Standings):
             raise TypeError(
