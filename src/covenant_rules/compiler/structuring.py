@@ -24,7 +24,7 @@ from cattrs.gen import make_dict_structure_fn, override
 
 from covenant_rules.formula.quantity import ANY, Unit, as_decimal, number_from_text, parse_date
 from covenant_rules.model.covenant import Criterion, Free
-from covenant_rules.model.terms import Dates, Id, Whole
+from covenant_rules.model.terms import Dates, Id, Weight, Whole
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.text.diagnostics import (
     MOST_PROBLEMS,
@@ -155,7 +155,18 @@ def _id(value: Plain, _: object) -> str:
 
 
 def _number(value: Plain, _: object = None) -> Fraction:
-    return number_from_text(as_decimal(_scalar(value).text, ANY))
+    text = _scalar(value).text
+    if "/" in text:
+        return ANY.read(text)
+    return number_from_text(as_decimal(text, ANY))
+
+
+def _weight(value: Plain, _: object) -> Fraction:
+    """Return a weight or a step. Here `1/3` is a fraction, since it cannot mean 1 of 3 points."""
+    text = _scalar(value).text
+    if re.fullmatch(r"[0-9]{1,9}/[1-9][0-9]{0,8}", text):
+        return Fraction(text)
+    return _number(value)
 
 
 def _whole(limit: int, value: Plain, _: object) -> int:
@@ -218,6 +229,7 @@ def _converter(more: Hooks | None) -> Converter:
     converter = Converter(forbid_extra_keys=True)
     for kind, hook in _HOOKS:
         converter.register_structure_hook(kind, hook)
+    converter.register_structure_hook_func(lambda kind: kind == Weight, _weight)
     for held, origins in ((list, (tuple,)), (dict, (dict, Mapping))):
         converter.register_structure_hook_factory(partial(_is_a, origins), partial(_several, held))
     converter.register_structure_hook_factory(lambda t: attrs.has(t) and t is not Text, shape_hook)

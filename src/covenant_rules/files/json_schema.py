@@ -122,7 +122,7 @@ _TEXT: Schema = {**SCALAR, "minLength": 1, "pattern": r"\S"}
 _LEAVES: Mapping[Any, Schema] = {
     **dict.fromkeys((str, Share, Band, Base, Places, Portion), _TEXT),
     Condition: _ref("condition"),
-    Fraction: NUMBER,
+    Fraction: {"type": ["number", "string"], "pattern": r"^-?[0-9]+/[1-9][0-9]*(\.0)?$"},
     int: {"type": "integer", "minimum": 0, "maximum": MOST_DECIMALS},
     bool: {"type": "boolean"},
     date: {"type": "string", "pattern": r"^\d{4}-\d{2}-\d{2}$", "format": "date"},
