@@ -64,6 +64,7 @@ ELSEWHERE = {
         ("W421", "W526", "W527", "W528", "W529"), "made in tests/files/test_silent_misreads.py"
     ),
     **dict.fromkeys(("W470", "W471", "W542"), "made in tests/scoring/test_deciding_stage.py"),
+    **dict.fromkeys(("W321", "W657"), "made in tests/scoring/test_standard_points.py"),
     "W778": "made in tests/files/test_lost_units.py",
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(

@@ -19,6 +19,7 @@ from covenant_rules.compiler.covenant.builder import sheet
 from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.covenant.measures import declare, declare_tasks
 from covenant_rules.compiler.covenant.registrations import registrations
+from covenant_rules.compiler.covenant.standard_points import check_standard_points
 from covenant_rules.compiler.covenant.wholes import parts_of
 from covenant_rules.compiler.documents.in_memory import Frame, Given, Text, Values
 from covenant_rules.compiler.documents.problems import (
@@ -538,7 +539,7 @@ def _compile_definition(
     awards = _EarlyAwards.of(None if _errors(found) else opened.awards, scope, found)
     text = [] if signed is None else [signed.text]
     covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
-    lints.check_sums(covenant, problems)
+    check_standard_points(covenant, problems)
     if not _errors(found):
         found += check_targets(covenant, units, document, signed)
         covenant = _with_review(covenant, document, problems)
@@ -671,9 +672,10 @@ def _read_reports(bloc: Bloc, loading: _Loading) -> Bloc:
 
 def _lint_links(bloc: Bloc, loading: _Loading) -> Bloc:
     if loading.links is not None:
-        from covenant_rules.files.links.meaning import check_stages  # noqa: PLC0415
+        from covenant_rules.files.links.meaning import check_corrections, check_stages  # noqa: PLC0415
 
         check_stages(bloc, *loading.links)
+        check_corrections(bloc, *loading.links)
     return bloc
 
 

@@ -13,7 +13,7 @@ from covenant_rules.formula import rationals, tree
 from covenant_rules.formula.labels import inside_figures
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.rationals import Pair
-from covenant_rules.formula.tree import Apply, Node, Op, Symbol, arrange
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import NOT_POSITIVE, excess_of
 from covenant_rules.text.memo import once_per_value
@@ -25,6 +25,7 @@ LINE_OUT_OF_RANGE = "E521"
 NO_JUROR = "E643"
 OUT_OF_RANGE = "W650"
 PART_OF_NOTHING = "W651"
+MARK_IS_CUT = "W657"
 WHOLE_PERCENT = 100
 
 
@@ -76,6 +77,8 @@ def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
             if ratio not in sources:
                 sources[ratio] = _checks_on(ratio, OUT_OF_RANGE, named.name, periods)
     checks = [*_without_repeats(sources), *_checks_of_parts(before_filling(covenant))]
+    for criterion in covenant.criteria:
+        checks += _checks_of_marks(criterion, periods)
     return checks, Formulas(check.node for check in checks)
 
 
@@ -100,6 +103,28 @@ def _checks_in(
             if source not in sources:
                 sources[source] = _checks_on(source, LINE_OUT_OF_RANGE, line.id, periods)
     return sources
+
+
+@once_per_value
+def _checks_of_marks(criterion: Criterion, periods: Sequence[str | None]) -> Sequence[ValueCheck]:
+    """Return the checks of entered marks whose measure allows more than their rule counts."""
+    checks = []
+    for line in criterion.lines:
+        for parameter in line.rule.evidence:
+            limit = line.bound.get(parameter.within.high) if parameter.within else None
+            if not isinstance(limit, Constant):
+                continue
+            source = line.sources[parameter.name]
+            counted = Quantity(Unit.NUMBER, high=limit.value, decimals=None)
+            if source.quantity.high is not None and source.quantity.high <= limit.value:
+                continue
+            high = limit.value.as_integer_ratio()
+            for period in periods:
+                mark = in_period(source.node, period)
+                checks.append(
+                    ValueCheck(MARK_IS_CUT, criterion.id, mark, counted, None, high, None)
+                )
+    return checks
 
 
 def _checks_on(

@@ -26,7 +26,7 @@ from covenant_rules.formula.tree import Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import ON
-from covenant_rules.scoring.value_checks import checks_of
+from covenant_rules.scoring.value_checks import MARK_IS_CUT, checks_of
 from covenant_rules.scoring.whole import Whole, whole
 from covenant_rules.text.memo import once_per_value
 
@@ -243,6 +243,8 @@ class Reports:
     def _checks(self) -> Iterator[Node]:
         """Yield what the reader of reports demands of several figures together."""
         for check in checks_of(self.party.covenant)[0]:
+            if check.code == MARK_IS_CUT:  # such a report is possible, so a proof must cover it
+                continue
             if isinstance(check.node, Symbol) or not self._is_reported(check.node):
                 continue
             value = self.fixed(check.node)

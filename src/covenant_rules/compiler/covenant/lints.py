@@ -50,7 +50,7 @@ from covenant_rules.formula.tree import (
     symbols,
 )
 from covenant_rules.model.caps import CAPS
-from covenant_rules.model.terms import ALWAYS, Combine, Dates, Stage
+from covenant_rules.model.terms import ALWAYS, Dates, Stage
 from covenant_rules.rules.ready import day_text
 from covenant_rules.rules.rule import Better
 from covenant_rules.scoring.assessment import assess
@@ -74,33 +74,6 @@ NOTHING, HALF = Fraction(0), Fraction(1, 2)
 MOST_CANDIDATES = 60
 SEVERAL = 2  # the fewest contents, criteria or units that can be compared
 JUDGEMENT = frozenset({"core.graded", "core.yes_no", "core.levels"})
-
-
-# Sums and measures
-
-
-def check_sums(covenant: Covenant, problems: Problems) -> None:
-    """Name points that are no sum of their parts, where points are added (W302, W303)."""
-    for content in covenant.contents:
-        total = _total(content.criteria)
-        if content.combine is Combine.SUM and content.criteria and total != content.points:
-            path = (*problems.places.nodes[content.id], "points")
-            problems.add("W302", path, node=content.id, sum=total, points=content.points)
-    total, scale, bonus = _total(covenant.contents), covenant.scale, covenant.limits.bonus
-    of_contents = bonus
-    if bonus is None:
-        of_contents = sum((c.limits.bonus or NOTHING for c in covenant.contents), NOTHING)
-        bonus = sum(map(_most_bonus, covenant.contents), NOTHING)
-    # A scale may leave out all bonuses, or those of single criteria.
-    is_sum = scale is None or scale - total in (NOTHING, of_contents, bonus)
-    if not is_sum and covenant.combine is Combine.SUM:
-        problems.add("W303", ("scale",), sum=total, bonus=bonus, scale=scale)
-
-
-def _most_bonus(content: Content) -> Fraction:
-    if content.limits.bonus is not None:
-        return content.limits.bonus
-    return sum((criterion.limits.bonus or NOTHING for criterion in content.criteria), NOTHING)
 
 
 def _total(nodes: Iterable[Content] | Iterable[Criterion]) -> Fraction:
@@ -217,13 +190,20 @@ def _check_periods(line: Line, covenant: Covenant, problems: Problems) -> None:
 
 
 def ended(covenant: Covenant, registry: Registry, problems: Problems) -> None:
-    """Name the first line by a rule of each sector whose bodies had ended before the year of the sheet (W318)."""
+    """Warn once for each sector in use whose bodies ended before the covenant's year (W318)."""
+    places = problems.places
+    uses = [(line.rule.id, places.items[line.id]) for line in covenant.lines]
+    for criterion in covenant.criteria:
+        if criterion.ready is not None:
+            path = places.part(places.nodes[criterion.id], "use")
+            uses.append((criterion.ready.id, path))
+
     told: set[str] = set()
-    for line in covenant.lines:
-        sector = registry.sector(line.rule.id.partition(".")[0])
+    for name, path in uses:
+        sector = registry.sector(name.partition(".")[0])
         if sector and sector.id not in told and covenant.year.after(sector.until):
             told.add(sector.id)
-            problems.add("W318", problems.places.items[line.id], title=sector.title)
+            problems.add("W318", path, title=sector.title)
 
 
 def _first_free(spans: Sequence[Dates], day: date) -> date | None:

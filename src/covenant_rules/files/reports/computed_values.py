@@ -13,6 +13,7 @@ from covenant_rules.formula.tree import symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.value_checks import (
     LINE_OUT_OF_RANGE,
+    MARK_IS_CUT,
     NO_JUROR,
     OFF_STEP,
     OUT_OF_RANGE,
@@ -67,6 +68,7 @@ def _explain(
             "range": quantity.range_text,
         },
         PART_OF_NOTHING: {"name": check.name, "unit": unit, "value": value},
+        MARK_IS_CUT: {"name": check.name, "unit": unit, "value": value, "limit": quantity.high},
         NO_JUROR: {"name": check.name, "unit": unit},
     }
     at = locate_any(evidence, measures, locate)

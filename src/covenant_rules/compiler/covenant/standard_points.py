@@ -1,0 +1,120 @@
+"""Warnings about standard points that are not the sum, or the mean, of their parts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from fractions import Fraction
+from typing import TYPE_CHECKING, TypeVar
+
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Item, Line
+from covenant_rules.formula.quantity import ANY
+from covenant_rules.model.terms import Combine
+from covenant_rules.text.diagnostics import NumberError
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.documents.problems import Problems
+
+SUM_MISSES_CONTENT = "W302"
+SUM_MISSES_SCALE = "W303"
+MEAN_MISSES_POINTS = "W321"
+
+_NOTHING = Fraction(0)
+_MOST = "most"  # the setting that limits the bonus for exceeding a target
+
+_Part = TypeVar("_Part", Content, Criterion)
+
+
+def check_standard_points(covenant: Covenant, problems: Problems) -> None:
+    """Warn where the parts of a content, or of the covenant, do not come to its points."""
+    for content in covenant.contents:
+        if content.criteria and content.combine is not Combine.BEST_OF:
+            _check_content(content, problems)
+    if covenant.contents and covenant.combine is not Combine.BEST_OF:
+        _check_scale(covenant, problems)
+
+
+def _check_content(content: Content, problems: Problems) -> None:
+    reached = _combined(content.criteria, content.combine, lambda criterion: criterion.points)
+    if reached == content.points:
+        return
+    path = (*problems.places.nodes[content.id], "points")
+    if content.combine is Combine.MEAN:
+        problems.add(MEAN_MISSES_POINTS, path, node=content.id, mean=reached, points=content.points)
+    else:
+        problems.add(SUM_MISSES_CONTENT, path, node=content.id, sum=reached, points=content.points)
+
+
+def _check_scale(covenant: Covenant, problems: Problems) -> None:
+    reached = _combined(covenant.contents, covenant.combine, lambda content: content.points)
+    scale = covenant.scale
+    if scale is None:
+        counted = [content.points for content in covenant.contents if content.weight]
+        largest = max(counted, default=reached)
+        if covenant.combine is Combine.MEAN and reached != largest:
+            problems.add(
+                MEAN_MISSES_POINTS, ("combine",), node=covenant.id, mean=reached, points=largest
+            )
+        return
+
+    bonuses = _bonuses_in_scale(covenant)
+    if scale == reached or scale - reached in bonuses:
+        return
+    if covenant.combine is Combine.MEAN:
+        problems.add(MEAN_MISSES_POINTS, ("scale",), node=covenant.id, mean=reached, points=scale)
+    else:
+        problems.add(SUM_MISSES_SCALE, ("scale",), sum=reached, bonus=max(bonuses), scale=scale)
+
+
+def _combined(
+    parts: Sequence[_Part], combine: Combine, amount: Callable[[_Part], Fraction]
+) -> Fraction:
+    """Return the weighted mean of an *amount* of *parts* under `mean`, and otherwise its sum."""
+    weights = _sum(part.weight for part in parts)
+    if combine is Combine.MEAN and weights:
+        return _sum(part.weight * amount(part) for part in parts) / weights
+    return _sum(map(amount, parts))
+
+
+def _bonuses_in_scale(covenant: Covenant) -> list[Fraction]:
+    """Return the bonuses that a scale may include: the caps of contents, also of criteria, or also of lines."""
+    if covenant.limits.bonus is not None:
+        return [covenant.limits.bonus]
+    return [
+        _bonus_of_contents(covenant, lambda _: _NOTHING),
+        _bonus_of_contents(covenant, lambda criterion: criterion.limits.bonus or _NOTHING),
+        _bonus_of_contents(covenant, _bonus_of_criterion),
+    ]
+
+
+def _bonus_of_contents(
+    covenant: Covenant, of_criterion: Callable[[Criterion], Fraction]
+) -> Fraction:
+    def of_content(content: Content) -> Fraction:
+        if content.limits.bonus is not None:
+            return content.limits.bonus
+        return _combined(content.criteria, content.combine, of_criterion)
+
+    return _combined(covenant.contents, covenant.combine, of_content)
+
+
+def _bonus_of_criterion(criterion: Criterion) -> Fraction:
+    """Return the largest bonus that a criterion states; one without a stated limit counts as 0."""
+    if criterion.limits.bonus is not None:
+        return criterion.limits.bonus
+    if criterion.slot and criterion.slot.with_:
+        try:
+            return ANY.read(criterion.slot.with_.get(_MOST, "0"))
+        except NumberError:  # reported where the slot is compiled
+            return _NOTHING
+    return _sum(_stated_limit(item) for item in criterion.items if item.effect is Effect.BONUS)
+
+
+def _stated_limit(item: Item) -> Fraction:
+    limits = [item.at_most]
+    if isinstance(item, Line):
+        limits.append(item.settings.get(_MOST))
+    return min((limit for limit in limits if limit is not None), default=_NOTHING)
+
+
+def _sum(amounts: Iterable[Fraction]) -> Fraction:
+    return sum(amounts, _NOTHING)
