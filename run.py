@@ -36,6 +36,7 @@ PROPERTIES = (
     "ledger",
     "formula",
     "words",
+    "one_stage",
 )
 PACKAGES = {
     "demo": ["--editable=./server"],

@@ -34,7 +34,7 @@ def assert_taken_whole(folder):
     """The server gives the library's results, shows all that counts, and an untouched save changes nothing."""
     bloc = Bloc.from_folder(folder)
     loaded = cr.load(folder)
-    expected = cr.score(loaded, stage="final" if "final" in loaded.stages or not loaded.stages else loaded.stages[-1])
+    expected = cr.score(loaded, stage=loaded.deciding_stage)
     snapshot = Snapshot.of(bloc.round)
     assert bloc.notices == ""
     assert results.standings(snapshot).to_dict()["units"] == expected.to_dict()["units"]
@@ -65,6 +65,13 @@ def test_stages_and_blocs_are_taken_whole(database, folder, reports, corrects):
     edit(folder / "covenant.yaml", "measures:", f"{corrects}measures:")
     (folder / "reports.csv").write_text(reports, "utf-8")
     assert_taken_whole(folder)
+
+
+def test_a_correction_of_final_is_taken(database, folder):
+    edit(folder / "covenant.yaml", "measures:", "corrects: {council: final}\nmeasures:")
+    (folder / "reports.csv").write_text("unit,stage,rate,trees,plan\nxa-a,council,7,,\nxa-a,final,90,1,no\n", "utf-8")
+    assert_taken_whole(folder)
+    assert Bloc.from_folder(folder).figure("xa-a", "rate").value == "7"
 
 
 def test_later_reports_are_taken_or_named(database, folder):

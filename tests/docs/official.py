@@ -39,7 +39,9 @@ def typed(text):
 def do(folder, file, sheet, head, rows):
     """Do what a table of the page says."""
     path = folder / file
-    if path.suffix == ".xlsx" and len(head) > 2:
+    if path.suffix == ".xlsx" and sheet is None:  # one form
+        _fill(path, {words: typed(text) for words, text in rows})
+    elif path.suffix == ".xlsx" and len(head) > 2:
         cells = ({name: typed(text) for name, text in zip(head, row, strict=True)} for row in rows)
         person.type_rows(path, sheet, cells)
     elif path.suffix == ".xlsx":  # a cell and what it says

@@ -311,11 +311,12 @@ def by_records(run):
 
 
 def by_corrections(run):
-    """Half of the rows stand in an earlier stage, which the final one completes."""
+    """Half of the rows stand in an earlier stage, which a correction completes: `final`, or one after it."""
     figures = [row for row in run.year.reports if ":" not in row["measure"]]
     earlier = figures[1::2]
-    rows = [row | {"stage": "self" if row in earlier else "final"} for row in run.year.reports]
-    assert_same(run.outcome, Run(evolve(run.year, rows=rows, tasks=[])).outcome, "corrected stage differs")
+    for correction, corrected in run.year.covenant["corrects"].items():
+        rows = [row | {"stage": corrected if row in earlier else correction} for row in run.year.reports]
+        assert_same(run.outcome, Run(evolve(run.year, rows=rows, tasks=[])).outcome, "corrected stage differs")
 
 
 def by_bloc_column(run):

@@ -14,7 +14,7 @@ from fractions import Fraction
 from functools import cached_property
 from math import ceil
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.analysis.editions import (
     Difference,
@@ -147,6 +147,9 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     first = score(old, stage=matching_stage(old, new, chosen))
     last = score(new, stage=chosen)
     start = prepared(old, new)
+    if first.stage != chosen:  # so that a correction is told as a change of figures
+        reports = [evolve(report, stage=chosen) for report in old.at(first.stage).values()]
+        start = evolve(start, reports=reports)
     current = score(start, stage=chosen)
     steps = list(_other(_moves(first, current)))
     found = changes(start, new)

@@ -147,7 +147,7 @@ class ReportUploadForm(forms.Form):
         except cr.CovenantError as error:
             raise forms.ValidationError(explain(error.diagnostics, located=True).replace(name, upload.name)) from error
         self.warnings = explain(entries.warnings, located=True).replace(name, upload.name)
-        stages = [units[self.unit] for units in answers_in(entries).values() if self.unit in units]
+        stages = [units[self.unit] for units in answers_in(entries, self.bloc).values() if self.unit in units]
         if not stages:
             raise forms.ValidationError(_("Tệp không có số liệu nào của đơn vị này."))
         return stages[0] if self.stage == SELF else stages[-1]

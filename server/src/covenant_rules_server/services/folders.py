@@ -27,6 +27,10 @@ WAITING = (
     "Thư mục đã thay đổi. Giao ước cũ vẫn áp dụng cho đến khi Trưởng khối xem và đồng ý ở trang Thiết lập. / "
     "The folder has changed. The old covenant stays in force until the head accepts it on the Set-up page."
 )
+OPEN_ORDER = (
+    "Chưa rõ thứ tự các đợt, nên số liệu được lấy theo đợt {0}; hãy soát lại khi thẩm định. / "
+    "The order of the stages is open, so the figures of {0} were taken; check them in the appraisal."
+)
 NOT_TAKEN = (
     "reports của thư mục không được nhận cho các đơn vị sau; tải tệp lên ở phiếu của đơn vị. / "
     "The folder's reports were not taken for these units; upload the file on the unit's form: {}"
@@ -55,7 +59,10 @@ def take_folder(bloc: cr.Bloc, folder: Path) -> tuple[Year, list[str]]:
             digests["reports"] = known.get("reports", "")  # they are read once the covenant is settled
         elif bloc.reports and known.get("reports") != digests["reports"]:
             entries = cr.read_entries(bloc, folder if folder.is_dir() else folder.parent)
-            if skipped := _take_reports(year, answers_in(entries)):
+            stages = answers_in(entries, bloc)
+            if stages and bloc.deciding_stage is None:
+                notices.append(OPEN_ORDER.format(list(stages)[-1]))
+            if skipped := _take_reports(year, stages):
                 notices.append(NOT_TAKEN.format(", ".join(sorted(skipped))))
                 Actor().log(year, Event.Kind.FOLDER, notices[-1])
         year.folder_digests = digests

@@ -83,8 +83,8 @@ def try_changes(
     return read(accepted), problems
 
 
-def answers_in(entries: cr.Entries) -> dict[str, dict[str, dict[str, Answer]]]:
-    """Return what a file says, by stage, unit and key."""
+def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[str, Answer]]]:
+    """Return what a file says, by stage, unit and key. The self-scores come first, and the deciding stage last."""
     stages: dict[str, dict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for row in entries.figures:
         stages[row["stage"]][row["unit"]][row["measure"]] = Answer(row["value"], row["note"])
@@ -93,7 +93,9 @@ def answers_in(entries: cr.Entries) -> dict[str, dict[str, dict[str, Answer]]]:
         lists[row["stage"], row["unit"], tasks.task_key(row["list"], row["period"])].append(row)
     for (stage, unit, key), rows in lists.items():
         stages[stage][unit][key] = Answer(tasks.dump_tasks(rows))
-    return dict(sorted(stages.items(), key=lambda entry: (entry[0] != SELF, entry[0] == FINAL)))
+    deciding = evolve(bloc, reports=[cr.Report("", stage) for stage in stages]).deciding_stage
+    in_order = sorted(stages, key=lambda stage: (stage != SELF, stage == deciding, stage == FINAL))
+    return {stage: stages[stage] for stage in in_order}
 
 
 def _read_stage(rules: Rules, group: Iterable[Answers], stage: str) -> cr.Bloc:

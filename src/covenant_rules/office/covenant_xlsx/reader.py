@@ -100,7 +100,7 @@ EXACT_POINTS = "W623"
 READY_IN_LINE = "E947"
 STRUCTURED = {
     "with.table", "with.levels", "with", "from", MORE, "names", "periods", "tasks", *LISTED, *NAMES, "ballots",
-    "reports", "quota.of", "posts", "post",
+    "reports", "quota.of", "posts", "post", "corrects",
 }  # fmt: skip
 """The keys whose cells hold lines such as `>= 90: 5`, or YAML in brackets or quotes."""
 

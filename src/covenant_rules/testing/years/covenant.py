@@ -56,7 +56,7 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
         covenant["periods"] = _draw_periods(drawing)
     if drawing.uses("shorthand", 3):
         covenant["scale"] = standard_points(contents, combine)
-        covenant["corrects"] = {"final": "self"}
+        covenant["corrects"] = {"final": "self", "council": "final"}
         covenant |= drawing.source()
     exemptible = [node["id"] for node in nodes_of(covenant) if "not_applicable" in node]
     if exemptible and drawing.uses("posts", 4):

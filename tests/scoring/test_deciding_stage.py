@@ -1,0 +1,88 @@
+"""A correction of `final` decides; links and forms say where it would not count."""
+
+import json
+
+import pytest
+from tests.support.staged_years import write_year
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+
+CORRECTS = {"standing_body": "final"}
+CORRECTED = {"final": 96, "standing_body": 89}
+
+
+def linking(folder, rates, source=None, link=None, corrects=None):
+    """Write a year that takes its second figure from the folder `source` beside it."""
+    write_year(folder, rates, corrects or {}, figures=("rate", "taken"))
+    links = {
+        "sources": {"other": {"path": "../source", **(source or {})}},
+        "figures": {"taken": {"from": "other", "take": "figure", "of": "rate", **(link or {})}},
+    }
+    (folder / "links.yaml").write_text(json.dumps(links), encoding="utf-8")
+    return cr.load(folder)
+
+
+def codes(bloc):
+    return {warning.code for warning in bloc.warnings} & {"W450", "W470", "W471"}
+
+
+@pytest.mark.parametrize(
+    ("source", "total", "warnings"),
+    [({}, 106, {"W470"}), ({"stage": "final"}, 106, set()), ({"stage": "standing_body"}, 99, set())],
+)
+def test_a_link_keeps_final_and_names_the_correction(tmp_path, source, total, warnings):
+    write_year(tmp_path / "source", CORRECTED, CORRECTS)
+    bloc = linking(tmp_path / "year", {"final": 10}, source)
+    assert cr.score(bloc)["an"].total == total
+    assert codes(bloc) == warnings
+    assert cr.verify(cr.record(bloc), sources={"other": tmp_path / "source"}).standings["an"].total == total
+
+
+@pytest.mark.parametrize(("stage", "warnings"), [("final", {"W470"}), (None, set())])
+def test_a_linked_record_is_told_only_if_it_was_corrected(tmp_path, stage, warnings):
+    source = cr.load(write_year(tmp_path / "source", CORRECTED, CORRECTS))
+    linking(tmp_path / "year", {"final": 10})
+    assert codes(cr.load(tmp_path / "year", sources={"other": cr.record(source, stage=stage)})) == warnings
+
+
+@pytest.mark.parametrize(("stages", "total", "warnings"), [(["final"], None, {"W471"}), ([*CORRECTED], 99, set())])
+def test_a_correction_that_loses_a_linked_figure_is_told(tmp_path, stages, total, warnings):
+    write_year(tmp_path / "source", {"final": 10}, {})
+    bloc = linking(tmp_path / "year", CORRECTED, link={"stages": stages}, corrects=CORRECTS)
+    assert cr.score(bloc)["an"].total == total
+    assert codes(bloc) == warnings
+
+
+def test_the_next_year_links_the_correction(tmp_path):
+    year = write_year(tmp_path / "year", CORRECTED, CORRECTS)
+    assert run(["next-year", str(year), "--out", str(tmp_path / "next")]) == 0
+    following = cr.load(tmp_path / "next")
+    assert [source.stage for source in following.sources.values()] == ["standing_body"]
+    assert not codes(following)
+
+
+def test_a_correction_is_compared_with_the_year_before_it(tmp_path):
+    old = cr.load(write_year(tmp_path / "old", {"final": 96}, {}))
+    new = cr.load(write_year(tmp_path / "new", CORRECTED, CORRECTS))
+    impact = cr.compare_editions(old, new)
+    assert (impact.old["an"].total, impact.new["an"].total) == (96, 89)
+
+
+@pytest.mark.parametrize(
+    ("rates", "corrects", "options", "warns"),
+    [
+        ({"final": 96}, {}, "--prefill final --stage appraised", True),
+        ({"final": 96}, {}, "--stage appraised", True),
+        ({"self": 96, "council": 90}, {}, "--prefill self --stage head", True),
+        (CORRECTED, CORRECTS, "--prefill standing_body --stage council", True),
+        ({"final": 96}, CORRECTS, "--prefill final --stage standing_body", False),
+        ({"final": 96}, {}, "--prefill final", False),
+        ({"final": 96}, {}, "--stage half_year", False),
+        ({"self": 96}, {}, "--prefill self --stage head", False),
+    ],
+)
+def test_forms_that_would_not_count_are_told(tmp_path, capsys, rates, corrects, options, warns):
+    year = write_year(tmp_path / "year", rates, corrects)
+    assert run(["form", str(year), "--out", str(tmp_path / "form.xlsx"), *options.split()]) == 0
+    assert ("W542" in capsys.readouterr().err) == warns
