@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
+from functools import partial
 from http import HTTPStatus
 from itertools import chain
 
@@ -17,6 +18,8 @@ from django.utils.encoding import escape_uri_path
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain_error
+from covenant_rules_server.api.large_requests import BusyError, RequestQueue
+from covenant_rules_server.api.stored_answers import Response
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.throttle import PROGRAMS, Throttle
 from covenant_rules_server.views.errors import error_response, is_api
@@ -72,9 +75,34 @@ class RequestLimits(MiddlewareMixin):
             allowed = MEMBERS.allows(request.user.pk) if request.user.is_authenticated else VISITORS.allows(address)
         if allowed:
             return None
-        response = error_response(request, HTTPStatus.TOO_MANY_REQUESTS, _("Quá nhiều yêu cầu; xin đợi một phút."))
-        response["Retry-After"] = "60"
-        return response
+        return _too_many_requests(request)
+
+
+class LargeRequests(MiddlewareMixin):
+    """Passes the requests to the scoring routes through one queue."""
+
+    def __init__(self, get_response: Handler) -> None:
+        super().__init__(get_response)
+        self._queue = RequestQueue()
+
+    def process_view(
+        self, request: HttpRequest, view: Callable[..., Response], args: tuple[object, ...], kwargs: dict[str, object]
+    ) -> Response | None:
+        """Return the answer of a scoring route, or the refusal if there is no room."""
+        if request.method != "POST" or not is_api(request):
+            return None
+        length = str(request.META.get("CONTENT_LENGTH"))
+        body_size = int(length) if length.isdecimal() else 0
+        try:
+            return self._queue.answer(partial(view, request, *args, **kwargs), body_size)
+        except BusyError:
+            return _too_many_requests(request)
+
+
+def _too_many_requests(request: HttpRequest) -> HttpResponse:
+    response = error_response(request, HTTPStatus.TOO_MANY_REQUESTS, _("Quá nhiều yêu cầu; xin đợi một phút."))
+    response["Retry-After"] = "60"
+    return response
 
 
 class ExpectedErrors(MiddlewareMixin):

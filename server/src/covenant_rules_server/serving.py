@@ -15,9 +15,10 @@ from django.conf import settings
 from django.db import connections
 from waitress.channel import HTTPChannel
 from waitress.server import create_server
-from waitress.task import ErrorTask
+from waitress.task import ErrorTask, WSGITask
 from waitress.utilities import RequestEntityTooLarge
 
+from covenant_rules_server.api.large_requests import MAX_LARGE_REQUESTS
 from covenant_rules_server.application import make_application
 from covenant_rules_server.environment import write_secret
 from covenant_rules_server.errors import RefusedError
@@ -29,7 +30,8 @@ from covenant_rules_server.storage.database import open_database
 
 LOOPBACK = "127.0.0.1"
 MAX_CONNECTIONS = 480  # `select` takes 512 sockets on Windows; further browsers wait
-IDLE_SECONDS = 20  # after which a browser's spare connection makes room for them
+IDLE_SECONDS = 20  # after which a browser's spare connection makes room for them, and an unread answer is dropped
+SPARE_THREADS = 3  # for pages and small requests, however many large ones wait
 
 
 class NoticeTask(ErrorTask):
@@ -50,10 +52,29 @@ class NoticeTask(ErrorTask):
         self.write(page)
 
 
-class NoticeChannel(HTTPChannel):
-    """A connection whose errors `NoticeTask` answers."""
+class AnswerTask(WSGITask):
+    """Answers a request without waiting for its reader."""
 
+    def finish(self) -> None:
+        """End a connection that sent requests ahead of a long answer; waitress would hold the thread for them."""
+        super().finish()
+        channel = self.channel
+        if len(channel.requests) > 1 and channel.total_outbufs_len > channel.adj.outbuf_high_watermark:
+            self.close_on_finish = True
+
+
+class NoticeChannel(HTTPChannel):
+    """A connection whose errors `NoticeTask` answers, and which ends if nobody reads it."""
+
+    task_class = AnswerTask
     error_task_class = NoticeTask
+
+    def writable(self) -> bool:
+        """Close an idle connection now. Waitress would wait until it can write, which needs a reader."""
+        if self.will_close and not self.requests:
+            self.handle_close()
+            return False
+        return super().writable()
 
 
 def serve(host: str, port: int, bloc: cr.Bloc | None, folder: Path | None) -> None:
@@ -92,7 +113,7 @@ def _server(listener: socket.socket) -> Any:
     server = create_server(
         make_application(),
         sockets=[listener],
-        threads=8,
+        threads=MAX_LARGE_REQUESTS + SPARE_THREADS,
         max_request_body_size=settings.MAX_REQUEST_SIZE,
         ident=None,
         connection_limit=MAX_CONNECTIONS,

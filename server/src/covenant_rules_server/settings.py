@@ -40,6 +40,7 @@ MIDDLEWARE = [
     "django.contrib.auth.middleware.LoginRequiredMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "covenant_rules_server.middleware.ExpectedErrors",
+    "covenant_rules_server.middleware.LargeRequests",  # last, since it calls the view
 ]
 TEMPLATES = [
     {

@@ -11,6 +11,7 @@ import covenant_rules as cr
 from attrs import frozen
 from django.conf import settings
 
+from covenant_rules_server.api.large_requests import require_turn_if_large
 from covenant_rules_server.api.table_units import units_in
 
 TOO_LARGE = "E577"
@@ -58,6 +59,7 @@ def check_record(record: object) -> None:
 def _check(years: list[YearSize], weight: int) -> None:
     scores = weight * sum(year.scores for year in years)
     if scores <= settings.MAX_SCORES:
+        require_turn_if_large(scores)
         return
     numbers = {"units": sum(year.units for year in years), "scores": scores, "limit": settings.MAX_SCORES}
     values = {name: cr.Text.same(str(number)) for name, number in numbers.items()}

@@ -18,7 +18,7 @@ from covenant_rules_server.api import v1_documents as documents
 Json = dict[str, Any]
 DECIMALS = 6
 CONTENT_TYPE = "application/json; charset=utf-8"
-# Each score takes 600 bytes of an answer, so one with more scores is sent while it is written.
+# Each score takes 600 bytes of an answer, so one with more scores is written piece by piece.
 MAX_SCORES_HELD = 10_000
 SHARED_TEXTS = 4_096
 
