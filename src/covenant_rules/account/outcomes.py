@@ -7,7 +7,6 @@ from fractions import Fraction
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.computed_figures import applications_in
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, in_period, role_of
@@ -54,23 +53,7 @@ class Outcome:
 
 def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:
     """Return the outcomes of the lines in force, each once: an award and its bonus mostly share one."""
-    kept = _kept_outcomes(evidence.bloc)
-    if evidence not in kept:
-        kept.clear()
-    of_unit = kept.setdefault(evidence, {})
-    # Hashing a criterion is slow. The entry holds it, so that no other one can get its `id`.
-    key = (id(criterion), period)
-    if key not in of_unit:
-        of_unit[key] = (criterion, _outcomes(criterion.lines, evidence, period))
-    return list(of_unit[key][1])
-
-
-@once_per_value
-def _kept_outcomes(
-    _bloc: Bloc,
-) -> dict[UnitEvidence, dict[object, tuple[Criterion, list[Outcome]]]]:
-    """Return the outcomes of the latest unit, since a page words each account in two languages."""
-    return {}
+    return _outcomes(criterion.lines, evidence, period)
 
 
 def outcomes_behind(

@@ -64,16 +64,11 @@ class Span:
     def noted(self) -> str:
         """The place as a reader looks it up: the file's own name and the line, cell or path."""
         inner = self.line if self.sheet is None and self.path is None else self.within
-        return f"{_name(self.file)}:{inner}"
+        return f"{PurePath(self.file).name}:{inner}"
 
     def __str__(self) -> str:
         """Return the place as `file:line:column`, as `file:sheet!D14`, or as `covenant: contents[0].points`."""
         return f"{self.file}:{' ' if self.path else ''}{self.within}"
-
-
-@cache
-def _name(file: str) -> str:
-    return PurePath(file).name
 
 
 def column_letters(column: int) -> str:

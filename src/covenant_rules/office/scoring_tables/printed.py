@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from fractions import Fraction
-from functools import lru_cache
 
 from covenant_rules.files.tabular.grid import CellNumber, cell_text
 from covenant_rules.files.tabular.values import parse_points
@@ -49,7 +48,6 @@ def match_points(text: str) -> re.Match[str] | None:
     return None if match and match["range"] and "%" in text else match  # `dưới 80%` is a level
 
 
-@lru_cache(maxsize=1024)
 def parse_figure(figure: str | CellNumber, decimal_mark: str | None = None) -> Fraction | None:
     """Return a number of points, or None where it has two readings or none."""
     try:
