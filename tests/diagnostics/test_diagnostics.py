@@ -6,6 +6,7 @@ not see are written as `\\t` or `<U+200B>`.
 
 from __future__ import annotations
 
+import os
 import re
 import string
 import tomllib
@@ -320,7 +321,7 @@ def visible(character: str) -> str:
 def shown(found: Diagnostic, folder: Path) -> str:
     """Return a diagnostic as a line of `expected`."""
     assert found.span is not None
-    place = str(found.span).removeprefix(f"{folder}/")
+    place = str(found.span).removeprefix(f"{folder}{os.sep}")
     return f"{found.code} {place} {underlined(found)}".rstrip()
 
 
