@@ -113,6 +113,7 @@ def install(tmp_path, monkeypatch):
         importlib.invalidate_caches()
 
     yield add
+    escaped_folder = repr(str(tmp_path))[1:-1]  # as a list shows it, with doubled backslashes on Windows
     for name, module in [*sys.modules.items()]:
-        if str(tmp_path) in str(getattr(module, "__path__", "")):
+        if escaped_folder in str(getattr(module, "__path__", "")):
             del sys.modules[name]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from fractions import Fraction as F
 from pathlib import Path
 
@@ -97,7 +98,7 @@ def test_each_fault_of_the_file_is_at_its_place(tmp_path, demo, old, new, code, 
 def faults(folder, bloc, text):
     with pytest.raises(SpecError) as caught:
         read_scenarios(Path(asked(folder, text)), bloc)
-    return [(found.code, str(found.span).removeprefix(f"{folder}/")) for found in caught.value.diagnostics]
+    return [(found.code, str(found.span).removeprefix(f"{folder}{os.sep}")) for found in caught.value.diagnostics]
 
 
 def test_a_file_that_asks_nothing_is_refused(tmp_path, demo):

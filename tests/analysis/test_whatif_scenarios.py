@@ -252,7 +252,7 @@ def test_periods_are_varied_one_by_one(tmp_path):
             title: {vi: A, en: A}
             points: 30
             criteria: [{id: a1, title: {vi: A1, en: A1}, points: 30, rule: core.graded, with: {step: 1}, from: {given: panel}}]
-        """))
+        """), encoding="utf-8")
     (folder / "registrations.yaml").write_text("covenant: thu\nunits: [{unit: u, title: {vi: U, en: U}}]\n")
     (folder / "reports.csv").write_text("unit,stage,measure,value,note\nu,final,panel@h1,10,\nu,final,panel@h2,20,\n")
     bloc = cr.load(folder, registry=CORE)

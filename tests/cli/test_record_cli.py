@@ -128,7 +128,7 @@ def test_other_files_may_be_named(folder, said):
     Path("other.csv").write_text("unit,measure,value\na,n,2\nb,n,2\n", encoding="utf-8")
     said("record", "bloc", "--out", "R.json", "--reports", "other.csv")
     parts = json.loads(Path("R.json").read_text(encoding="utf-8"))["parts"]
-    assert parts["reports.csv"]["value"] == Path("other.csv").read_text(encoding="utf-8")
+    assert parts["reports.csv"]["value"] == Path("other.csv").read_bytes().decode()
     assert [unit["total"] for unit in parts["results"]["value"]["units"]] == ["9", "9"]
 
 
@@ -432,7 +432,8 @@ def test_keygen_writes_a_private_key_for_its_owner_alone(folder, said):
     code, out, err = said("keygen", "--out", "KEY.pem")
     assert (code, err) == (0, "")
     assert "KEY.pub.pem" in out
-    assert stat.S_IMODE(os.stat("KEY.pem").st_mode) == 0o600
+    if os.name == "posix":  # On Windows a file has the rights of its folder.
+        assert stat.S_IMODE(os.stat("KEY.pem").st_mode) == 0o600
     assert "BEGIN PRIVATE KEY" in Path("KEY.pem").read_text()
     assert "BEGIN PUBLIC KEY" in Path("KEY.pub.pem").read_text()
     before = Path("KEY.pem").read_bytes()

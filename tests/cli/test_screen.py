@@ -119,7 +119,7 @@ def test_the_demo_writes_its_page(tmp_path, capsys):
 def test_a_stop_leaves_the_old_file_whole(tmp_path, monkeypatch):
     """Ctrl-C while a file is written leaves what was there, and nothing beside it."""
     file = tmp_path / "F.html"
-    file.write_text("cũ")
+    file.write_text("cũ", encoding="utf-8")
 
     def stop(_):
         raise KeyboardInterrupt
@@ -128,7 +128,7 @@ def test_a_stop_leaves_the_old_file_whole(tmp_path, monkeypatch):
     with pytest.raises(KeyboardInterrupt):
         write_whole(file, b"new")
     assert [one.name for one in tmp_path.iterdir()] == ["F.html"]
-    assert file.read_text() == "cũ"
+    assert file.read_text(encoding="utf-8") == "cũ"
 
 
 def test_a_stop_is_no_traceback(tmp_path, monkeypatch, capsys):

@@ -233,7 +233,7 @@ def test_csv_rows_that_do_not_fit_their_header_are_told(covenant, tmp_path):
     lines[6] = '"u, ""4""\nof two lines",90,1,1,0'
     lines[7] = ""
     lines[701] = "u699,900,1,1,0"
-    (tmp_path / "in.csv").write_text("\n".join(lines) + "\n", encoding="utf-8")
+    (tmp_path / "in.csv").write_text("\n".join(lines) + "\n", encoding="utf-8", newline="")
     done = cr.batch(covenant, tmp_path / "in.csv", tmp_path / "out.parquet")
     assert [(row["row"], row["code"]) for row in bad_rows(tmp_path / "out.bad.csv")] == [(3, "E504"), (4, "E504"), (700, "E156")]
     assert (done.scored, done.refused) == (896, 3)

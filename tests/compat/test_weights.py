@@ -37,11 +37,11 @@ def bloc_of(folder, points, ranking=EXACT, combine="sum", limits=""):
         criterion = f"{{id: {n}1, {title}, points: 50, {rule}}}"
         lines.append(f"  - {{id: {n}, {title}, points: 50, criteria: [{criterion}]}}")
     folder.mkdir(parents=True, exist_ok=True)
-    (folder / "covenant.yaml").write_text("\n".join(lines) + "\n")
+    (folder / "covenant.yaml").write_text("\n".join(lines) + "\n", encoding="utf-8")
     units = [f"  - {{unit: u{k}, {title}}}" for k in range(len(points))]
-    (folder / "registrations.yaml").write_text("\n".join(["covenant: thu", "units:", *units]) + "\n")
+    (folder / "registrations.yaml").write_text("\n".join(["covenant: thu", "units:", *units]) + "\n", encoding="utf-8")
     rows = [f"u{k},final,m{n},{v}," for k, row in enumerate(points) for n, v in zip(names, row, strict=True)]
-    (folder / "reports.csv").write_text("\n".join(["unit,stage,measure,value,note", *rows]) + "\n")
+    (folder / "reports.csv").write_text("\n".join(["unit,stage,measure,value,note", *rows]) + "\n", encoding="utf-8")
     return cr.load(folder, registry=CORE)
 
 

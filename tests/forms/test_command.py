@@ -30,7 +30,7 @@ def folder(tmp_path, monkeypatch):
 def test_a_form_for_each_unit_into_a_folder(folder, tmp_path, capsys):
     """`--out FOLDER` writes one workbook for each unit and says where; each asks its own unit only."""
     assert run(["form", str(folder), "--out", "mau"]) == 0
-    assert capsys.readouterr().out == "mau/so-noi-vu.xlsx\nmau/so-tai-chinh.xlsx\n"
+    assert capsys.readouterr().out == f"{Path('mau/so-noi-vu.xlsx')}\n{Path('mau/so-tai-chinh.xlsx')}\n"
     book = person.opened((tmp_path / "mau" / "so-tai-chinh.xlsx").read_bytes())
     assert {unit for unit, _ in person.asked(book)} == {"so-tai-chinh"}
     assert book.sheetnames[:3] == ["Nội dung 1", "Nội dung 2", "Trường hợp khác"]

@@ -250,7 +250,7 @@ def test_a_form_of_an_older_edition_is_refused_with_the_difference(folder, tmp_p
     found = older(folder, tmp_path, blank, change)
     (one,) = found.errors
     assert one.code == "E907"
-    assert str(one.span) == f"{tmp_path}/now/filled.xlsx:Nội dung 1!A1"
+    assert str(one.span) == f"{tmp_path / 'now/filled.xlsx'}:Nội dung 1!A1"
     assert one.values["differences"].vi == (
         "ấn bản từ “2026” thành “2026-2”; “2.1 Xếp loại”: Điểm chuẩn từ “6” thành “7”"
     )

@@ -169,7 +169,7 @@ def test_files_are_kept_byte_for_byte(folder, mark):
 def test_awards_are_embedded_when_they_exist(folder):
     """The policies of the year belong to what was decided on."""
     text = "covenant: thu\ncompare: exact\nawards: []\n"
-    (folder / "awards.yaml").write_text(text, encoding="utf-8")
+    (folder / "awards.yaml").write_bytes(text.encode())
     record = make(load(folder, registry=CORE), CORE)
     assert record.parts["awards.yaml"] == text
     assert problems(record, CORE) == ()

@@ -30,7 +30,10 @@ def advice(monkeypatch):
 
 
 def command(text):
-    return shlex.split(re.search("`(.+?)`", text)[1])
+    line = re.search("`(.+?)`", text)[1]
+    if sys.platform == "win32":  # There a backslash escapes nothing.
+        return [word.strip('"') for word in shlex.split(line, posix=False)]
+    return shlex.split(line)
 
 
 def test_from_a_clone(advice):

@@ -62,7 +62,7 @@ def test_a_named_example_says_once_how_to_install_each_sector(without_sectors, c
 
     errors = " ".join(capsys.readouterr().err.split())
     assert sorted(re.findall(r"sector `(\w+)`", errors)) == ["courts", "military", "oversight", "police"]
-    assert sorted(re.findall(r"plugins/covenant-rules-(\w+)", errors)) == ["courts", "military", "oversight", "police"]
+    assert sorted(re.findall(r"plugins[/\\]covenant-rules-(\w+)", errors)) == ["courts", "military", "oversight", "police"]
 
 
 def test_nothing_installs_by_an_unpublished_name():
