@@ -96,6 +96,7 @@ _SILENT = {
     "unranked_because",
     "wording",
     "ready",
+    "themed",
 }  # no points in them
 
 

@@ -364,6 +364,7 @@ class Covenant(AddedFields):
         corrects: for each stage that holds only corrections, the stage that it corrects.
         ready: what the year takes from sectors' ready criteria, conditions and quotas, by id.
         parts: the measures that cannot exceed others.
+        themed: whether it is a themed movement, and not the year of a bloc.
 
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
@@ -393,6 +394,7 @@ class Covenant(AddedFields):
     corrects: Mapping[str, str] = field(factory=FrozenDict, hash=False, kw_only=True)
     ready: Mapping[str, Ready] = field(factory=FrozenDict, hash=False, kw_only=True)
     parts: tuple[PartOf, ...] = field(default=(), eq=False, kw_only=True)
+    themed: bool = field(default=False, kw_only=True)
 
     def __repr__(self) -> str:
         """Return id, edition and size."""

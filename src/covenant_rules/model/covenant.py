@@ -366,7 +366,7 @@ class Content:
 
 
 @frozen(field_transformer=freeze_items)
-class Covenant:
+class Covenant(AddedFields):
     """A whole `covenant.yaml`. `covenant_of` makes one from a list of criteria.
 
     Attributes:
@@ -388,6 +388,7 @@ class Covenant:
         corrects: for each stage that holds only corrections, the stage that it corrects.
         posts: the parts that apply to each post, where people are rated.
         measures: the figures, by id.
+        themed: whether it is a themed movement, which lasts the days of *year* beside the yearly covenants.
 
     >>> from covenant_rules import model as m
     >>> work = m.Content("1", "Hoạt động", 4, [m.Criterion("1.1", "Dự họp", 4, graded=1)])
@@ -414,6 +415,7 @@ class Covenant:
     corrects: dict[str, str] | None = None
     posts: Mapping[str, Items[Id]] | None = None
     measures: dict[str, Measure] | None = None
+    themed: bool = field(default=False, kw_only=True)
 
     __repr__ = brief_repr
 

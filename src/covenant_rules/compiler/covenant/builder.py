@@ -78,6 +78,7 @@ def sheet(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
         computed=FrozenDict(scope.computed),
         tasks=FrozenDict(shape.tasks or {}),
         corrects=FrozenDict(shape.corrects or {}),
+        themed=shape.themed,
         posts=FrozenDict(shape.posts or {}),
         jurors=FrozenDict(scope.jurors),
         ready=FrozenDict(scope.ready),
