@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from fractions import Fraction
 
 from attrs import frozen
@@ -79,27 +79,44 @@ def format_change(
     *,
     is_index: bool = False,
     since: str = "period",
+    amount: Callable[[Fraction], str] | None = None,
 ) -> str:
-    """Return how a figure changed *since* the `period` before, last `year`, or its same `months`."""
+    """Return how a figure changed *since* the `period` before, last `year`, or its same `months`.
+
+    *amount* prints a number with its unit of measure, where *quantity* does not know that.
+    """
     then = say(f"sentences.since_{since}", language)
     if now == before:
         return say("sentences.unchanged", language, then)
     key = "sentences.rose" if now > before else "sentences.fell"
     if is_index:
         return say(key, language, format_share(abs(now - before), before, language), then)
+    if amount is not None:
+        gap = amount(abs(now - before))
+        if before > 0:
+            gap += f" ({format_share(abs(now - before), before, language)})"
+        return f"{say(key, language, gap, then)} ({amount(before)})"
     text = say(key, language, format_gap(now, before, quantity, language), then)
     return f"{text} ({format_figure(before, quantity, language)})"
 
 
 def format_plan(
-    result: Fraction, due: Fraction, pace: Fraction, language: Language, *, is_index: bool = False
+    result: Fraction,
+    due: Fraction,
+    pace: Fraction,
+    language: Language,
+    *,
+    is_index: bool = False,
+    amount: Callable[[Fraction], str] | None = None,
 ) -> str:
     """Return how much of a plan is done; *due* is above zero, and the share *pace* of the whole plan."""
     plan = due / pace
     required = 100 * pace
     done = rounded_beside(100 * result / plan, required)
     text = say("sentences.of_plan", language, format_number(done, language))
-    if not is_index:
+    if amount is not None:
+        text += f" ({amount(plan)})"
+    elif not is_index:
         text += f" ({format_number(plan, language)})"
     if pace != 1:
         name = say("sentences.pace", language)

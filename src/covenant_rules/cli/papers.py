@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+from collections.abc import Iterator
 from contextlib import suppress
 from itertools import cycle
 from pathlib import Path
@@ -27,7 +28,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import ReportError, Span, SpecError, diagnostic, unknown
 from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import is_half_year
+from covenant_rules.text.stages import is_half_year, stage_key
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
@@ -75,10 +76,11 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     """
     import logging  # noqa: PLC0415
 
-    from covenant_rules.office.papers import labelled_papers  # noqa: PLC0415  (help does not wait for Word)
+    from covenant_rules.office.docx.notices import Notices  # noqa: PLC0415
+    from covenant_rules.office.papers import paper_writers  # noqa: PLC0415  (help does not wait for Word)
 
     # The command shows the warnings itself, in its own language.
-    logging.getLogger(labelled_papers.__module__).addHandler(logging.NullHandler())
+    logging.getLogger(paper_writers.__module__).addHandler(logging.NullHandler())
 
     def scored(
         folder: Path, other_reports: Path | None = None, *, after: Standings | None = None
@@ -88,7 +90,12 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         loaded = inspect(files, installed_rules(), doubts=False)
         bloc = ready(loaded, language_of(lang))
         wanted = stage if after is None else _stage_before(bloc, after.stage)
-        standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=period)
+        part = period
+        if others and bloc.covenant.themed:  # it has its own calendar, and may be over at mid-year
+            part = None
+            if wanted and stage_key(wanted) not in map(stage_key, bloc.stages):
+                wanted = None
+        standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=part)
         snapshot.check()
         if not only.startswith("giao"):  # the covenant holds no results
             _warn_of_gaps(standings, folder, language_of(lang))
@@ -96,7 +103,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
 
     years = [scored(path, reports), *map(scored, others)]
     earlier = []
-    for folder, year in zip(previous, cycle(years)):  # a province has one for each of its blocs
+    for folder, year in zip(previous, _compared_years(years, len(previous)), strict=False):
         earlier.append(scored(folder, after=year))
     compared: Standings | list[Standings] | None = earlier or None
     if len(earlier) == 1:
@@ -105,9 +112,11 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     if others:
         for folder, year in zip((path, *others), years, strict=True):
             labels.append(_label(folder, year.bloc, document_language(lang)))
-    files = labelled_papers(
+    notices = Notices()
+    files = paper_writers(
         years if others else years[0],
-        labels,
+        labels=labels,
+        notices=notices,
         office=office if office or others else office_beside(path),
         previous=compared,
         templates=templates,
@@ -121,9 +130,11 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     names.sort(key=lambda name: not (out / name).exists())
     with backing_up(language_of(lang)) as backups:
         for name in tracked(names, "writing"):
-            _write(out / name, files[name], backups, replace=replace)
+            _write(out / name, files[name](), backups, replace=replace)
             # A document is full of cycles, and commands seldom collect. Only new objects are visited.
             gc.collect(0)
+    if warnings := notices.take():
+        show(warnings, language_of(lang))
     return CLEAN
 
 
@@ -147,6 +158,13 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
             template = template_builder.default_template(name, document_language(lang))
             _write(out / f"{name}.docx", template, backups, replace=replace)
     return CLEAN
+
+
+def _compared_years(years: list[Standings], count: int) -> Iterator[Standings]:
+    """Return the year that follows each of *count* earlier ones; a movement needs none."""
+    if count != len(years):
+        years = [year for year in years if not year.covenant.themed] or years
+    return cycle(years)  # a province has one for each of its blocs
 
 
 def _label(folder: Path, bloc: Bloc, language: Language) -> str:

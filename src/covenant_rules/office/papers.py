@@ -16,6 +16,7 @@ from covenant_rules.files.office import Body, OfficeSource, read_office
 from covenant_rules.office.docx.account import write_account
 from covenant_rules.office.docx.covenant import write_covenant
 from covenant_rules.office.docx.minutes import write_minutes
+from covenant_rules.office.docx.notices import Notices
 from covenant_rules.office.docx.proposal import write_proposal
 from covenant_rules.office.docx.report import write_report
 from covenant_rules.office.docx.staff_forms import write_form_01, write_form_02
@@ -47,6 +48,7 @@ def papers(
     previous: Standings | Sequence[Standings | None] | None = None,
     templates: str | PathLike[str] | None = None,
     language: Language = "vi",
+    unpublished: Sequence[str] = (),
 ) -> Mapping[str, bytes]:
     """Return the papers of a year by file name; each is written when it is looked up.
 
@@ -56,9 +58,11 @@ def papers(
         standings: what `score` returned. Those of several covenants give the province's summary and proposal.
         office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
         previous: the standings of the year before, which the report compares with; by default the linked one.
-            For several standings, or for the blocs of a province, give one or None for each, in their order.
+            For several standings, or for the blocs of a province, give one or None for each, in their order;
+            themed movements may be left out.
         templates: a folder of Word templates that replace those of the same name.
         language: `vi` or `en`.
+        unpublished: the names of blocs that have no results yet, which the summary says it lacks.
 
     Raises:
         SpecError: the office cannot be read.
@@ -72,18 +76,32 @@ def papers(
     >>> files["to-trinh.docx"][:2]
     b'PK'
     """
-    return labelled_papers(standings, (), office, previous, templates, language)
+    names = [unpublished] if isinstance(unpublished, str) else list(unpublished)
+    notices = Notices()
+    writers = paper_writers(
+        standings,
+        office=office,
+        previous=previous,
+        templates=templates,
+        language=language,
+        notices=notices,
+        unpublished=names,
+    )
+    return _Papers(writers, notices)
 
 
-def labelled_papers(
+def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command adds)
     standings: Standings | Sequence[Standings],
-    labels: Sequence[str],
+    *,
     office: OfficeSource,
     previous: Standings | Sequence[Standings | None] | None,
     templates: str | PathLike[str] | None,
     language: Language,
-) -> Mapping[str, bytes]:
-    """Return `papers`; blocs whose covenants have the same title are called by their *labels*."""
+    notices: Notices,
+    labels: Sequence[str] = (),
+    unpublished: Sequence[str] = (),
+) -> Writers:
+    """Return what writes each of `papers`; blocs whose covenants have the same title are called by their *labels*."""
     several = list(standings) if isinstance(standings, Sequence) else [standings]
     if not several:
         raise ValueError("`standings` is empty; wanted is what `score` returned")
@@ -96,21 +114,21 @@ def labelled_papers(
         _log_warnings(scored.bloc.warnings)
     issuer = read_office(office, *(scored.bloc for scored in several))
     own_templates = {} if templates is None else read_templates(Path(templates))
-    years = [Year(scored, language, issuer, own_templates) for scored in several]
+    years = [Year(scored, language, issuer, own_templates, notices=notices) for scored in several]
     if labels:
         years = [evolve(year, label=label) for year, label in zip(years, labels, strict=True)]
     years = [_compared(year, earlier) for year in years]
-    first = years[0]
+    first = next((year for year in years if not year.is_movement), years[0])
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
     writers = _year_writers(first, blocs) if isinstance(standings, Standings) else {}
     if not writers or (len(blocs) > 1 and first.body is not Body.STAFF):
         council = evolve(first, office=evolve(issuer, kind=Body.COUNCIL))
-        writers["tong-hop.docx"] = partial(_write_summary, council, years, earlier)
+        writers["tong-hop.docx"] = partial(_write_summary, council, years, earlier, unpublished)
         if not council.is_interim:
             writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
     elif _members(first.standings) or issuer.kind is Body.COUNCIL:
-        writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier)
-    return _Papers(writers)
+        writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, unpublished)
+    return writers
 
 
 def _years_before(
@@ -123,6 +141,8 @@ def _years_before(
     for before in given:
         if before is not None:
             expect(before, Standings, "previous")
+    if len(given) != len(several):
+        several = [scored for scored in several if not scored.covenant.themed] or several
     if len(several) == 1 and not isinstance(previous, Standings):
         several = list(_members(several[0]).values()) or several
     if len(given) != len(several):
@@ -170,8 +190,11 @@ def _log_warnings(warnings: Sequence[Diagnostic]) -> None:
 
     They are logged, not issued by `warnings.warn`, which would stop a program that turns warnings into errors.
     """
-    affecting = [warning for warning in warnings if warning.affects_results]
-    for text in told(affecting, environment_language()):
+    _log([warning for warning in warnings if warning.affects_results])
+
+
+def _log(warnings: Sequence[Diagnostic]) -> None:
+    for text in told(warnings, environment_language()):
         logging.getLogger(__name__).warning("%s", text)
 
 
@@ -228,7 +251,8 @@ def _distinct(blocs: Iterable[Year]) -> list[Year]:
     for labelled in blocs:
         bloc = evolve(labelled, label="") if labelled.label else labelled
         units = frozenset((result.unit, result.title) for result in bloc.standings)
-        key = (bloc.standings.covenant.id, bloc.bloc_name, bloc.years, bloc.is_interim, units)
+        time = (bloc.years, bloc.dates) if bloc.is_movement else bloc.years
+        key = (bloc.standings.covenant.id, bloc.bloc_name, time, bloc.is_interim, units)
         distinct.setdefault(key, (bloc, labelled))
     names = Counter(bloc.bloc_name for bloc, _ in distinct.values())
     return [
@@ -237,28 +261,34 @@ def _distinct(blocs: Iterable[Year]) -> list[Year]:
 
 
 def _members(standings: Standings) -> dict[str, Standings]:
-    """Return the sources from which a province takes its units."""
+    """Return the sources from which a province takes its units. A movement that does so is no province."""
+    if standings.covenant.themed:
+        return {}
     links = standings.bloc.links
     return {name: links.standings[name] for name in links.member_blocs if name in links.standings}
 
 
-def _write_summary(council: Year, years: Sequence[Year], earlier: YearsBefore) -> bytes:
+def _write_summary(
+    council: Year, years: Sequence[Year], earlier: YearsBefore, unpublished: Sequence[str]
+) -> bytes:
     """Return the summary of *years*, in which a province stands for its blocs."""
-    blocs = []
+    covenants = []
     provinces = []
     for year in years:
         members = _members(year.standings)
         stage = year.standings.stage
         if not members:
-            blocs += _blocs(year)
+            covenants.append(year)
         elif is_half_year(stage) and not all(is_half_year(bloc.stage) for bloc in members.values()):
             # Its links take the year's end, so its own awards are not of these months.
             members = {name: _same_months(bloc, stage) or bloc for name, bloc in members.items()}
         else:
             provinces.append(year)
         for name, member in members.items():
-            blocs += _blocs(_compared(evolve(year, standings=member, label=name), earlier))
-    return write_summary(council, _distinct(blocs), _distinct(provinces))
+            covenants.append(_compared(evolve(year, standings=member, label=name), earlier))
+    blocs = _distinct(bloc for year in covenants if not year.is_movement for bloc in _blocs(year))
+    movements = _distinct(year for year in covenants if year.is_movement)
+    return write_summary(council, blocs, _distinct(provinces), movements, unpublished)
 
 
 def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
@@ -282,7 +312,7 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
 def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
     bloc = year.standings.bloc
     # The units of a province signed the covenants of their blocs, and its report is the summary.
-    if year.body is not Body.STAFF and not bloc.links.member_blocs:
+    if year.body is not Body.STAFF and (year.is_movement or not bloc.links.member_blocs):
         if not year.is_partial:
             yield "giao-uoc", write_covenant
         for stage in bloc.stages:
@@ -310,11 +340,14 @@ def _write_earlier_report(stage: str, year: Year) -> bytes:
 class _Papers(Mapping[str, bytes]):
     """Keeps no file: an agency may have ten thousand."""
 
-    def __init__(self, writers: Writers) -> None:
+    def __init__(self, writers: Writers, notices: Notices) -> None:
+        self._notices = notices
         self._writers = writers
 
     def __getitem__(self, name: str) -> bytes:
-        return self._writers[name]()
+        paper = self._writers[name]()
+        _log(self._notices.take())
+        return paper
 
     def __contains__(self, name: object) -> bool:
         return name in self._writers

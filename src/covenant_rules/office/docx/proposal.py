@@ -29,10 +29,13 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
     """
     nominees: dict[str, list[dict[str, object]]] = {}
     undecided = set()
+    is_joint = any(year.standings.bloc is not issuer.standings.bloc for year in blocs)
     for year in blocs or [issuer]:
         described: set[str] = set()
         for rule, given, is_open in _proposed(year):
             title = year.say("blank_award") if rule is None else year.decision_title(rule)
+            if year.is_movement and is_joint:
+                title = f"{title} – {year.title}"
             nominees.setdefault(title, [])
             for who in given:
                 nominees[title].append(
@@ -51,6 +54,7 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
     return issuer.write(
         "to-trinh",
         awards=awards,
+        themed=issuer.is_movement and not is_joint,
         shares=list(share_lines(blocs or [issuer])),
         title="”, “".join(titles),
         **issuer.provenance(blocs or [issuer]),
@@ -88,6 +92,8 @@ def _result(year: Year, unit: str) -> str:
 
 def _scored_in(year: Year, unit: str) -> list[Standings]:
     """Return where a unit was scored; in a province, first its own bloc."""
+    if year.is_movement:
+        return [year.standings]
     links = year.standings.bloc.links
     blocs = [links.standings[name] for name in links.member_blocs if name in links.standings]
     return [
@@ -148,7 +154,7 @@ def _nominee(
             else evolve(year, standings=own, bloc=own[who].card.bloc or "")
         )
         result = _result(home, who)
-        if home is not issuer:
+        if home is not issuer and (home.bloc or not home.is_movement):
             result += year.say("in_bloc", home.bloc_name)
         if own[who].position.tied:
             result += year.say("shared")

@@ -13,8 +13,8 @@ from covenant_rules.office.docx.report_annex import criterion_table, unit_table
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.highlights import Highlights
-from covenant_rules.output.wording.last_year import former_ids
 from covenant_rules.output.wording.overview import MAX_LISTED, Overview
+from covenant_rules.output.wording.predecessors import former_ids
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
 
@@ -79,6 +79,7 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, Any]
     criteria = []
     for headings, criterion in content.outline():
         texts = overview.of_criterion(content, criterion)
+        year.notices.note_means(texts.totals)
         leaders = ""
         if texts.results and criterion.id not in slot_ids:
             cards = highlights.best_first(content, criterion)

@@ -16,20 +16,24 @@ from covenant_rules.text.language import key_for_count, say, word
 
 
 def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
-    """Yield each share, added over the blocs that set the same goal for the same awards."""
-    goals = defaultdict[object, dict[Year, ShareFound]](dict)
+    """Yield each share, added over the blocs that set the same goal for the same awards; a movement's stands alone."""
+    goals = defaultdict[tuple[Year | None, object], dict[Year, ShareFound]](dict)
     for bloc in blocs:
         if not bloc.conclusions:
             continue
         for share in bloc.conclusions.shares:
             # The blocs of one covenant have one share between them.
-            goals[share.rule.non_leaders, frozenset(share.rule.of)][bloc.whole or bloc] = share
-    for shares in goals.values():
+            whole = bloc.whole or bloc
+            movement = whole if bloc.is_movement else None
+            goals[movement, (share.rule.non_leaders, frozenset(share.rule.of))][whole] = share
+    for (movement, _), shares in goals.items():
         if not any(share.whole for share in shares.values()):
             continue
         text = _added(blocs[0], list(shares.values()))
         count = sum(len(by_bloc(year.standings)) for year in shares)
-        if count > 1 or len(blocs) > 1:
+        if movement is not None and len(blocs) > 1:
+            text = f"{movement.title}. {text}"
+        elif count > 1 or len(blocs) > 1:
             key = key_for_count("minutes.over_blocs", Fraction(count))
             text = say(key, blocs[0].language, text, count)
         yield text

@@ -2,25 +2,115 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
+
+from markupsafe import Markup
 
 from covenant_rules.compiled.printed_numbers import format_points, format_share
 from covenant_rules.model.terms import Combine
 from covenant_rules.office.docx.ranking import ranking_values
 from covenant_rules.office.docx.shares import share_lines
-from covenant_rules.office.docx.summary_results import result_values, seats_of
+from covenant_rules.office.docx.summary_results import results_of, seats_of
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.text.stages import stage_name
 
+TEMPLATE = "tong-hop"
+MAX_WORDS = 2000  # outside tables
+TEMPLATE_WORDS = 300  # allowed for what the template itself says
+SECTION_WORDS = 40  # and for what it says of each bloc or movement
+MIN_RESULT_WORDS = 600  # however much the sections of many blocs take
+MOVEMENTS_SHARE = Fraction(1, 3)  # of the words for results
 
-def write_summary(council: Year, blocs: Sequence[Year], provinces: Sequence[Year] = ()) -> bytes:
-    """Return the summary of *blocs* that *council* issues; *provinces* have awards of their own."""
+
+def write_summary(
+    council: Year,
+    blocs: Sequence[Year],
+    provinces: Sequence[Year],
+    movements: Sequence[Year],
+    unpublished: Sequence[str],
+) -> bytes:
+    """Return the summary of *blocs* and *movements* that *council* issues; *provinces* have awards of their own."""
+    if movements and not council.prints(TEMPLATE, "movements"):
+        _, file = council.templates[TEMPLATE]
+        council.notices.note_lost_movements(
+            file, (one.standings.covenant.title for one in movements)
+        )
+        sections = {}
+    else:
+        sections = {movement: _movement(movement) for movement in movements}
+    seats = seats_of(blocs)
+    results = results_of(council, seats)
+    notes = list(results.notes)
+    if unpublished:
+        notes.append(council.say("unpublished", "; ".join(unpublished)))
+    of_movements = {movement: results_of(council, seats_of([movement])) for movement in sections}
+    for movement, section in sections.items():
+        section["sum_notes"] = list(of_movements[movement].notes)
+    values = {
+        "leaders": _leaders(council, blocs, len({seat.key for seat in seats})),
+        "blocs": [_details(bloc) for bloc in blocs],
+        "movements": list(sections.values()),
+        "awards": [line for province in provinces for line in _own_awards(province)],
+        "interim": all(bloc.is_interim for bloc in blocs or movements),
+        "sum_notes": notes,
+        **council.provenance([*blocs, *movements]),
+        **_award_counts(council, blocs),
+    }
+    room = math.inf  # a template without that annex gets all results in its text
+    if council.prints(TEMPLATE, "more_results"):
+        taken = TEMPLATE_WORDS + SECTION_WORDS * (len(blocs) + len(sections)) + _words(values)
+        room = max(MAX_WORDS - taken, MIN_RESULT_WORDS)
+    for_movements = room * MOVEMENTS_SHARE if blocs else room
+    for movement, section in sections.items():
+        section.update(of_movements[movement].values(for_movements / len(sections), movement.title))
+        room -= _words(section["sums"])
+    values.update(results.values(room))
+    # The annex has one heading for each kind of table, and those of movements have captions.
+    for kind in ("more_results", "single_results"):
+        tables = [values[kind], *(section.pop(kind) for section in sections.values())]
+        values[kind] = Markup("<w:p/>").join(one for one in tables if isinstance(one, Markup))
+    return council.write(TEMPLATE, **values)
+
+
+def _words(value: object) -> int:
+    """Return the number of words in the values of a template, without those in tables."""
+    if isinstance(value, dict):
+        return sum(map(_words, value.values()))
+    if isinstance(value, list):
+        return sum(map(_words, value)) + len(value)  # a line begins with a dash
+    if isinstance(value, str) and not isinstance(value, Markup):
+        return len(value.split())
+    return 0
+
+
+def _movement(movement: Year) -> dict[str, object]:
+    """Return the section of a movement, without its results."""
+    collectives = set[str]()
+    people = set[str]()
+    policy = movement.standings.bloc.awards
+    for rule in policy.awards if policy else ():
+        if not rule.elected:
+            proposed = people if rule.to_people else collectives
+            proposed.update(movement.receivers(rule)[0])
+    key = "movement_expects" if movement.is_interim else "movement_proposes"
+    name = movement.standings.covenant.title.in_(movement.language)
+    return {
+        "name": f"{name} ({movement.label})" if movement.label else name,
+        "dates": movement.dates,
+        "unit_count": len(movement.standings),
+        "mid_year": movement.interim_notice,
+        "proposed": movement.say(key, len(collectives), len(people)),
+        "awards": _own_awards(movement),
+    }
+
+
+def _leaders(council: Year, blocs: Sequence[Year], units: int) -> Markup:
     leaders = []
-    details = []
     for number, bloc in enumerate(blocs, 1):
         covenant = bloc.standings.covenant
         name = bloc.bloc_name
@@ -33,21 +123,9 @@ def write_summary(council: Year, blocs: Sequence[Year], provinces: Sequence[Year
             )
             total += f"/{format_points(scale, bloc.language)}"
         leaders.append(Row([str(number), name, str(len(bloc.standings)), names, total]))
-        details.append(_details(bloc))
-    seats = seats_of(blocs)
-    units = len({seat.key for seat in seats})
     leaders.append(Row(["", council.say("sum"), str(units), "", ""], bold=True))
     heads = [council.say(key) for key in ("no", "blocs", "unit_count", "leader", "leader_total")]
-    return council.write(
-        "tong-hop",
-        leaders=table(heads, leaders, [10, 0, 16, 50, 28], "clclr"),
-        blocs=details,
-        awards=[line for province in provinces for line in _own_awards(province)],
-        interim=all(bloc.is_interim for bloc in blocs),
-        **result_values(council, seats),
-        **council.provenance(blocs),
-        **_award_counts(council, blocs),
-    )
+    return table(heads, leaders, [10, 0, 16, 50, 28], "clclr")
 
 
 def _details(bloc: Year) -> dict[str, object]:

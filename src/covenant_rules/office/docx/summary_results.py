@@ -1,4 +1,4 @@
-"""The results of a province: the sums of its blocs, taken over the units of them all."""
+"""The results of a province: those of all units of its blocs, in the text or in the annex."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import Body
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.bloc_sums import Addend, add_up
+from covenant_rules.output.wording.joint_results import JointResult, KeyedBloc, joint_results
 from covenant_rules.output.wording.overview import Overview
+from covenant_rules.output.wording.predecessors import predecessors_of
 from covenant_rules.output.wording.read_reports import lacking_figures
-from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.text.language import say
 from covenant_rules.text.stages import FINAL, HALF_YEAR, is_half_year, stage_name
@@ -48,44 +48,86 @@ def seats_of(blocs: Sequence[Year]) -> list[Seat]:
     return seats
 
 
-def result_values(council: Year, seats: Sequence[Seat]) -> dict[str, object]:
-    """Return the `sums` as sentences, a table of the `single_results`, and the `sum_notes`."""
+@frozen
+class Results:
+    """The results of a year or a movement: those that units have *in_common*, and rows for *single* bodies."""
+
+    council: Year
+    in_common: Sequence[JointResult]
+    single: Sequence[Row]
+    notes: Sequence[str]
+
+    def values(self, max_words: float, caption: str = "") -> dict[str, object]:
+        """Return `sums` of at most *max_words*, and the tables `more_results` and `single_results`."""
+        council = self.council
+        in_text = set()
+        words = 0
+        for result in sorted(self.in_common, key=lambda one: (not one.has_target, -len(one.units))):
+            words += len(result.sentence.split()) + 1  # and its dash
+            if words <= max_words:
+                in_text.add(result)
+        sums = [result.sentence for result in self.in_common if result in in_text]
+        more = [Row([one.title, one.cell]) for one in self.in_common if one not in in_text]
+        if more or self.single:
+            sums.append(council.say("more_in_annex" if sums else "all_in_annex"))
+        heads = [council.say("head_result"), upper_first(say("sentences.result", council.language))]
+        values: dict[str, object] = {"sums": sums, "more_results": "", "single_results": ""}
+        if more:
+            values["more_results"] = table(
+                heads, more, [58, 0], "ll", together=False, caption=caption
+            )
+        if self.single:
+            heads = [council.say("unit"), *heads]
+            values["single_results"] = table(
+                heads, self.single, [34, 48, 0], "lll", together=False, caption=caption
+            )
+        return values
+
+
+def results_of(council: Year, seats: Sequence[Seat]) -> Results:
+    """Return every result of the units in *seats*."""
     language = council.language
     seats = [seat for seat in seats if seat.bloc.body is not Body.STAFF]
-    names = {seat.key: seat.bloc.names[seat.unit] for seat in seats}
-    times = _addends_by_time(seats)
-    sums = []
-    rows = []
-    for (year, stage), addends in times.items():
-        for total in add_up(addends):
-            words = SumWords(total, language, is_mid_year=stage == HALF_YEAR)
-            title = upper_first(words.title)
-            if len(times) > 1:
-                title = f"{title}, {stage_name(stage).in_(language)} {year}".strip()
-            if len(total.addends) > 1:
-                sums.append(council.say("province_sum", title, len(total.addends), words.result))
+    # Half a year is not added to a whole one.
+    times = defaultdict[str, list[Seat]](list)
+    for seat in seats:
+        stage = HALF_YEAR if is_half_year(seat.bloc.standings.stage) else FINAL
+        times[f"{stage_name(stage).in_(language)} {seat.bloc.years}".strip()].append(seat)
+    results = []
+    for time, of_time in times.items():
+        for result in joint_results(_keyed_blocs(of_time)):
+            if len(times) == 1:
+                results.append(result)
             else:
-                rows.append(Row([names[total.addends[0].unit], title, words.result]))
-    results = [seat.bloc.standings[seat.unit] for seat in seats]
-    keys = ("minutes.unit", "papers.head_target", "sentences.result")
-    heads = [upper_first(say(key, language)) for key in keys]
-    return {
-        "sums": sums,
-        "single_results": table(heads, rows, [38, 58, 0], "lll") if rows else "",
-        "sum_notes": [*lacking_figures(results, language), *_namesakes(council, seats)],
-    }
+                sentence = council.say("at_time", time, result.sentence)
+                results.append(evolve(result, sentence=sentence, title=f"{result.title}, {time}"))
+    names = {seat.key: seat.bloc.names[seat.unit] for seat in seats}
+    single: dict[str, list[Row]] = {key: [] for key in names}
+    for result in results:
+        if len(result.units) == 1:
+            (key,) = result.units
+            single[key].append(Row([names[key], result.title, result.cell]))
+    totals = [result.total for result in results if result.total is not None]
+    council.notices.note_means(totals)
+    notes = [council.say("about_means")] if any(total.is_mean for total in totals) else []
+    notes += lacking_figures((seat.bloc.standings[seat.unit] for seat in seats), language)
+    notes += _namesakes(council, seats)
+    in_common = [result for result in results if len(result.units) > 1]
+    return Results(council, in_common, [row for rows in single.values() for row in rows], notes)
 
 
-def _addends_by_time(seats: Sequence[Seat]) -> dict[tuple[str, str], list[Addend]]:
-    """Return the addends by year and months, since half a year is not added to a whole one."""
-    keys = {(seat.bloc, seat.unit): seat.key for seat in seats}
-    times = defaultdict[tuple[str, str], list[Addend]](list)
-    for bloc in dict.fromkeys(seat.bloc for seat in seats):
-        overview = Overview(bloc.standings, bloc.language, bloc.previous)
-        stage = HALF_YEAR if is_half_year(bloc.standings.stage) else FINAL
-        for addend in overview.addends(bloc.standings.covenant.criteria):
-            times[bloc.years, stage].append(evolve(addend, unit=keys[bloc, addend.unit]))
-    return times
+def _keyed_blocs(seats: Sequence[Seat]) -> list[KeyedBloc]:
+    keys = defaultdict[Year, dict[str, str]](dict)
+    for seat in seats:
+        keys[seat.bloc][seat.unit] = seat.key
+    # The blocs of one covenant have one year before between them.
+    years = {bloc.whole or bloc: (bloc.standings, bloc.previous) for bloc in keys}
+    predecessors = dict(zip(years, predecessors_of(list(years.values())), strict=True))
+    blocs: list[KeyedBloc] = []
+    for bloc, of_units in keys.items():
+        own = predecessors[bloc.whole or bloc]
+        blocs.append((Overview(bloc.standings, bloc.language, bloc.previous, own), of_units))
+    return blocs
 
 
 def _figures(seat: Seat) -> Mapping[str, Fraction]:

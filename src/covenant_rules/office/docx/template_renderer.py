@@ -61,6 +61,13 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
     return rezipped(stream.getvalue())
 
 
+def uses_field(template: bytes, name: str, field: str) -> bool:
+    """Say whether the body of *template*, which readers know as *name*, mentions *field* in a tag."""
+    document = _Document(BytesIO(template))
+    read_package(template, name, lambda _: document.init_docx())
+    return re.search(rf"\{{[{{%][^{{}}]*\b{field}\b", _patched(document.get_xml())) is not None
+
+
 class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl has no types
     def patch_xml(self, src_xml: str) -> str:
         return _patched(src_xml)

@@ -18,9 +18,10 @@ from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.model.policy import AwardRule, ClassRule
+from covenant_rules.office.docx.notices import Notices
 from covenant_rules.office.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.office.docx.template_builder import default_template
-from covenant_rules.office.docx.template_renderer import fill_template
+from covenant_rules.office.docx.template_renderer import fill_template, uses_field
 from covenant_rules.output.wording.awards import is_illustrative, receivers, share_remark
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
@@ -29,7 +30,7 @@ from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bl
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, key_for_count, say, word
 from covenant_rules.text.stages import is_half_year, stage_name
-from covenant_rules.wording.methods import Method
+from covenant_rules.wording.methods import Method, span_text
 
 MIN_REPEATS = 3  # cells with the same remark, for a general term to be shorter
 _YEARS = re.compile(r"(?<!\d)(?:19|20)\d\d(?![\d/])")  # not that in the number of a decree
@@ -56,6 +57,18 @@ class Year:
     bloc: str = ""
     whole: Year | None = None
     label: str = ""
+    notices: Notices = field(factory=Notices)
+
+    @property
+    def is_movement(self) -> bool:
+        """Whether this is a themed movement, and no bloc's year."""
+        return self.standings.covenant.themed
+
+    @property
+    def dates(self) -> str:
+        """The days that the covenant lasts, or "" where it names none."""
+        days = self.standings.covenant.year
+        return span_text(days, self.language) if days.first or days.last else ""
 
     @property
     def body(self) -> Body:
@@ -75,8 +88,10 @@ class Year:
 
     @property
     def title(self) -> str:
-        """The title of the covenant, with its year if it does not name that."""
+        """The title of the covenant, with its year if it does not name that; a movement's has its dates."""
         title = self.standings.covenant.title.in_(self.language)
+        if self.is_movement and self.dates:
+            return f"{title} ({self.dates})"
         if not self.years or any(year in self.years for year in _YEARS.findall(title)):
             return title
         return say("terms.title_of_year", self.language, title, self.years)
@@ -345,12 +360,25 @@ class Year:
         """Return the footer of a paper about *blocs*, and the notices of made-up figures and of the half-year."""
         codes = dict.fromkeys(check_code(bloc.standings) for bloc in blocs)
         is_made_up = any(bloc.is_illustrative for bloc in blocs)
-        notices = filter(None, (mid_year_notice(bloc.standings.stage) for bloc in blocs))
+        # A movement that is still running does not make the year's results provisional.
+        deciding = [bloc for bloc in blocs if not bloc.is_movement] or blocs
         return {
-            "mid_year": next((notice.in_(self.language) for notice in notices), ""),
+            "mid_year": next(filter(None, (bloc.interim_notice for bloc in deciding)), ""),
             "illustrative": self.say("made_up") if is_made_up else "",
             "receipt": self.say("computed", self.standings.receipt.engine, ", ".join(codes)),
         }
+
+    @property
+    def interim_notice(self) -> str:
+        """The sentence that calls the results provisional, or ""."""
+        notice = mid_year_notice(self.standings.stage)
+        if notice is None:
+            return ""
+        return self.say("movement_interim") if self.is_movement else notice.in_(self.language)
+
+    def prints(self, template: str, name: str) -> bool:
+        """Say whether a template has the field *name*; an office's own may be older than that field."""
+        return template not in self.templates or uses_field(*self.templates[template], name)
 
     def write(self, template: str, **values: object) -> bytes:
         """Return a paper: its template filled with *values* and those that all papers have."""
@@ -382,6 +410,7 @@ class Year:
             "year": self.years or "………",
             "stage": stage_name(standings.stage).in_(self.language),
             "interim": self.is_interim,
+            "themed": self.is_movement,
             "staff": self.body is Body.STAFF,
             **self.provenance([self]),
             "units": units,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from fractions import Fraction
 
@@ -13,9 +13,10 @@ from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import figure_title
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import at_period
-from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
+from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
 from covenant_rules.text.language import Text
 from covenant_rules.wording.figure_names import bloc_name
 from covenant_rules.wording.indicators import Basis
@@ -38,6 +39,7 @@ class Figure:
     unit: Unit
     folded_title: str
     title: Text = field(eq=False)
+    period: Text | None = field(eq=False)
 
 
 @frozen
@@ -68,6 +70,7 @@ class Addend:
     value: Fraction
     reference: Fraction
     before: Before | None
+    pooling: Pooling
 
 
 @frozen
@@ -76,6 +79,12 @@ class Sum:
 
     subject: Subject
     addends: Sequence[Addend]
+    pooling: Pooling
+
+    @property
+    def is_mean(self) -> bool:
+        """Whether papers give it divided by the number of units."""
+        return self.pooling is not Pooling.SUM and len(self.addends) > 1
 
     @property
     def value(self) -> Fraction:
@@ -96,7 +105,8 @@ class Sum:
         for since, pairs in groups.items():
             value = sum((before.value for _, before in pairs), Fraction(0))
             whole = sum((before.whole for _, before in pairs), Fraction(0))
-            yield Sum(self.subject, [addend for addend, _ in pairs]), Before(value, since, whole)
+            now = Sum(self.subject, [addend for addend, _ in pairs], self.pooling)
+            yield now, Before(value, since, whole)
 
 
 def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
@@ -110,7 +120,8 @@ def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
     for subject, units in subjects.items():
         if subject.against is Against.NOTHING and units.keys() <= planned[subject.figure]:
             continue
-        total = Sum(subject, list(units.values()))
+        pooling = max(addend.pooling for addend in units.values())
+        total = Sum(subject, list(units.values()), pooling)
         if total.value or total.reference or any(before.value for _, before in total.comparisons()):
             yield total
 
@@ -124,7 +135,7 @@ class UnitFigures:
     period: str | None
 
     def addends(self, outcomes: Sequence[Outcome]) -> Iterator[Addend]:
-        """Yield the figures behind *outcomes* that can be added, as far as they are known."""
+        """Yield the figures behind *outcomes* that have a sum or a mean, as far as they are known."""
         earlier = {}
         changes = list(self.last_year.changes(self.unit, outcomes, self.period))
         for change in changes:
@@ -132,10 +143,13 @@ class UnitFigures:
             since = self.last_year.since(change.indicator.reference)
             earlier[change.indicator.result] = Before(change.reference, since)
         for outcome in [*outcomes, *changes]:
-            if outcome.indicator.share is not None:
-                yield from self._of_share(outcome, earlier.get(outcome.indicator.share[0]))
-            else:
-                yield from self._of_amount(outcome, earlier.get(outcome.indicator.result))
+            yield from self.of_outcome(outcome, earlier)
+
+    def of_outcome(self, outcome: Outcome, earlier: Mapping[Node, Before]) -> Iterator[Addend]:
+        """Yield the addends of one outcome, each with its figure among the *earlier* ones."""
+        if outcome.indicator.share is not None:
+            return self._of_share(outcome, earlier.get(outcome.indicator.share[0]))
+        return self._of_amount(outcome, earlier.get(outcome.indicator.result))
 
     def _of_share(self, outcome: Outcome, part_before: Before | None) -> Iterator[Addend]:
         share = outcome.indicator.share
@@ -143,59 +157,63 @@ class UnitFigures:
         part, whole = share
         value = outcome.figures.get(part)
         reference = outcome.figures.get(whole)
-        if value is None or reference is None or not all(map(self._is_additive, share)):
+        of_part = self._pooling(part)
+        of_whole = self._pooling(whole)
+        if value is None or reference is None or of_part is None or of_whole is None:
             return
+        pooling = max(of_part, of_whole)
         if is_of_plan(outcome.indicator):
             subject = Subject(self._figure(part), Against.PLAN)
-            yield Addend(subject, self.unit, value, reference, part_before)
+            yield Addend(subject, self.unit, value, reference, part_before, pooling)
             return
         before = None
         if figures := self.last_year.share(self.unit, share, self.period):
             before = Before(figures[0], self.last_year.since(), whole=figures[1])
         subject = Subject(self._figure(part), Against.WHOLE, self._figure(whole))
-        yield Addend(subject, self.unit, value, reference, before)
+        yield Addend(subject, self.unit, value, reference, before, pooling)
         if part_before is not None:
-            yield Addend(Subject(subject.figure), self.unit, value, Fraction(0), part_before)
+            yield Addend(
+                Subject(subject.figure), self.unit, value, Fraction(0), part_before, pooling
+            )
 
     def _of_amount(self, outcome: Outcome, before: Before | None) -> Iterator[Addend]:
         indicator = outcome.indicator
         measure = indicator.result
-        if outcome.result is None or not self._is_additive(measure):
+        pooling = self._pooling(measure)
+        if outcome.result is None or pooling is None:
             return
         assert isinstance(measure, Symbol)
         figure = self._figure(measure)
         reference, pace = indicator.paced
         if bloc_name(reference, "vi") or indicator.is_index:
             return  # the sum of each unit's copy of a mean, or of a fixed base, is nobody's plan
-        is_amount = self._is_additive(reference) or self._counts_cases(measure)
+        is_amount = self._pooling(reference) is not None or not may_be_rank(
+            self._measures[measure.name]
+        )
         if indicator.basis is None or indicator.basis is Basis.BEFORE:
             is_told = indicator.reference is not None or outcome.line.effect is not Effect.PENALTY
             if is_amount and is_told:
-                yield Addend(Subject(figure), self.unit, outcome.result, Fraction(0), before)
+                yield Addend(
+                    Subject(figure), self.unit, outcome.result, Fraction(0), before, pooling
+                )
         elif outcome.reference is not None and (is_amount or indicator.direction > 0):
             against = Against.PLAN if indicator.direction > 0 else Against.CEILING
             subject = Subject(figure, against, pace=pace)
-            yield Addend(subject, self.unit, outcome.result, outcome.reference, before)
+            yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 
     def _figure(self, measure: Symbol) -> Figure:
         covenant = self.last_year.standings.covenant
         name = at_period(measure.name, self.period)
-        title = Text.each(lambda language: figure_title(covenant, name, language))
-        return Figure(name, measure.quantity.unit, title.vi.casefold(), title)
+        title = Text.each(lambda language: figure_title(covenant, measure.name, language))
+        period = next((one.title for one in covenant.periods if one.id == self.period), None)
+        folded_title = figure_title(covenant, name, "vi").casefold()
+        return Figure(name, measure.quantity.unit, folded_title, title, period)
 
-    def _counts_cases(self, measure: Symbol) -> bool:
-        """Say whether a figure is surely an amount: money may be a price, and a count from one a rank."""
-        if self.last_year.standings.covenant.measures[measure.name].merge == "sum":
-            return True
-        return measure.quantity.unit is Unit.COUNT and not measure.quantity.low
+    @property
+    def _measures(self) -> Mapping[str, Measure]:
+        return self.last_year.standings.covenant.measures
 
-    def _is_additive(self, node: Node | None) -> bool:
-        """Say whether figures of several units can be added; an index on a fixed base cannot."""
-        if not isinstance(node, Symbol):
-            return False
-        measure = self.last_year.standings.covenant.measures.get(node.name)
-        if measure is None or measure.quantity.range.exact is not None:
-            return False
-        if measure.merge is not None:
-            return measure.merge == "sum"
-        return measure.quantity.unit in (Unit.COUNT, Unit.MONEY)
+    def _pooling(self, node: Node | None) -> Pooling | None:
+        if isinstance(node, Symbol) and node.name in self._measures:
+            return pooling_of(self._measures[node.name])
+        return None

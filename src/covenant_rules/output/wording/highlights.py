@@ -15,15 +15,15 @@ from covenant_rules.compiled.printed_numbers import format_figure, format_number
 from covenant_rules.compiled.setting_units import AMOUNTS
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.formula.quantity import POINTS, Unit
-from covenant_rules.formula.units_of_measure import last_brackets, split_unit, states_denomination
+from covenant_rules.formula.units_of_measure import states_denomination
 from covenant_rules.output.wording.overview import (
     MAX_LISTED,
     Overview,
     goals_of,
-    is_yearly_ceiling,
+    is_over_ceiling,
     verdict_of,
 )
-from covenant_rules.output.wording.sum_words import implied_currency
+from covenant_rules.output.wording.sum_words import title_and_unit
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import say
 from covenant_rules.text.stages import is_half_year
@@ -69,10 +69,10 @@ class Highlights:
         return self._say("leaders", names, self._figure(scored[0], criterion))
 
     def targets_met(self) -> str:
-        """Return the sentence that counts the met targets of each unit in a small bloc."""
+        """Return the sentence that counts the met targets of each unit in a small bloc, at the year's end."""
         standings = self.overview.standings
         cards = [result.card for result in standings if result.card.is_classified]
-        if len(cards) > MAX_LISTED:
+        if len(cards) > MAX_LISTED or is_half_year(standings.stage):
             return ""
         counts = []
         for card in cards:
@@ -126,8 +126,7 @@ class Highlights:
             return _Progress.MET
         if is_open:
             return _Progress.OPEN
-        is_lost = any(is_yearly_ceiling(goal) and goal.verdict == -1 for goal in goals)
-        if is_half_year(card.stage) and not is_lost:
+        if is_half_year(card.stage) and not is_over_ceiling(outcomes):
             return _Progress.UNDER_WAY
         return _Progress.MISSED
 
@@ -178,14 +177,12 @@ class Highlights:
             return text
         title = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
         own_title = self._phrases(card).title_of(outcome)
-        _, unit = split_unit(own_title)
-        if quantity.unit is Unit.NUMBER:
-            unit = last_brackets(own_title)
+        _, unit = title_and_unit(own_title, quantity.unit, title, language)
         if unit:
             return f"{text} {unit}"
-        if states_denomination(title):
+        if states_denomination(title) or (quantity.unit is Unit.NUMBER and own_title.endswith(")")):
             return f"{text} ({own_title})"
-        return text + implied_currency(quantity.unit, title, language)
+        return text
 
     def _titled(self, card: Scorecard, slot: Criterion) -> str:
         title = bare_title(card.filled.nodes[slot.id].title.in_(self.overview.language))

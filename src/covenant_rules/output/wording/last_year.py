@@ -14,9 +14,11 @@ from covenant_rules.compiled.baselines import BASELINE_SUFFIX, baselines_of, sam
 from covenant_rules.compiled.printed_numbers import as_decimal, rounded_beside
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.links.meaning import conversion_factor, has_unclear_unit
-from covenant_rules.files.links.succession import pair
 from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.formula.units_of_measure import split_unit
+from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
+from covenant_rules.output.wording.predecessors import Member, Predecessors
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language
@@ -25,28 +27,13 @@ from covenant_rules.wording.conditions import HUNDRED, PERCENT
 from covenant_rules.wording.indicators import PLAN_NAMES, Basis, Indicator
 
 
-def former_ids(standings: Standings, previous: Standings) -> dict[str, str]:
-    """Return the id that each unit has in *previous*; where that year is linked, as the link says."""
-    links = standings.bloc.links
-    titles_before = {result.unit: result.title for result in previous}
-    for source, counterparts in links.counterparts.items():
-        extract = links.extracts[source]
-        if extract.edition == previous.covenant.edition and extract.units == titles_before:
-            return {unit: names[0] for unit, names in counterparts.items() if len(names) == 1}
-    titles = {unit.unit: unit.title for unit in standings.bloc.registrations}
-    return dict(pair(titles, titles_before).pairs)
-
-
 @frozen
 class LastYear:
-    """Finds last year's figures: in the *previous* standings, or among this year's own."""
+    """Finds last year's figures: those of each unit's *predecessors*, or among this year's own."""
 
     standings: Standings
     previous: Standings | None
-
-    @cached_property
-    def _former_ids(self) -> dict[str, str]:
-        return {} if self.previous is None else former_ids(self.standings, self.previous)
+    predecessors: Predecessors
 
     @cached_property
     def _linked(self) -> set[str]:
@@ -62,17 +49,32 @@ class LastYear:
     def _baseline_of(self) -> dict[str, str]:
         return baselines_of(self.standings.covenant)
 
-    def figure(self, unit: str, measure: Symbol, period: str | None) -> Fraction | None:
+    def figure(
+        self, unit: str, measure: Symbol, period: str | None, *, in_rate: bool = False
+    ) -> Fraction | None:
         """Return last year's figure for the same months: as the unit gives it now, or else as it did then."""
         given = self._given(unit, measure)
-        return self._reported_then(unit, measure, period) if given is None else given
+        declared = self.standings.covenant.measures.get(measure.name)
+        if given is not None or declared is None or unit not in self.predecessors:
+            return given
+        formers = self.predecessors[unit]
+        adds_up = pooling_of(declared) is Pooling.SUM and (in_rate or not may_be_rank(declared))
+        if len(formers) > 1 and not adds_up:
+            return None
+        total = Fraction(0)
+        for former in formers:
+            value = self._reported_then(former, declared, period)
+            if value is None:
+                return None
+            total += value
+        return total
 
     def share(
         self, unit: str, share: tuple[Symbol, Symbol], period: str | None
     ) -> tuple[Fraction, Fraction] | None:
         """Return last year's part and whole, if both are known."""
-        part = self.figure(unit, share[0], period)
-        whole = self.figure(unit, share[1], period)
+        part = self.figure(unit, share[0], period, in_rate=True)
+        whole = self.figure(unit, share[1], period, in_rate=True)
         return None if part is None or whole is None else (part, whole)
 
     def _baseline(self, measure: Symbol) -> Symbol | None:
@@ -91,20 +93,22 @@ class LastYear:
         measures = standings.covenant.measures
         return value * conversion_factor(measures[baseline.name].title.vi, measures[measure.name])
 
-    def _reported_then(self, unit: str, measure: Symbol, period: str | None) -> Fraction | None:
-        """Return the figure of an unmerged unit in the previous standings, in this year's unit of measure."""
-        previous = self.previous
-        if previous is None or unit not in self._former_ids:
-            return None
-        declared = previous.covenant.measures.get(measure.name)
+    def _reported_then(
+        self, former: Member, measure: Measure, period: str | None
+    ) -> Fraction | None:
+        """Return the figure of a predecessor, in this year's unit of measure."""
+        previous = former.standings
+        declared = previous.covenant.measures.get(measure.id)
         if declared is None or declared.quantity.unit is not measure.quantity.unit:
             return None
-        if evidence_of(self.standings.bloc, self.standings.stage).registrations[unit].merged_from:
+        titles = {split_unit(one.title.vi)[0].casefold() for one in (declared, measure)}
+        if previous is not self.previous and len(titles) > 1:
+            return None  # another bloc may use the id for something else
+        if has_unclear_unit(declared.title.vi, measure):
             return None
-        factor = _factor(declared, self.standings.covenant.measures.get(measure.name))
-        evidence = evidence_of(previous.bloc, previous.stage).of(self._former_ids[unit])
-        value = evidence.figures.get(at_period(measure.name, period))
-        return None if factor is None or value is None else factor * value
+        evidence = evidence_of(previous.bloc, previous.stage).of(former.unit)
+        value = evidence.figures.get(at_period(measure.id, period))
+        return None if value is None else value * conversion_factor(declared.title.vi, measure)
 
     def since(self, baseline: Node | None = None) -> str:
         """Return the time that *baseline*, or else the previous standings, are of; see `format_change`."""
@@ -235,10 +239,3 @@ def _against(
     now = outcome.figures[figure]
     indicator = Indicator(figure, figure.quantity, Basis.BEFORE, baseline)
     return Outcome(outcome.line, indicator, now, before, {figure: now}, ())
-
-
-def _factor(before: Measure, now: Measure | None) -> Fraction | None:
-    """Return what turns last year's figure into this year's unit of measure; None where that is in doubt."""
-    if now is None or has_unclear_unit(before.title.vi, now):
-        return None
-    return conversion_factor(before.title.vi, now)

@@ -17,8 +17,9 @@ from covenant_rules.compiled.printed_numbers import format_points, printed_point
 from covenant_rules.compiled.setting_units import AMOUNTS
 from covenant_rules.compiled.titles import bare_title, measure_title, states_points
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.bloc_sums import Addend, UnitFigures, add_up
+from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.last_year import LastYear
+from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
 from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
@@ -42,20 +43,28 @@ class CriterionTexts:
     sums: Sequence[str] = ()
     results: Sequence[str] = ()
     has_figures: bool = True  # whether the results say more than the points
+    totals: Sequence[Sum] = ()  # those that it words
 
 
 @frozen
 class Overview:
-    """Sentences about the units of *standings*; *previous* are those of the year before."""
+    """Sentences about the units of *standings*; *previous* are those of the year before.
+
+    A paper about several blocs gives the *predecessors*, since a unit may come from another.
+    """
 
     standings: Standings
     language: Language
     previous: Standings | None = None
+    predecessors: Predecessors | None = None
 
     @cached_property
     def last_year(self) -> LastYear:
         """The figures with which this year's are compared."""
-        return LastYear(self.standings, self.previous)
+        predecessors = self.predecessors
+        if predecessors is None:
+            (predecessors,) = predecessors_of([(self.standings, self.previous)])
+        return LastYear(self.standings, self.previous, predecessors)
 
     def of_content(self, content: Content) -> str:
         """Return how many units reached the standard points, and the points of each."""
@@ -102,7 +111,9 @@ class Overview:
             if not criterion.points:  # only the few that gained or lost are named
                 return CriterionTexts(" ".join([*sentences, *points]))
             return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
-        sums = [] if criterion.slot is not None else list(self._sums(criterion))
+        totals = [] if criterion.slot is not None else self._sums(criterion)
+        heading = bare_title(criterion.title.in_(self.language))
+        sums = [self.sum_words(total).sentence(heading) for total in totals]
         if not self.standings.covenant.periods:
             sentences += sums
             sums = []
@@ -115,7 +126,7 @@ class Overview:
         if len(reporting) > MAX_LISTED:
             results.insert(0, self._say("highest_follow", HIGHEST_LISTED))
         has_figures = bool(self.standings.covenant.periods) or not _is_mark(criterion)
-        return CriterionTexts(" ".join(sentences), sums, results, has_figures)
+        return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
 
     def of_targets(self, content: Content, slots: Sequence[Criterion]) -> dict[str, list[str]]:
         """Return the results of each unit in the *slots* of a content, in the order of rank."""
@@ -169,6 +180,11 @@ class Overview:
         """Say whether a unit surely has the standard points."""
         low = self._comparable(card, node).low
         return low is not None and low >= node.points
+
+    def misses(self, card: Scorecard, node: Content | Criterion) -> bool:
+        """Say whether a unit surely lacks the standard points."""
+        high = self._comparable(card, node).high
+        return high is not None and high < node.points
 
     def _portion(self, card: Scorecard, node: Content | Criterion) -> Fraction:
         return standards_of(self.evidence(card.unit))[node.id].portion
@@ -304,7 +320,7 @@ class Overview:
         points = [self._comparable(card, node) for card in cards]
         if node.points:
             reached = sum(self.reaches(card, node) for card in cards)
-            missed = sum(earned.high is not None and earned.high < node.points for earned in points)
+            missed = sum(self.misses(card, node) for card in cards)
             undecided = len(cards) - reached - missed
             sentence = self._say(
                 "at_standard" if reached else "none_at_standard",
@@ -341,22 +357,29 @@ class Overview:
         """Yield how many met their targets, unless some unit is scored by something else."""
         if not _all_have_goals(units):
             return
+        yield from self.how_many_met(units)
+        undecided = sum(verdict_of(outcomes) is None for outcomes in units)
+        if undecided and not self._are_late(undecided, cards):
+            yield self._say("undecided", undecided, len(units))
+
+    def how_many_met(self, units: Sequence[Sequence[Outcome]]) -> Iterator[str]:
+        """Yield how many *units*, each given by its outcomes, met a target; nothing if it is too early."""
         verdicts = [verdict_of(outcomes) for outcomes in units]
         exceeded = verdicts.count(1)
         met = exceeded + verdicts.count(0)
         # Nobody is expected to meet the target of a year in six months.
-        is_too_early = not met and is_half_year(self.standings.stage)
+        is_too_early = (
+            not met and is_half_year(self.standings.stage) and not any(map(is_over_ceiling, units))
+        )
         if verdicts.count(None) < len(units) and not is_too_early:
             key = "met" if met else "none_met"
             if any(map(self.is_under_ceiling_so_far, units)):
-                key = "within_so_far"
+                key = "within_movement" if self.standings.covenant.themed else "within_so_far"
             elif exceeded:
                 key = "all_exceeded" if exceeded == met else "exceeded"
             yield self._say(key, met, len(units), exceeded)
             if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
                 yield self._say("in_every_period")
-        if None in verdicts and not self._are_late(verdicts.count(None), cards):
-            yield self._say("undecided", verdicts.count(None), len(units))
 
     def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
         """Yield what the ranked units give to the sums of *criteria*, period by period."""
@@ -386,12 +409,12 @@ class Overview:
             if self.applies(card, criterion) and not card.contents[content.id].stated
         ]
 
-    def _sums(self, criterion: Criterion) -> Iterator[str]:
-        heading = bare_title(criterion.title.in_(self.language))
-        is_mid_year = is_half_year(self.standings.stage)
-        for total in add_up(self.addends([criterion])):
-            if len(total.addends) > 1:
-                yield SumWords(total, self.language, is_mid_year).sentence(heading)
+    def _sums(self, criterion: Criterion) -> list[Sum]:
+        return [total for total in add_up(self.addends([criterion])) if len(total.addends) > 1]
+
+    def sum_words(self, total: Sum) -> SumWords:
+        """Return the words for a sum of these months."""
+        return SumWords(total, self.language, is_half_year(self.standings.stage))
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
         """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
@@ -442,6 +465,11 @@ def is_yearly_ceiling(goal: Outcome) -> bool:
     indicator = goal.indicator
     _, pace = indicator.paced
     return indicator.direction < 0 and indicator.quantity.unit in AMOUNTS and pace == 1
+
+
+def is_over_ceiling(outcomes: Sequence[Outcome]) -> bool:
+    """Say whether a target is lost, whatever the rest of the year brings."""
+    return any(is_yearly_ceiling(goal) and goal.verdict == -1 for goal in goals_of(outcomes))
 
 
 def _is_mark(criterion: Criterion) -> bool:

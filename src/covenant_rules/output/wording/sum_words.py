@@ -1,31 +1,52 @@
-"""A sum in words: how many units it covers, and how it stands to its plan and to last year."""
+"""A sum or a mean in words: how many units it covers, and how it stands to its plan and to last year."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from fractions import Fraction
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.account.phrases import format_change, format_plan
-from covenant_rules.compiled.printed_numbers import format_number, format_share, rounded_beside
-from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.units_of_measure import states_denomination
-from covenant_rules.output.wording.bloc_sums import Against, Sum
+from covenant_rules.compiled.printed_numbers import (
+    format_figure,
+    format_number,
+    format_share,
+    rounded_beside,
+)
+from covenant_rules.compiled.titles import upper_first
+from covenant_rules.formula.quantity import BARE, Quantity, Unit
+from covenant_rules.formula.units_of_measure import last_brackets, split_unit, states_denomination
+from covenant_rules.output.wording.bloc_sums import Against, Figure, Sum
 from covenant_rules.output.wording.last_year import format_rate_change
-from covenant_rules.text.language import Language, say
+from covenant_rules.text.language import Language, key_for_count, say
+
+MAX_UNIT_WORDS = 3  # longer brackets hold a remark
 
 
-def implied_currency(unit: Unit, title: str, language: Language) -> str:
-    """Return what follows money whose *title* states no unit: forms ask for it in đồng."""
-    if unit is Unit.MONEY and not states_denomination(title):
-        return f" {Quantity(unit).name.in_(language)}"
-    return ""
+def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) -> tuple[str, str]:
+    """Return a figure's *title* without its unit of measure, and the unit that follows its numbers.
+
+    >>> title_and_unit("Forest (ha)", Unit.NUMBER, "Rừng (ha)", "en")
+    ('Forest', 'ha')
+    """
+    if kind not in (*BARE, Unit.COUNT):  # its numbers are printed with their unit anyway
+        return split_unit(title)[0], ""
+    bare, unit = split_unit(title)
+    if unit:
+        return bare, unit
+    unit = last_brackets(title)
+    is_remark = unit.isupper() or len(unit.split()) > MAX_UNIT_WORDS
+    if unit and (states_denomination(unit) or (kind is Unit.NUMBER and not is_remark)):
+        return title[: title.rindex(unit)].rstrip("([ "), unit
+    if kind is Unit.MONEY and not states_denomination(vietnamese):
+        return title, Quantity(kind).name.in_(language)  # forms ask for it in đồng
+    return title, ""
 
 
 @frozen
 class SumWords:
-    """Words one sum."""
+    """Words one sum, or the mean that stands for it."""
 
     total: Sum
     language: Language
@@ -33,37 +54,83 @@ class SumWords:
 
     @property
     def title(self) -> str:
-        """What was added, as it stands inside a sentence."""
-        subject = self.total.subject
-        if subject.whole is None or self.total.reference <= 0:
-            return subject.figure.title.in_(self.language)
-        return say("sentences.part_of", self.language, subject.figure.title, subject.whole.title)
+        """The figure, as it stands inside a sentence."""
+        figure = self.total.subject.figure
+        title, _ = self._split(figure)
+        return title if figure.period is None else f"{title} ({figure.period.in_(self.language)})"
 
     @property
-    def result(self) -> str:
-        """The sum with all its comparisons."""
-        return "; ".join([self._value(self.total) + self._goal(), *self._changes()])
+    def cell(self) -> str:
+        """The sentence without the figure's title."""
+        count = len(self.total.addends)
+        return say(f"overview.bare_{self._kind}", self.language, count, self._result)
+
+    def under(self, heading: str) -> str:
+        """Return the result of a single unit, with its title unless that is the *heading*."""
+        if self._repeats(heading):
+            return f"{self._result}."
+        return say("overview.came_to", self.language, upper_first(self.title), self._result)
 
     def sentence(self, heading: str) -> str:
         """Return the sentence of a report, which does not repeat the *heading* above it."""
         count = len(self.total.addends)
-        if self.title.lower() == heading.lower():
-            return say("overview.bare_sum", self.language, count, self.result)
-        return say("overview.sum", self.language, count, self.title, self.result)
+        if self._repeats(heading):
+            return self.cell
+        return say(f"overview.{self._kind}", self.language, count, self.title, self._result)
 
-    def _value(self, total: Sum) -> str:
-        language = self.language
-        text = format_number(total.value, language)
-        if total.subject.against is Against.WHOLE and total.reference > 0:
-            counts = f"{text}/{format_number(total.reference, language)}{self._currency}"
-            share = format_share(total.value, total.reference, language)
-            return say("sentences.equals", language, counts, share)
-        return text + self._currency
+    def of_units(self) -> str:
+        """Return the sentence of a summary, which begins with the figure."""
+        count = len(self.total.addends)
+        key = key_for_count(f"overview.{self._kind}_of_units", Fraction(count))
+        return say(key, self.language, upper_first(self.title), count, self._result)
 
     @property
-    def _currency(self) -> str:
+    def _kind(self) -> str:
+        return "mean" if self.total.is_mean else "sum"
+
+    @property
+    def _result(self) -> str:
+        return "; ".join([self.value() + self._goal(), *self._changes()])
+
+    def _repeats(self, heading: str) -> bool:
         figure = self.total.subject.figure
-        return implied_currency(figure.unit, figure.title.vi, self.language)
+        if figure.period is None and heading.lower() == figure.title.in_(self.language).lower():
+            return True
+        return heading.lower() == self.title.lower()
+
+    def _split(self, figure: Figure) -> tuple[str, str]:
+        title = figure.title
+        return title_and_unit(title.in_(self.language), figure.unit, title.vi, self.language)
+
+    def _printed(self, added: Fraction) -> Fraction:
+        """Return a sum itself, or its mean, which rounding keeps apart from the figure and its plan."""
+        total = self.total
+        if not total.is_mean:
+            return added
+        count = len(total.addends)
+        others = {Fraction(0), total.value, total.reference} - {added}
+        return rounded_beside(added / count, *((added + other) / (2 * count) for other in others))
+
+    def amount(self, added: Fraction, figure: Figure | None = None) -> str:
+        """Return a sum over these units, or its mean, with the unit of measure."""
+        figure = figure or self.total.subject.figure
+        number = format_figure(self._printed(added), Quantity(figure.unit), self.language)
+        return f"{number} {self._split(figure)[1]}".strip()
+
+    def value(self) -> str:
+        """Return this year's amount or rate, without comparisons."""
+        language = self.language
+        total = self.total
+        whole = total.subject.whole
+        part = self.amount(total.value)
+        if whole is None or total.reference <= 0:
+            return part
+        whole_title, whole_unit = self._split(whole)
+        if whole_unit == self._split(total.subject.figure)[1]:
+            part = format_number(self._printed(total.value), language)
+        share = format_share(total.value, total.reference, language)
+        counts = f"{part}/{self.amount(total.reference, whole)}"
+        return say("overview.rate", language, counts, share, whole_title)
 
     def _goal(self) -> str:
         language = self.language
@@ -71,7 +138,7 @@ class SumWords:
         subject = total.subject
         if subject.against is Against.WHOLE or total.reference <= 0:
             return ""
-        reference = format_number(total.reference, language)
+        reference = self.amount(total.reference)
         if subject.against is Against.CEILING:
             # Less than such a goal is no shortfall, so the two sums only stand side by side.
             return say("overview.with_ceiling", language, "", reference)
@@ -80,15 +147,22 @@ class SumWords:
             done = rounded_beside(100 * total.value / total.reference, Fraction(100))
             text = say("sentences.of_plan", language, format_number(done, language))
             return f", {text} ({reference})"
-        return f", {format_plan(total.value, total.reference, subject.pace, language)}"
+        plan = format_plan(total.value, total.reference, subject.pace, language, amount=self.amount)
+        return f", {plan}"
 
     def _changes(self) -> Iterator[str]:
         language = self.language
         for now, before in self.total.comparisons():
+            compared = evolve(self, total=now)
             if now.subject.against is not Against.WHOLE:
                 quantity = Quantity(now.subject.figure.unit)
                 text = format_change(
-                    now.value, before.value, quantity, language, since=before.since
+                    now.value,
+                    before.value,
+                    quantity,
+                    language,
+                    since=before.since,
+                    amount=compared.amount,
                 )
             elif now.reference > 0 and before.whole > 0:
                 rate = 100 * now.value / now.reference
@@ -97,5 +171,6 @@ class SumWords:
             else:
                 continue
             if len(now.addends) < len(self.total.addends):
-                text = say("overview.last_year", language, len(now.addends), self._value(now), text)
+                key = "overview.mean_last_year" if now.is_mean else "overview.last_year"
+                text = say(key, language, len(now.addends), compared.value(), text)
             yield text

@@ -1,0 +1,221 @@
+"""Every target of several blocs, each with its sum, its mean or the number of units that met it."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from attrs import evolve, frozen
+
+from covenant_rules.account.outcomes import Outcome
+from covenant_rules.account.phrases import figure_title, lower_first
+from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.compiled.titles import bare_title, upper_first
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
+from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
+from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.text.language import say
+from covenant_rules.text.stages import is_half_year
+
+# A bloc, and for each of its units a key that is the same in every bloc in which the unit sits.
+KeyedBloc = tuple[Overview, Mapping[str, str]]
+
+
+@frozen(eq=False)
+class JointResult:
+    """A result of *units*: as a *sentence*, and as the *title* and the *cell* of a table's row."""
+
+    units: Sequence[str]
+    sentence: str
+    title: str
+    cell: str
+    has_target: bool
+    position: int
+    total: Sum | None = None
+
+
+@frozen(eq=False)
+class _Entry:
+    """The *outcomes* that decide a criterion for the unit *key*."""
+
+    key: str
+    overview: Overview
+    card: Scorecard
+    criterion: Criterion
+    outcomes: Sequence[Outcome]
+    position: int
+
+    @property
+    def title(self) -> str:
+        title = self.card.filled.nodes[self.criterion.id].title
+        return bare_title(title.in_(self.overview.language))
+
+    @property
+    def figures(self) -> str:
+        names = (figure.name for outcome in self.outcomes for figure in outcome.figures)
+        titles = {figure_title(self.card.filled, name, self.overview.language) for name in names}
+        return ", ".join(sorted(titles))
+
+    @property
+    def has_goal(self) -> bool:
+        return self.outcomes[0].has_goal
+
+    @property
+    def subjects(self) -> list[Subject]:
+        """The sums to which it gives a figure of the whole year."""
+        if self.card.filled.periods:
+            return []
+        figures = UnitFigures(self.overview.last_year, self.card.unit, None)
+        return [addend.subject for one in self.outcomes for addend in figures.of_outcome(one, {})]
+
+    @property
+    def verdict(self) -> int | None:
+        """That of `verdict_of`; a criterion without a target is met at its standard points."""
+        if self.has_goal:
+            return verdict_of(self.outcomes)
+        if self.overview.reaches(self.card, self.criterion):
+            return 0
+        return -1 if self.overview.misses(self.card, self.criterion) else None
+
+
+def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
+    """Return the results of *blocs*, which are of the same months, in the order of their covenants."""
+    addends = [
+        evolve(addend, unit=keys[addend.unit])
+        for overview, keys in blocs
+        for addend in overview.addends(overview.standings.covenant.criteria)
+    ]
+    sums = {total.subject: total for total in add_up(addends)}
+    targets = _targets(blocs)
+    titles = Counter(entries[0].title for entries in targets)
+    beside_sum = defaultdict[Subject, dict[str, _Entry]](dict)
+    positions: dict[str, int] = {}
+    told_in_full = set()
+    results = []
+    for entries in targets:
+        first = entries[0]
+        for outcome in first.outcomes:
+            for figure in outcome.figures:
+                positions.setdefault(figure.name, first.position)
+        units = {entry.key: entry for entry in entries}
+        subject = _only_subject(entries)
+        if subject is not None and subject in sums and beside_sum[subject].keys().isdisjoint(units):
+            beside_sum[subject] |= units
+            continue
+        results.append(_counted(entries, is_ambiguous=titles[first.title] > 1))
+        if len(entries) == 1:
+            told_in_full.update(first.subjects)
+    last = max(positions.values(), default=0)
+    for subject, total in sums.items():
+        entries = list(beside_sum[subject].values())
+        says_more = entries or len(total.addends) > 1 or any(total.comparisons())
+        if says_more or subject not in told_in_full:
+            position = positions.get(subject.figure.name.partition("@")[0], last)
+            results.append(_summed(blocs[0][0], total, entries, position))
+    return sorted(results, key=lambda result: result.position)
+
+
+def _targets(blocs: Sequence[KeyedBloc]) -> list[list[_Entry]]:
+    """Return the entries of each target. Units share one if its title and its figures are the same."""
+    targets = defaultdict[object, dict[str, _Entry]](dict)
+    for overview, keys in blocs:
+        repeats = Counter[object]()  # a unit may have two targets that read alike
+        for entry in _entries(overview, keys):
+            name = (entry.title.casefold(), entry.figures.casefold(), entry.has_goal)
+            repeats[entry.key, name] += 1
+            targets[name, repeats[entry.key, name]].setdefault(entry.key, entry)
+    return [list(entries.values()) for entries in targets.values()]
+
+
+def _entries(overview: Overview, keys: Mapping[str, str]) -> Iterator[_Entry]:
+    contents = overview.standings.covenant.contents
+    criteria = [(content, criterion) for content in contents for criterion in content.criteria]
+    for position, (content, criterion) in enumerate(criteria):
+        for card in overview.scored_in(content, criterion):
+            outcomes = overview.outcomes(card, criterion)
+            if card.status is not Status.EXCLUDED and _is_result(criterion, outcomes):
+                deciding = goals_of(outcomes) or outcomes
+                yield _Entry(keys[card.unit], overview, card, criterion, deciding, position)
+
+
+def _is_result(criterion: Criterion, outcomes: Sequence[Outcome]) -> bool:
+    """Say whether there is something to meet; a mark by judgement, a bonus or a penalty alone is not."""
+    if goals_of(outcomes) or criterion.slot is not None:
+        return bool(outcomes)
+    has_figures = any(one.indicator.quantity.unit is not Unit.POINTS for one in outcomes)
+    return has_figures and bool(criterion.points)
+
+
+def _only_subject(entries: Sequence[_Entry]) -> Subject | None:
+    """Return the one sum that tells the whole of a target, if there is one."""
+    if any(len(entry.outcomes) > 1 for entry in entries):
+        return None
+    subjects = {subject for entry in entries for subject in entry.subjects}
+    return subjects.pop() if len(subjects) == 1 else None
+
+
+def _summed(
+    overview: Overview, total: Sum, entries: Sequence[_Entry], position: int
+) -> JointResult:
+    words = overview.sum_words(total)
+    units = {addend.unit for addend in total.addends} | {entry.key for entry in entries}
+    goals = [entry for entry in entries if entry.has_goal]
+    title = upper_first(words.title)
+    cell = words.cell if len(units) > 1 else words.under(title)
+    counts = []
+    if len(units) > 1:
+        counts = list(_counts(goals)) if goals else []
+    elif entries:
+        title = entries[0].title
+        cell = words.under(title)
+        counts = list(_own_verdict(entries[0]))
+    return JointResult(
+        units=sorted(units),
+        sentence=" ".join([words.of_units(), *counts]),
+        title=title,
+        cell=" ".join([cell, *counts]),
+        has_target=bool(goals),
+        position=position,
+        total=total,
+    )
+
+
+def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
+    first = entries[0]
+    language = first.overview.language
+    title = upper_first(first.title)
+    if len(entries) == 1:
+        cell = upper_first(first.overview.result(first.card, first.criterion)) + "."
+    else:
+        cell = " ".join(_counts(entries)) or say("overview.under_way", language, len(entries))
+        if is_ambiguous and first.figures.casefold() != title.casefold():
+            title = f"{title} ({first.figures})"
+    return JointResult(
+        units=[entry.key for entry in entries],
+        sentence=say("overview.counted", language, title, lower_first(cell)),
+        title=title,
+        cell=cell,
+        has_target=first.has_goal,
+        position=first.position,
+    )
+
+
+def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
+    """Yield how many units met a target, and how many lack the figures."""
+    overview = entries[0].overview
+    verdicts = [entry.verdict for entry in entries]
+    undecided = verdicts.count(None)
+    if entries[0].has_goal:
+        yield from overview.how_many_met([entry.outcomes for entry in entries])
+    elif undecided < len(entries):
+        yield say("overview.at_any_standard", overview.language, verdicts.count(0), len(entries))
+    if undecided:
+        yield say("overview.undecided", overview.language, undecided, len(entries))
+
+
+def _own_verdict(entry: _Entry) -> Iterator[str]:
+    """Yield whether a single body met its target, once the year is over."""
+    if entry.has_goal and entry.verdict is not None and not is_half_year(entry.card.stage):
+        key = "overview.body_missed" if entry.verdict < 0 else "overview.body_met"
+        yield say(key, entry.overview.language)

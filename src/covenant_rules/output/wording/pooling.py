@@ -1,0 +1,39 @@
+"""The one rule by which papers put the figures of several units together."""
+
+from __future__ import annotations
+
+from enum import IntEnum, auto
+
+from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit
+from covenant_rules.formula.units_of_measure import last_brackets
+
+_NO_AMOUNTS = (Unit.PERCENT, Unit.PERCENTAGE_POINT, Unit.POINTS, *IN_WORDS)
+
+
+class Pooling(IntEnum):
+    """How figures are put together. Where covenants disagree, the last of these holds."""
+
+    MEAN_BY_DEFAULT = auto()
+    SUM = auto()
+    MEAN = auto()
+
+
+def pooling_of(measure: Measure) -> Pooling | None:
+    """Return how the figures of *measure* are put together; None if they have neither sum nor mean."""
+    quantity = measure.quantity
+    if quantity.range.exact is not None:  # the fixed base of an index
+        return None
+    if measure.merge == "sum":
+        return Pooling.SUM
+    if quantity.unit in _NO_AMOUNTS or last_brackets(measure.title.vi) in ("%", "‰"):
+        return None
+    if measure.merge is not None:
+        return Pooling.MEAN
+    # Money may be revenue or income per head, and a mean is true of both.
+    return Pooling.SUM if quantity.unit is Unit.COUNT else Pooling.MEAN_BY_DEFAULT
+
+
+def may_be_rank(measure: Measure) -> bool:
+    """Say whether *measure* is a count that cannot be zero, and does not say that it adds up."""
+    quantity = measure.quantity
+    return quantity.unit is Unit.COUNT and bool(quantity.low) and measure.merge is None
