@@ -100,7 +100,7 @@ def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
         bloc = standings.bloc
         members = {name: bloc.sources[name] for name in bloc.links.member_blocs}
         standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings=members)))
-    if standings.bloc.links.member_blocs:
+    if standings.bloc.links.member_blocs and not standings.covenant.themed:
         of_blocs = blocs_year_before(request.user, round_.year, snapshot.rules)
         return cr.papers(standings, office=office, previous=of_blocs, language=language())
     return cr.papers(standings, office=office, previous=previous, language=language())

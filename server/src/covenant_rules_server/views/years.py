@@ -23,9 +23,9 @@ from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import Status, late_units, progress_of_all
 from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.rounds_due import due_round
-from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR, verified_year_before
+from covenant_rules_server.state.summary import summary_parts
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
 from covenant_rules_server.views.next_steps import Prompt, prompt_for
@@ -78,16 +78,15 @@ def board(request: Request) -> HttpResponseBase:
     under_way = Year.objects.filter(rounds__signature__isnull=False).values_list("edition", flat=True).first()
     edition = request.GET.get("edition") or under_way or next(iter(editions), "")
     rows = [_bloc_row(Access.of(request.user, year), year) for year in Year.objects.filter(edition=edition)]
-    published = {kind: _publications(rows, kind) for kind in (Round.Kind.MIDYEAR, Round.Kind.FINAL)}
     if "paper" in request.GET:
         kind = Round.Kind.MIDYEAR if request.GET["paper"] == Round.Kind.MIDYEAR else Round.Kind.FINAL
-        return _summary_paper(request, published[kind])
+        return _summary_paper(request, edition, kind)
     context = {
         "rows": rows,
         "edition": edition,
         "editions": editions,
-        "midyear": published[Round.Kind.MIDYEAR],
-        "final": published[Round.Kind.FINAL],
+        "midyear": _publications(rows, Round.Kind.MIDYEAR),
+        "final": _publications(rows, Round.Kind.FINAL),
         "totals": _totals(rows),
         "statuses": list(reversed(Status)),
     }
@@ -141,14 +140,13 @@ def _publications(rows: list[BlocRow], kind: str) -> list[Publication]:
     return [publication for publication in latest if publication]
 
 
-def _summary_paper(request: Request, publications: list[Publication]) -> FileResponse:
-    if not publications:
+def _summary_paper(request: Request, edition: str, kind: str) -> FileResponse:
+    parts = summary_parts(edition, kind)
+    if not parts.published:
         raise Http404
-    scored = {publication.round: recorded_standings(bytes(publication.record)) for publication in publications}
-    # The units of a province are those of its blocs, and none counts twice.
-    rounds = [round_ for round_ in scored if not scored[round_].bloc.links.member_blocs] or list(scored)
-    previous = [verified_year_before(request.user, round_) for round_ in rounds]
-    papers = cr.papers([scored[round_] for round_ in rounds], previous=previous, language=language())
+    scored = list(parts.published.values())
+    previous = [verified_year_before(request.user, round_) for round_ in parts.published]
+    papers = cr.papers(scored, previous=previous, language=language(), unpublished=parts.unpublished)
     return FileResponse(BytesIO(papers[OVERVIEW]), as_attachment=True, filename=OVERVIEW)
 
 

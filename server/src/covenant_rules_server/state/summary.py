@@ -1,0 +1,87 @@
+"""What the board's summary of one year holds: its blocs, and the themed movements that run in it."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+import covenant_rules as cr
+from attrs import frozen
+
+from covenant_rules_server.models import Publication, Round, Year
+from covenant_rules_server.state.results import latest_publication
+from covenant_rules_server.state.rules import recorded_standings
+from covenant_rules_server.state.snapshots import Snapshot
+
+HALF_A_YEAR = timedelta(days=180)  # from 1 January to 30 June
+
+
+@frozen
+class SummaryParts:
+    """The *published* results by their rounds, and the titles of the years that are *unpublished*."""
+
+    published: dict[Round, cr.Standings]
+    unpublished: list[str]
+
+
+def summary_parts(edition: str, kind: str) -> SummaryParts:
+    """Return the parts of the summary of one *kind* of round."""
+    blocs = []
+    provinces = []
+    movements = []
+    # A movement of several years has one edition, and no successor.
+    years = Year.objects.filter(edition=edition) | Year.objects.filter(successors=None)
+    for year in years.filter(rates_persons=False).distinct():
+        bloc = _bloc_of(year)
+        if bloc is not None and bloc.covenant.themed:
+            movements.append((year, bloc))
+        elif year.edition == edition and bloc is not None and bloc.links.member_blocs:
+            provinces.append(year)
+        elif year.edition == edition:
+            blocs.append(year)
+    found = {year: latest_publication(year, kind) for year in blocs}
+    if not any(found.values()):  # else the units of a province would count twice
+        found = {year: result for year in provinces if (result := latest_publication(year, kind))} or found
+    days = _days(blocs, edition, kind)
+    for year, bloc in movements:
+        if _runs_in(bloc, days, is_of_edition=year.edition == edition):
+            found[year] = _results_of_movement(year, kind)
+    return SummaryParts(
+        {result.round: recorded_standings(bytes(result.record)) for result in found.values() if result},
+        [year.title for year, result in found.items() if result is None],
+    )
+
+
+def _bloc_of(year: Year) -> cr.Bloc | None:
+    try:
+        return Snapshot.of(year.final_round()).rules.bloc
+    except cr.CovenantError:  # such as a missing plugin, which its record does not need
+        return None
+
+
+def _days(blocs: list[Year], edition: str, kind: str) -> tuple[date, date] | None:
+    """Return the first and the last day that the summary covers, if the blocs or their *edition* say so."""
+    spans = [bloc.covenant.year for bloc in map(_bloc_of, blocs) if bloc is not None]
+    days = [day for span in spans if span.first and span.last for day in (span.first, span.last)]
+    if not days:
+        try:
+            days = [date.fromisoformat(f"{edition}-01-01"), date.fromisoformat(f"{edition}-12-31")]
+        except ValueError:
+            return None
+    first = min(days)
+    last = max(days)
+    if kind == Round.Kind.MIDYEAR:
+        return first, first + HALF_A_YEAR
+    return first, last
+
+
+def _runs_in(movement: cr.Bloc, days: tuple[date, date] | None, *, is_of_edition: bool) -> bool:
+    span = movement.covenant.year
+    if days is None or span.first is None or span.last is None:
+        return is_of_edition
+    return span.first <= days[1] and (is_of_edition or days[0] <= span.last)
+
+
+def _results_of_movement(year: Year, kind: str) -> Publication | None:
+    """Return those of the other round where need be: a movement may end by mid-year, or outlast the year."""
+    other = Round.Kind.FINAL if kind == Round.Kind.MIDYEAR else Round.Kind.MIDYEAR
+    return latest_publication(year, kind) or latest_publication(year, other)
