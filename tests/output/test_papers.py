@@ -152,8 +152,8 @@ def test_sums_against_plan_and_last_year():
     assert (
         "Có 2/4 đơn vị đạt chỉ tiêu, trong đó 1 đơn vị vượt. Có 1/4 đơn vị chưa đủ số liệu" in text
     )
-    assert "Tính chung 3 đơn vị, số thu: 2.900 đồng, đạt 116% kế hoạch (2.500), vượt 16%;" in text
-    assert "2 đơn vị có số liệu cả hai năm: 2.400 đồng, tăng 400 (20%)" in text
+    assert "bình quân mỗi đơn vị là 966,67 đồng, đạt 116% kế hoạch (833,33 đồng), vượt 16%;" in text
+    assert "2 đơn vị có số liệu cả hai năm: bình quân 1.200 đồng, tăng 200 đồng (20%)" in text
     (row,) = [
         row for table in word_tables(data) for row in table if row[0] == "B" and len(row) == 6
     ]

@@ -44,7 +44,10 @@ def test_the_example_has_the_numbers_of_its_article():
 def test_only_like_is_added_to_like(unlike):
     text = summary(bloc("north", NORTH), bloc("south", SOUTH, **unlike))
 
-    assert re.findall(r"- Jobs.*\((\d) units\): (\S+),", text) == [("2", "800"), ("2", "1,000")]
+    assert re.findall(r"Jobs.* in (\d) units came to (\S+),", text) == [
+        ("2", "800"),
+        ("2", "1,000"),
+    ]
 
 
 def test_no_unit_counts_twice():
@@ -52,20 +55,22 @@ def test_no_unit_counts_twice():
         bloc("north", NORTH), bloc("north", NORTH), bloc("south", {"An": {}, "Binh": {"jobs": 7}})
     )
 
-    assert "Jobs (3 units): 807," in text
+    assert "Jobs in 3 units came to 807," in text
     assert re.search("“An”.*counted once.\n“Binh”.*as 2 units", text)
 
 
 def test_a_unit_without_its_figure_is_named():
     text = summary(bloc("north", {"An": {}, "Binh": {"jobs": None}}), bloc("south", SOUTH))
 
-    assert "Jobs (3 units): 1,500," in text
+    assert "Jobs in 3 units came to 1,500," in text
     assert "Figures are missing for: Binh." in text
 
 
 def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    covenant = cr.covenant_of("Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")])
+    covenant = cr.covenant_of(
+        "Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")]
+    )
     for name in ("north", "south"):
         (tmp_path / name).mkdir()
         (tmp_path / name / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
@@ -73,7 +78,9 @@ def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     (tmp_path / "north/office.yaml").write_text("name: Highlands", encoding="utf-8")
 
     assert run(["papers", "north", "south", "--only", "tong-hop", "--out", "out"]) == 0
-    assert re.findall(r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())) == ["Highlands", "south"]
+    assert re.findall(
+        r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())
+    ) == ["Highlands", "south"]
 
 
 @pytest.mark.slow
@@ -91,7 +98,7 @@ def test_a_years_ceiling_is_not_met_after_six_months():
         bloc("north", units, stage="half_year")
     )
     assert re.search("still working on [^.]*“Order” 14", bodies)
-    assert "not met 1/3 targets: “Order” 21 (limit 20)." in bodies
+    assert "not met 1/5 targets: “Order” 21 (limit 20)." in bodies
 
 
 def test_the_form_asks_for_last_years_figure_that_no_rule_scores():
@@ -115,7 +122,7 @@ def test_folders_are_compared_in_pairs_and_an_error_names_its_folder(tmp_path, c
     command = ["papers", str(other), EXAMPLE, "--out", str(tmp_path / "out")]
 
     assert run([*command, "--previous", EXAMPLE, "--previous", EXAMPLE]) == 0
-    assert "34,52%; tăng" in prose((tmp_path / "out/tong-hop.docx").read_bytes())
+    assert "34,52% số trường học; tăng" in prose((tmp_path / "out/tong-hop.docx").read_bytes())
     capsys.readouterr()
     assert run([*command, "--stage", "final"]) == 1
     assert re.search("(?s)E541.*other", capsys.readouterr().err)

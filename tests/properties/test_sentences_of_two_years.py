@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from tests.output.provinces import bloc, report, summary
+from tests.output.provinces import DRIVE, bloc, report, summary
 from tests.properties.effort import examples, seeded
 
 NORTH = ("An", "Binh", "Cam")
@@ -18,7 +18,13 @@ PLANS = dict.fromkeys(NORTH, 1000) | dict.fromkeys(SOUTH, 700)
 def figures(draw):
     """Draw a part and its whole apart, so that a rate may fall while its part rises."""
     due = draw(st.integers(1, 900))
-    return {"jobs": draw(st.integers(1, 2000)), "done": draw(st.integers(0, due)), "due": due}
+    return {
+        "jobs": draw(st.integers(1, 2000)),
+        "done": draw(st.integers(0, due)),
+        "due": due,
+        "income": draw(st.integers(1, 99)),
+        "cover": draw(st.integers(85, 95)),
+    }
 
 
 def total(year, units, name):
@@ -46,62 +52,114 @@ def check(text, pattern, numbers, now, before, *, is_rate):
     assert printed == pytest.approx(list(map(float, numbers)), abs=0.0101), words
 
 
-def check_sums(text, patterns, units, new, old, stage):
-    both = [unit for unit in units if unit in old]
-    jobs = total(new, units, "jobs")
-    plan = sum(PLANS[unit] for unit in units)
-    amounts = [len(units), jobs, 100 * jobs / plan, plan]
+def check_sums(text, patterns, units, new, old, formers, stage):
+    """Check the count, the rate and the mean of *units*, whose *formers* are units of the *old* year."""
+    both = [unit for unit in units if formers[unit]]
+    then = [former for unit in both for former in formers[unit]]
     rates = [len(units), *rate(new, units)]
-    if stage == "final" and jobs != plan:
-        amounts.append(abs(100 * jobs / plan - 100))
     if len(both) < len(units):
-        amounts += [len(both), total(new, both, "jobs")]
         rates += [len(both), *rate(new, both)]
-    check(
-        text,
-        patterns[0],
-        amounts,
-        total(new, both, "jobs"),
-        total(old, both, "jobs"),
-        is_rate=False,
-    )
-    check(text, patterns[1], rates, rate(new, both)[2], rate(old, both)[2], is_rate=True)
+    check(text, patterns[1], rates, rate(new, both)[2], rate(old, then)[2], is_rate=True)
+
+    plan = sum(PLANS[unit] for unit in units)
+    amounts = [len(units), *against_plan(total(new, units, "jobs"), plan, stage)]
+    now = total(new, both, "jobs")
+    if len(both) < len(units):
+        amounts += [len(both), now]
+    check(text, patterns[0], amounts, now, total(old, then, "jobs"), is_rate=False)
+
+    unmerged = [unit for unit in both if len(formers[unit]) == 1]
+    means = [len(units), *against_plan(mean_income(new, units), 50, stage)]
+    now = mean_income(new, unmerged)
+    if len(unmerged) < len(units):
+        means += [len(unmerged), now]
+    check(text, patterns[2], means, now, mean_income(old, unmerged), is_rate=False)
 
 
-def two_blocs(year, stage):
-    north = {unit: year[unit] for unit in year if unit not in SOUTH}
-    south = {unit: year[unit] for unit in SOUTH}
+def mean_income(year, units):
+    return Fraction(total(year, units, "income"), len(units))
+
+
+def against_plan(value, plan, stage):
+    numbers = [value, 100 * value / plan, plan]
+    if stage == "final" and value != plan:
+        numbers.append(abs(100 * value / plan - 100))
+    return numbers
+
+
+def check_each_target(section, year, plans, stage):
+    """Check that *section* has one line for each target, with the number of units that met it."""
+    met = {
+        "Jobs": [year[unit]["jobs"] >= plans[unit] for unit in year],
+        "Done": [rate(year, [unit])[2] >= 60 for unit in year],
+        "Faults": [True] * len(year),
+        "Income": [year[unit]["income"] >= 50 for unit in year],
+        "Insurance": [year[unit]["cover"] >= 90 for unit in year],
+    }
+    lines = re.findall(r"^- (\w+)(.*)", section, re.MULTILINE)
+    assert [title for title, _ in lines] == list(met)
+    for title, line in lines:
+        count = sum(met[title])
+        assert re.findall(r"(\d/\d) units", line) == ([f"{count}/{len(year)}"] if count else [])
+        assert ("No unit has met" in line) == (not count and stage == "final")
+    assert "%" not in dict(lines)["Insurance"]
+
+
+def two_blocs(year, stage, southern=SOUTH, **more):
+    north = {unit: year[unit] for unit in year if unit not in southern}
+    south = {unit: year[unit] for unit in year if unit in southern}
     return [
-        bloc("north", north, stage=stage),
+        bloc("north", north, stage=stage, **more),
         bloc("south", south, stage=stage, plan=700, in_slots=True),
     ]
 
 
 @pytest.mark.slow
-@seeded(examples(200))
+@seeded(examples(120))
 @given(
     new=st.fixed_dictionaries(dict.fromkeys(PLANS, figures())),
     old=st.fixed_dictionaries(
-        dict.fromkeys(("An", "Binh", *SOUTH), figures()),
-        optional=dict.fromkeys(("Cam", "Gone"), figures()),
+        dict.fromkeys(("An", "Binh", "Gone", *SOUTH), figures()), optional={"Cam": figures()}
     ),
+    drive=st.fixed_dictionaries(dict.fromkeys(("An", "Dong"), figures())),
+    moved=st.sets(st.sampled_from(["Cam", "Gone"])),
+    is_merged=st.booleans(),
     stage=st.sampled_from(["final", "half_year"]),
 )
-def test_papers_tell_two_years_as_they_were(new, old, stage):
-    north, south = two_blocs(new, stage)
-    earlier = two_blocs(old, stage)
+def test_papers_tell_two_years_as_they_were(new, old, drive, moved, is_merged, stage):
+    formers = {unit: [unit] if unit in old else [] for unit in new}
+    registered = {}
+    if is_merged:
+        formers["Binh"].append("Gone")
+        registered["Binh"] = {"merged_from": ["gone"]}
+    north, south = two_blocs(new, stage, registered=registered)
+    earlier = two_blocs(old, stage, (*SOUTH, *moved))
 
-    check_sums(
-        summary(north, south, previous=earlier), ["- Jobs .*", "- Done .*"], PLANS, new, old, stage
-    )
+    text = summary(bloc("drive", drive, terms=DRIVE), north, south, previous=earlier)
+    of_year, of_drive = text.split("THEMED MOVEMENTS")
+    sentences = [rf"- {name} .*?\.\s" for name in ("Jobs", "Done", "Income in . units had a mean")]
+    check_sums(of_year, sentences, PLANS, new, old, formers, stage)
+    check_each_target(of_year, new, PLANS, stage)
+    check_each_target(of_drive, drive, dict.fromkeys(drive, 1000), "final")
+    assert f"Jobs in 2 units came to {total(drive, drive, 'jobs'):,}," in of_drive
+
+    # A bloc's own report knows only its own last year.
+    at_home = {unit: names if moved.isdisjoint(names) else [] for unit, names in formers.items()}
     sentences = [rf"For \d units together, {name}.*?\.\s" for name in ("jobs", "done")]
-    check_sums(report(north, previous=earlier[0]), sentences, NORTH, new, old, stage)
+    sentences.append(r"Over \d units, the mean per unit of income.*?\.\s")
+    check_sums(report(north, previous=earlier[0]), sentences, NORTH, new, old, at_home, stage)
     bodies = report(south, previous=earlier[1])
     for unit in SOUTH:
         paragraph = re.search(f"\n{unit}\n(.*\n)", bodies)[1]
         jobs = new[unit]["jobs"]
         now = rate(new, [unit])[2]
-        assert sorted(re.findall("“(.*?)”", paragraph)) == ["Answers", "Order", "Work"]
+        assert sorted(re.findall("“(.*?)”", paragraph)) == [
+            "Answers",
+            "Insurance",
+            "Living",
+            "Order",
+            "Work",
+        ]
         check(
             paragraph, r"“Work”.*?[.;]\s", [jobs, jobs / 7], jobs, old[unit]["jobs"], is_rate=False
         )
