@@ -156,7 +156,7 @@ def test_movements_change_nothing_of_the_year_or_of_each_other():
     assert summary(year).startswith(of_year)
     assert rows(data) == rows(cr.papers([year], language="en")[SUMMARY])
     assert of_movements.count("Jobs in 2 units came to 1,000,") == 2
-    assert "(collectives: 1, people: 0):\n- Flag: An." in of_movements
+    assert "proposes 1 collective:\n- Flag: An." in of_movements
 
 
 def test_the_command_takes_an_ended_drive_at_mid_year_and_names_means_once(

@@ -122,7 +122,9 @@ def test_folders_are_compared_in_pairs_and_an_error_names_its_folder(tmp_path, c
     command = ["papers", str(other), EXAMPLE, "--out", str(tmp_path / "out")]
 
     assert run([*command, "--previous", EXAMPLE, "--previous", EXAMPLE]) == 0
-    assert "34,52% số trường học; tăng" in prose((tmp_path / "out/tong-hop.docx").read_bytes())
+    assert "34,52% so với số trường học; tăng" in prose(
+        (tmp_path / "out/tong-hop.docx").read_bytes()
+    )
     capsys.readouterr()
     assert run([*command, "--stage", "final"]) == 1
     assert re.search("(?s)E541.*other", capsys.readouterr().err)

@@ -101,7 +101,7 @@ def check_each_target(section, year, plans, stage):
     for title, line in lines:
         count = sum(met[title])
         assert re.findall(r"(\d/\d) units", line) == ([f"{count}/{len(year)}"] if count else [])
-        assert ("No unit has met" in line) == (not count and stage == "final")
+        assert ("no unit has met" in line.lower()) == (not count and stage == "final")
     assert "%" not in dict(lines)["Insurance"]
 
 

@@ -118,7 +118,8 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     if labels:
         years = [evolve(year, label=label) for year, label in zip(years, labels, strict=True)]
     years = [_compared(year, earlier) for year in years]
-    first = next((year for year in years if not year.is_movement), years[0])
+    years.sort(key=lambda year: year.is_movement)  # the first one dates the papers
+    first = years[0]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
     writers = _year_writers(first, blocs) if isinstance(standings, Standings) else {}
     if not writers or (len(blocs) > 1 and first.body is not Body.STAFF):

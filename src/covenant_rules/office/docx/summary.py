@@ -17,6 +17,7 @@ from covenant_rules.office.docx.summary_results import results_of, seats_of
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.standings import total_text
+from covenant_rules.text.language import key_for_count, say
 from covenant_rules.text.stages import stage_name
 
 TEMPLATE = "tong-hop"
@@ -97,6 +98,12 @@ def _movement(movement: Year) -> dict[str, object]:
         if not rule.elected:
             proposed = people if rule.to_people else collectives
             proposed.update(movement.receivers(rule)[0])
+    counts = []
+    for kind, names in (("minutes.collective_count", collectives), ("minutes.people", people)):
+        if names:
+            counts.append(
+                say(key_for_count(kind, Fraction(len(names))), movement.language, len(names))
+            )
     key = "movement_expects" if movement.is_interim else "movement_proposes"
     name = movement.standings.covenant.title.in_(movement.language)
     return {
@@ -104,7 +111,7 @@ def _movement(movement: Year) -> dict[str, object]:
         "dates": movement.dates,
         "unit_count": len(movement.standings),
         "mid_year": movement.interim_notice,
-        "proposed": movement.say(key, len(collectives), len(people)),
+        "proposed": movement.say(key, ", ".join(counts)).strip(),
         "awards": _own_awards(movement),
     }
 

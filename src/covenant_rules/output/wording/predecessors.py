@@ -54,7 +54,7 @@ def predecessors_of(blocs: Sequence[TwoYears]) -> list[Predecessors]:
     """Return the predecessors for each of *blocs*. A unit has none if one was divided, or is in doubt."""
     now: list[Member] = []
     before: list[Member] = []
-    same = {}
+    same: dict[Member, Member] = {}
     for bloc, (standings, previous) in enumerate(blocs):
         units = [Member(bloc, one.unit, standings) for one in standings.bloc.registrations]
         now += units

@@ -29,6 +29,8 @@ def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) 
 
     >>> title_and_unit("Forest (ha)", Unit.NUMBER, "Rừng (ha)", "en")
     ('Forest', 'ha')
+    >>> title_and_unit("Cases (criminal)", Unit.COUNT, "Số vụ (hình sự)", "en")
+    ('Cases (criminal)', '')
     """
     if kind not in (*BARE, Unit.COUNT):  # its numbers are printed with their unit anyway
         return split_unit(title)[0], ""
@@ -36,8 +38,10 @@ def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) 
     if unit:
         return bare, unit
     unit = last_brackets(title)
-    is_remark = unit.isupper() or len(unit.split()) > MAX_UNIT_WORDS
-    if unit and (states_denomination(unit) or (kind is Unit.NUMBER and not is_remark)):
+    # A count titled "Số vụ (hình sự)" has said what it counts before its brackets.
+    is_named = kind is Unit.COUNT and vietnamese.lower().startswith("số ")
+    is_remark = is_named or unit.isupper() or len(unit.split()) > MAX_UNIT_WORDS
+    if unit and (states_denomination(unit) or (kind is not Unit.MONEY and not is_remark)):
         return title[: title.rindex(unit)].rstrip("([ "), unit
     if kind is Unit.MONEY and not states_denomination(vietnamese):
         return title, Quantity(kind).name.in_(language)  # forms ask for it in đồng
