@@ -93,6 +93,7 @@ __all__ = [
     "render",
     "rule_in_words",
     "score",
+    "score_folders",
     "score_unit",
     "steps",
     "verify",
@@ -178,6 +179,7 @@ _HOMES = {
     "describe_targets": "criterion_words",
     "rule_in_words": "criterion_words",
     "score": "engine",
+    "score_folders": "folders.scoring",
     "score_unit": "scoring.score",
     "steps": "analysis.assumptions",
     "verify": "records.replay",
@@ -211,6 +213,7 @@ if TYPE_CHECKING:
     from covenant_rules.files.next_year import next_year
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
     from covenant_rules.files.reports.form_layout import Page, questions
+    from covenant_rules.folders.scoring import score_folders
     from covenant_rules.formula.interval import Interval
     from covenant_rules.formula.quantity import Quantity
     from covenant_rules.model.awards import Awards, Election
@@ -245,9 +248,15 @@ if TYPE_CHECKING:
     from covenant_rules.text.labels import label
     from covenant_rules.text.language import Text
 
+    __version__: str
+
 
 def _import_name(name: str) -> Any:
     """Import a public name when it is first used, so that importing the package stays light."""
+    if name == "__version__":
+        from covenant_rules.version import package_version  # noqa: PLC0415
+
+        return package_version()
     if name == "Standing":
         from covenant_rules.text.former import was_called  # noqa: PLC0415
 

@@ -1,8 +1,9 @@
-"""Score a Spark data frame; see docs/large-tables.md."""
+"""Score a data frame or many folders on Spark; see docs/large-tables.md."""
 
 from covenant_rules.text.diagnostics import from_extra as _from_extra
 
 with _from_extra("spark"):
     from covenant_rules.columns.spark import refused, score
+    from covenant_rules.folders.spark import score_folders
 
-__all__ = ["refused", "score"]
+__all__ = ["refused", "score", "score_folders"]

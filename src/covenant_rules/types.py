@@ -14,6 +14,7 @@ from covenant_rules.awards.reasons import Verdict
 from covenant_rules.compat.watch import Count, Update
 from covenant_rules.compiler.documents.in_memory import Frame, Readable
 from covenant_rules.evaluation import Evaluation
+from covenant_rules.folders.results import FolderRow, ScoredFolder
 from covenant_rules.records.signing import SigningError
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
@@ -35,6 +36,7 @@ __all__ = [
     "Earned",
     "Entry",
     "Evaluation",
+    "FolderRow",
     "FormulaError",
     "Frame",
     "Language",
@@ -44,6 +46,7 @@ __all__ = [
     "Readable",
     "Rule",
     "RuleError",
+    "ScoredFolder",
     "SigningError",
     "State",
     "TargetDescription",

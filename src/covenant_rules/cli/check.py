@@ -10,7 +10,8 @@ from typing import Literal
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.loader import Files, all_diagnostics, bloc_years, inspect, named_under
+from covenant_rules.files.folder_search import bloc_years, named_under
+from covenant_rules.files.loader import Files, all_diagnostics, inspect
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order

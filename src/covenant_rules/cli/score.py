@@ -13,12 +13,14 @@ from attrs import evolve
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.compiler.covenant.lints import check_results
-from covenant_rules.files.loader import Files, Seen, inspect
+from covenant_rules.files.folder_search import Folder, folders_under
+from covenant_rules.files.loader import Files, Seen, inspect, sheet_in
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import check_place
 from covenant_rules.output.formats import Format, filed, format_names, format_of
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.language import Language, say
 
 SIGNED = ("docx", "xlsx")  # their writers take the office too
@@ -47,6 +49,32 @@ def _check_is_csv(out: Path | None, language: Language) -> None:
         raise CycloptsError(msg=say("commands.bom_needs_csv", language))
 
 
+def _check_jobs(jobs: int | None, language: Language) -> None:
+    """Raise CycloptsError unless `--jobs` is a number of processes."""
+    if jobs is not None and jobs < 1:
+        from cyclopts import CycloptsError  # noqa: PLC0415
+
+        raise CycloptsError(msg=say("folders.jobs", language))
+
+
+def _folders_inside(path: Path) -> list[Folder]:
+    """Return the folders to score if *path* is a folder of folders, and none if it is one bloc-year."""
+    if not path.is_dir() or sheet_in(path).exists():
+        return []
+    return [folder for folder in folders_under(path) if folder.path != path]
+
+
+def _refused_options(
+    path: Path, printed_format: str, out: Path | None, **of_one_bloc: object
+) -> list[Diagnostic]:
+    """Return an error for each given option that makes no sense for the folder of folders *path*."""
+    options = [f"--{name}" for name, value in of_one_bloc.items() if value is not None]
+    formats = ("table", "csv", "json") if out is None else ("table",)
+    if printed_format not in formats:
+        options.append(f"--format {printed_format}")
+    return [diagnostic("E595", option=option, folder=path) for option in options]
+
+
 def score_command(  # noqa: PLR0913  (each is an option of the command)
     path: Path,
     *,
@@ -57,6 +85,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     format: str = "table",  # noqa: A002
     out: Path | None = None,
     bom: bool = False,
+    jobs: int | None = None,
     lang: Language | None = None,
 ) -> int:
     """Score every unit of a bloc-year and rank them.
@@ -66,7 +95,8 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     Parameters
     ----------
     path
-        The folder of the bloc-year, or its covenant.yaml.
+        The folder of the bloc-year, or its covenant.yaml. A folder of folders gives one table of all, as
+        .xlsx, .csv or .json.
     stage
         Which reports to score, such as half_year or final.
     period
@@ -82,6 +112,8 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         and minutes are Vietnamese unless --lang en is given; the page has both languages.
     bom
         Begin the CSV file of --out with a byte order mark, so that Excel shows its accents.
+    jobs
+        How many processes score a folder of folders; by default one for each core.
     lang
         Language: vi or en.
     """
@@ -89,6 +121,19 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     shown = _known_format(format, language)
     if bom:
         _check_is_csv(out, language)
+    _check_jobs(jobs, language)
+    if folders := _folders_inside(path):
+        from covenant_rules.cli.score_folders import score_many  # noqa: PLC0415  (one bloc needs no workers)
+
+        refused = _refused_options(
+            path, format, out, period=period, reports=reports, registrations=registrations
+        )
+        if refused:
+            screen.show(refused, language)
+            return screen.USAGE
+        return score_many(
+            folders, stage=stage, printed_format=format, out=out, bom=bom, jobs=jobs, lang=lang
+        )
     write = None if out is None else _writing(out, path, lang, bom=bom)
     files = Files.of(path, registrations=registrations, reports=reports)
     seen = Seen.of(files)

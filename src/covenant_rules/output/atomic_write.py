@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from errno import EISDIR, ENAMETOOLONG
@@ -31,7 +31,7 @@ class WriteError(CovenantError, OSError):
         return cls(diagnostic("E560", file=path, reason=system_reason(error)))
 
 
-def write_whole(path: Path, data: bytes, *, mode: int | None = None) -> None:
+def write_whole(path: Path, data: bytes | Iterable[bytes], *, mode: int | None = None) -> None:
     """Write *data* to *path* under a temporary name, and rename it when it is complete.
 
     *mode* says who may read and write it. Without it, a file that is replaced keeps its own.
@@ -74,7 +74,7 @@ def create_whole(path: Path, data: bytes) -> bool:
 
 
 @contextmanager
-def _complete(path: Path, data: bytes, mode: int | None = None) -> Iterator[Path]:
+def _complete(path: Path, data: bytes | Iterable[bytes], mode: int | None = None) -> Iterator[Path]:
     """Yield a complete file beside *path* that holds *data*; afterwards nothing of it is left but its name."""
     temporary: Path | None = None
     try:
@@ -87,7 +87,7 @@ def _complete(path: Path, data: bytes, mode: int | None = None) -> Iterator[Path
         handle = os.open(name, _NEW_FILE, 0o666 if mode is None else mode)
         temporary = name
         with os.fdopen(handle, "wb") as stream:
-            stream.write(data)
+            stream.writelines([data] if isinstance(data, bytes | bytearray | memoryview) else data)
             stream.flush()
             os.fsync(stream.fileno())
         set_mode(temporary, mode)

@@ -1,0 +1,134 @@
+"""`covenant-rules score` on a folder of folders: one table of all their units."""
+
+from __future__ import annotations
+
+import sys
+from codecs import BOM_UTF8
+from collections import deque
+from collections.abc import Iterable, Iterator, Sequence
+from concurrent.futures import BrokenExecutor
+from contextlib import contextmanager, redirect_stdout
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryFile
+
+from covenant_rules.cli import screen
+from covenant_rules.cli.folder_summary import Summary, leader_lines
+from covenant_rules.cli.workers import usable_cores, worker_pool
+from covenant_rules.files.folder_search import Folder
+from covenant_rules.folders.results import ScoredFolder
+from covenant_rules.folders.scoring import map_in_order, score_folder
+from covenant_rules.folders.tables import csv_pieces, json_pieces
+from covenant_rules.office.backups import write_document
+from covenant_rules.output.atomic_write import WriteError, check_place, write_whole
+from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Language, say
+from covenant_rules.text.progress import tracked
+
+TEXT_FORMATS = FrozenDict(csv=csv_pieces, json=json_pieces)
+SUFFIXES = (".xlsx", ".csv", ".json")
+
+
+def score_many(
+    folders: Sequence[Folder],
+    *,
+    stage: str | None,
+    printed_format: str,
+    out: Path | None,
+    bom: bool,
+    jobs: int | None,
+    lang: Language | None,
+) -> int:
+    """Score *folders* into the file *out*, or onto the screen, and return the exit code."""
+    language = screen.language_of(lang)
+    if out is not None:
+        if out.suffix.lower() not in SUFFIXES:
+            raise ReportError(diagnostic("E561", file=out, kinds=", ".join(SUFFIXES)))
+        check_place(out)
+    summary = Summary(language, stage)
+    try:
+        with _scoring(folders, stage, jobs or usable_cores()) as results:
+            scored = summary.follow(tracked(results, "folders", len(folders)))
+            if out is None:
+                _print(scored, printed_format, language)
+            elif out.suffix.lower() == ".xlsx":
+                _write_workbook(_unless_empty(scored), out, lang)
+            else:
+                _write_text(_unless_empty(scored), out, bom=bom)
+    except KeyboardInterrupt:
+        sys.stderr.write(say("folders.interrupted", language) + "\n")
+        raise
+    except BrokenExecutor as error:
+        raise CovenantError(diagnostic("E593")) from error
+    summary.show()
+    if out is not None:
+        sys.stderr.write(say("commands.written_2", language, out) + "\n")
+    return screen.ERRORS if summary.faulty else screen.CLEAN
+
+
+@contextmanager
+def _scoring(
+    folders: Sequence[Folder], stage: str | None, jobs: int
+) -> Iterator[Iterator[ScoredFolder]]:
+    task = partial(_score_quietly, stage=stage)
+    workers = min(jobs, len(folders))
+    if workers == 1:
+        yield map(task, folders)
+        return
+    with worker_pool(workers) as pool:
+        # Nothing is cancelled: in Python 3.11 a pool that loses its workers fails on cancelled work.
+        yield map_in_order(pool, task, folders, deque())
+
+
+def _score_quietly(folder: Folder, stage: str | None) -> ScoredFolder:
+    with redirect_stdout(sys.stderr):  # what a plugin prints must not get into the table
+        return score_folder(folder, stage)
+
+
+def _unless_empty(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
+    """Yield *folders*, but fail if none has a row: a mistyped stage must not empty an earlier table."""
+    has_rows = False
+    for scored in folders:
+        if scored.rows:
+            has_rows = True
+        yield scored
+    if not has_rows:
+        raise ReportError(diagnostic("E594"))
+
+
+def _print(folders: Iterable[ScoredFolder], printed_format: str, language: Language) -> None:
+    pieces: Iterable[str]
+    if printed_format in TEXT_FORMATS:
+        pieces = TEXT_FORMATS[printed_format](folders)
+    else:
+        pieces = leader_lines(folders, language)
+    if sys.stdout.isatty():
+        pieces = list(pieces)  # the progress bar would break their lines
+    for piece in pieces:
+        screen.write(piece)
+
+
+def _write_workbook(folders: Iterable[ScoredFolder], out: Path, lang: Language | None) -> None:
+    from covenant_rules.office.xlsx.folders import workbook  # noqa: PLC0415  (no worker needs it)
+
+    data = workbook(folders, screen.document_language(lang))
+    with screen.backing_up(screen.language_of(lang)) as backups:
+        write_document(out, data, backups)
+
+
+def _write_text(folders: Iterable[ScoredFolder], out: Path, *, bom: bool) -> None:
+    pieces = TEXT_FORMATS[out.suffix.lower().removeprefix(".")](folders)
+    try:
+        # The system removes this file even if the command is killed.
+        with TemporaryFile(dir=out.parent) as spool:
+            if bom:
+                spool.write(BOM_UTF8)
+            for piece in pieces:
+                spool.write(piece.encode(errors="backslashreplace"))
+            spool.seek(0)
+            write_whole(out, spool)
+    except WriteError:
+        raise
+    except OSError as error:
+        raise WriteError.of(out, error) from error

@@ -1,0 +1,1 @@
+"""Many bloc-years, each in its folder, scored to one table."""

@@ -1,0 +1,154 @@
+"""One folder to its rows, and many of them in order. The command, Python and Spark share this."""
+
+from __future__ import annotations
+
+import os
+from collections import defaultdict, deque
+from collections.abc import Callable, Generator, Iterable, Iterator
+from concurrent.futures import Executor, Future
+from functools import partial
+from pathlib import Path
+from typing import TypeAlias
+
+from covenant_rules.awards.conclude import Conclusions, conclude
+from covenant_rules.awards.evaluate import State
+from covenant_rules.files.folder_search import Folder, folders_under, path_text
+from covenant_rules.files.loader import MISSING_FILE, Files, Seen, inspect
+from covenant_rules.folders.results import FolderRow, ScoredFolder
+from covenant_rules.output.data.rows import card_row
+from covenant_rules.rules.registry import Registry
+from covenant_rules.scoring.score import score
+from covenant_rules.text.arguments import expect
+from covenant_rules.text.diagnostics import CovenantError, diagnostic
+from covenant_rules.text.frozen import FrozenDict
+
+# Folders handed out before their turn: enough for a large machine, while memory stays flat.
+MAX_AHEAD = 256
+
+Paths: TypeAlias = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
+
+
+def score_folders(
+    folders: Paths,
+    *,
+    stage: str | None = None,
+    executor: Executor | None = None,
+    registry: Registry | None = None,
+) -> Generator[ScoredFolder, None, None]:
+    """Yield the rows and diagnostics of many bloc-years. A faulty one raises nothing, and spoils no other.
+
+    Args:
+        folders: a folder to search, whose bloc-years come in the order of their paths; or a list of
+            the bloc-years' own folders, which keeps its order.
+        stage: the stage to score; by default each folder's deciding stage.
+        executor: where to score, such as a `ProcessPoolExecutor`; by default in this process. It is left open.
+        registry: the rules that covenants may name; by default those of all installed sectors.
+
+    >>> import covenant_rules as cr
+    >>> for scored in cr.score_folders("specs/nghe-an/du-thao"):
+    ...     print(scored.folder, len(scored.rows), scored.errors)
+    2025 7 ()
+    """
+    if registry is not None:
+        expect(registry, Registry, "registry")
+    task = partial(score_folder, stage=stage, registry=registry)
+    if executor is None:
+        yield from map(task, find_folders(folders))
+        return
+    pending: deque[Future[ScoredFolder]] = deque()
+    try:
+        yield from map_in_order(executor, task, find_folders(folders), pending)
+    finally:
+        for future in pending:
+            future.cancel()
+
+
+def find_folders(folders: Paths) -> list[Folder]:
+    """Return the folders that a caller means. A search that finds none gives its root, which is then faulty."""
+    if isinstance(folders, str | os.PathLike):
+        root = Path(folders)
+        found = folders_under(root) if root.is_dir() else []
+        return found or [Folder(root, ".")]
+    return [Folder(path, path_text(path)) for path in map(Path, folders)]
+
+
+def map_in_order(
+    executor: Executor,
+    task: Callable[[Folder], ScoredFolder],
+    folders: Iterable[Folder],
+    pending: deque[Future[ScoredFolder]],
+) -> Iterator[ScoredFolder]:
+    """Yield as `Executor.map` does with the `buffersize` of Python 3.14; unfinished work stays in *pending*."""
+    for folder in folders:
+        pending.append(executor.submit(task, folder))
+        if len(pending) >= MAX_AHEAD:
+            yield pending.popleft().result()
+    while pending:
+        yield pending.popleft().result()
+
+
+def score_folder(
+    folder: Folder, stage: str | None, registry: Registry | None = None
+) -> ScoredFolder:
+    """Return the rows of one folder, or why it has none."""
+    if folder.obstacle is not None:
+        return ScoredFolder(folder.name, (), (folder.obstacle,))
+    try:
+        return _score(folder, stage, registry or Registry.discover())
+    except CovenantError as error:
+        return ScoredFolder(folder.name, (), error.diagnostics)
+    except OSError as error:
+        problem = diagnostic(MISSING_FILE, file=error.filename or folder.path)
+    except Exception as error:  # even a defect of ours must not cost the other folders
+        if os.environ.get("COVENANT_RULES_DEBUG"):
+            raise
+        problem = diagnostic("E599", error=f"{type(error).__name__}: {error}")
+    return ScoredFolder(folder.name, (), (problem,))
+
+
+def _score(folder: Folder, stage: str | None, registry: Registry) -> ScoredFolder:
+    files = Files.of(folder.path)
+    seen = Seen.of(files)
+    loaded = inspect(files, registry)
+    bloc = loaded.bloc
+    if bloc is None or loaded.errors:
+        return ScoredFolder(folder.name, (), loaded.diagnostics)
+    conclusions = conclude(score(bloc, stage=bloc.deciding_stage if stage is None else stage))
+    seen.check()
+    policy = conclusions.policy
+    return ScoredFolder(
+        folder.name,
+        tuple(_rows(folder.name, conclusions)),
+        loaded.diagnostics,
+        class_titles=FrozenDict({rule.id: rule.title for rule in policy.classes}),
+        award_titles=FrozenDict({rule.id: rule.title for rule in policy.awards}),
+        illustrative=bloc.illustrative,
+    )
+
+
+def _rows(folder: str, conclusions: Conclusions) -> Iterator[FolderRow]:
+    standings = conclusions.standings
+    classes = conclusions.classes
+    undecided = defaultdict[tuple[str, str], list[str]](list)
+    for verdict in conclusions.verdicts:
+        if verdict.state is State.OPEN:
+            undecided[verdict.sort, verdict.who].append(verdict.name)
+    for result in standings:
+        row = card_row(result.card, result.rank)
+        yield FolderRow(
+            folder=folder,
+            bloc=row["bloc"],
+            unit=result.unit,
+            title=row["title"],
+            stage=standings.stage,
+            status=row["status"],
+            total=row["total"],
+            low=row["low"],
+            high=row["high"],
+            rank=result.rank,
+            class_=classes[result.unit],
+            awards=conclusions.of(result.unit),
+            undecided_classes=tuple(undecided["class", result.unit]),
+            undecided_awards=tuple(undecided["award", result.unit]),
+            themed=standings.covenant.themed,
+        )
