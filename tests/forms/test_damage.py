@@ -266,10 +266,10 @@ def test_a_target_registered_anew_is_named(folder, tmp_path, blank):
 
 
 def test_the_target_of_another_unit_changes_nothing(folder, tmp_path, blank):
-    """A form is still read where only what it does not ask has changed; that is told as a warning."""
+    """A form is still read where only what it does not ask has changed."""
     registered = sheet.REGISTRATIONS.replace("target: 90", "target: 91")
     found = older(folder, tmp_path, blank, str, registrations=registered)
-    assert [d.code for d in found.diagnostics if d.code[1] == "9"] == ["W902"]
+    assert [d.code for d in found.diagnostics if d.code[1] == "9"] == []
     assert found.errors == ()
     assert [report.unit for report in found.bloc.reports] == ["so-noi-vu"]
 

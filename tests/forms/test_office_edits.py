@@ -58,7 +58,7 @@ def test_a_signed_form_without_its_last_worksheet_outlives_a_new_title():
     book.remove(book["Trường hợp khác"])
     bloc = load(COVENANT.replace("Số vụ khiếu nại", "Số đơn khiếu nại"), book)
     assert bloc.reports[0].values == {"vu": 3}
-    assert {warning.code for warning in bloc.warnings} == {"W614", "W621", "W902"}
+    assert {warning.code for warning in bloc.warnings} == {"W614", "W621"}
     with pytest.raises(cr.CovenantError, match="E907"):
         load(COVENANT.replace("(đồng)", "(triệu đồng)"), book)
 

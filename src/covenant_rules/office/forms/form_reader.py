@@ -161,7 +161,7 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
         changes[MOST_NAMED:] = [word("papers.more").filled(len(changes) - MOST_NAMED)]
     if changes:
         raise ReportError(diagnostic("E907", first, differences=Text.joined("; ", changes)))
-    problems += [*reader.problems, diagnostic("W902", first, sheet=PASSPORT)]
+    problems += reader.problems
     return reader.cells
 
 
