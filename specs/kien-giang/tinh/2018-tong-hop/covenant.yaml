@@ -12,12 +12,12 @@ rounding: {decimals: 2, mode: half_up, at: total}
 ranking: {method: competition, precision: rounded, ties: shared}
 when_missing: pending
 measures:
-  retail: {title: {vi: Tổng mức bán lẻ và dịch vụ (tỷ đồng), en: Retail sales and services (billion đồng)}, unit: money, low: 0, high: 1000000}
-  retail_before: {title: {vi: Tổng mức bán lẻ và dịch vụ năm trước (tỷ đồng), en: Retail sales and services last year (billion đồng)}, unit: money, low: 0, high: 1000000}
-  exports: {title: {vi: Kim ngạch xuất khẩu (nghìn USD), en: Exports (thousand USD)}, unit: money, low: 0, high: 10000000}
-  exports_before: {title: {vi: Kim ngạch xuất khẩu năm trước (nghìn USD), en: Exports last year (thousand USD)}, unit: money, low: 0, high: 10000000}
-  revenue: {title: {vi: Thu ngân sách (triệu đồng), en: Budget revenue (million đồng)}, unit: money, low: 0, high: 100000000}
-  revenue_before: {title: {vi: Thu ngân sách năm trước (triệu đồng), en: Budget revenue last year (million đồng)}, unit: money, low: 0, high: 100000000}
+  retail: {title: {vi: Tổng mức bán lẻ và dịch vụ (tỷ đồng), en: Retail sales and services (billion đồng)}, unit: money, low: 0, high: 1000000, merge: sum}
+  retail_before: {title: {vi: Tổng mức bán lẻ và dịch vụ năm trước (tỷ đồng), en: Retail sales and services last year (billion đồng)}, unit: money, low: 0, high: 1000000, merge: sum}
+  exports: {title: {vi: Kim ngạch xuất khẩu (nghìn USD), en: Exports (thousand USD)}, unit: money, low: 0, high: 10000000, merge: sum}
+  exports_before: {title: {vi: Kim ngạch xuất khẩu năm trước (nghìn USD), en: Exports last year (thousand USD)}, unit: money, low: 0, high: 10000000, merge: sum}
+  revenue: {title: {vi: Thu ngân sách (triệu đồng), en: Budget revenue (million đồng)}, unit: money, low: 0, high: 100000000, merge: sum}
+  revenue_before: {title: {vi: Thu ngân sách năm trước (triệu đồng), en: Budget revenue last year (million đồng)}, unit: money, low: 0, high: 100000000, merge: sum}
   visitors: {title: {vi: Số lượt khách du lịch, en: Visitors}, unit: count, low: 0, high: 100000000}
   visitors_before: {title: {vi: Số lượt khách du lịch năm trước, en: Visitors last year}, unit: count, low: 0, high: 100000000}
   jobs: {title: {vi: Số lượt lao động có việc làm, en: Jobs found}, unit: count, low: 0, high: 1000000}

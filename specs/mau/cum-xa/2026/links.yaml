@@ -1,0 +1,4 @@
+sources:
+  dot: {path: ../dot-2026}
+figures:
+  drive: {from: dot, take: percent}
