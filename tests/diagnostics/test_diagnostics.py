@@ -66,6 +66,8 @@ ELSEWHERE = {
     ),
     **dict.fromkeys(("W470", "W471", "W542"), "made in tests/scoring/test_deciding_stage.py"),
     **dict.fromkeys(("W321", "W657"), "made in tests/scoring/test_standard_points.py"),
+    "E419": "made in tests/drafting/test_adding_up.py",
+    **dict.fromkeys(("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_command.py"),
     "W778": "made in tests/files/test_lost_units.py",
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
@@ -206,7 +208,7 @@ ELSEWHERE = {
         "speaks of a data frame or a file of columns: made in the tests of columns",
     ),
     **dict.fromkeys(
-        (*(f"E{n}" for n in range(901, 932)), "W901", "W902", "W903", "W904"),
+        (*(f"E{n}" for n in range(901, 932)), "W901", "W903", "W904"),
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
     **dict.fromkeys(

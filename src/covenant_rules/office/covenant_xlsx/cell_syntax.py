@@ -22,7 +22,7 @@ from covenant_rules.text.names import name_key
 CLOSED = (
     "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
     "ranked", "not_applicable", "quota.rounding", "quota.order", "quota.ties",
-    "slot.below", "slot.counted", "slot.steps_of", "slot.better",
+    "slot.below", "slot.counted", "slot.steps_of", "slot.better", "slot.merge", "themed",
 )  # fmt: skip
 """The keys of which only the choices may stand in a cell."""
 LISTED = ("when", "ranking.tie_breakers")
@@ -131,6 +131,8 @@ def meant(value: Any, key: str, *, awards: bool = False) -> Any:
     bands = awards or key == "with.table"
     if key == "with":
         ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
+    if key in ("merge", "slot.merge"):  # the column asks whether a figure adds up
+        ids |= dict.fromkeys(map(name_key, ("có", "yes")), "sum")
     if key == "ranking.tie_breakers" and isinstance(value, list):
         value = list(map(_tie_breaker, value))
     if awards and isinstance(value, dict):

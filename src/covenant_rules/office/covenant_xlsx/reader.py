@@ -289,7 +289,12 @@ def _target_keys(grid: Grid, top: int) -> dict[int, str]:
 @cache
 def _header_index(mark: str) -> NameIndex:
     sheet, keys = WORKSHEETS[mark]
-    return NameIndex({key: heading(sheet, key) for key in keys})
+    headers = {}
+    for key in keys:
+        current = heading(sheet, key)
+        former = words("worksheets").get(f"former.{key}", current)
+        headers[key] = (current.vi, current.en, former.vi, former.en)
+    return NameIndex(headers)
 
 
 _Row: TypeAlias = list[tuple[str, Box]]

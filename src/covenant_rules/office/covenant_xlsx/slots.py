@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box
@@ -38,6 +38,7 @@ from covenant_rules.text.names import NameIndex, name_key
 EMPTY_CELL = "E415"
 OTHER_UNIT = "E416"
 SET_BY_SECTOR = "E417"
+SUM_DISPUTED = "E419"
 
 READY = "use:"  # before the name of a ready criterion, in a cell
 CRITERION = "slot.criterion"
@@ -47,9 +48,10 @@ INDICATOR = "slot.indicator"
 UNIT = "slot.unit"
 BETTER = "slot.better"
 NUMBER = "slot.target"
+ADDS_UP = "slot.merge"
 RULE_SETTINGS = ("below", *OF_THE_BONUS)
 RULE_COLUMNS = (CRITERION, *(f"slot.{name}" for name in RULE_SETTINGS))
-TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with")
+TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with", ADDS_UP)
 # Every measure has a range; the worksheet of measures can give another.
 HIGHEST = {"money": 10**15, "percent": 1000}
 USUAL_HIGHEST = 10**9
@@ -68,6 +70,7 @@ class SlotReader:
     value_of: Callable[[Box, str], Any]
     put: Callable[[Body, PathKey, Sequence[str], Any, Span], None]
     warnings: list[Diagnostic]
+    adding_up: dict[str, bool] = field(factory=dict, init=False)  # what rows have said, by measure
 
     def rule(self, cells: Cells) -> None:
         """Make the criterion of a row a slot with the rule of that row."""
@@ -97,7 +100,7 @@ class SlotReader:
     def _filling(self, cells: Cells) -> Iterator[tuple[tuple[str, ...], Any, Box]]:
         box = _needed(cells, INDICATOR)
         if READY in box.text:
-            for key in (UNIT, BETTER):
+            for key in (UNIT, BETTER, ADDS_UP):
                 if key in cells:
                     raise SpecError(diagnostic(SET_BY_SECTOR, cells[key].span))
             yield ("use",), box.text.rpartition(READY)[2].strip(), box
@@ -155,7 +158,20 @@ class SlotReader:
             self.put(measures, ("measures",), (name,), measure, cells[INDICATOR].span)
         if measures[name].get("unit", unit) != unit:
             raise SpecError(diagnostic(OTHER_UNIT, cells[UNIT].span, title=title))
+        if ADDS_UP in cells:
+            self._take_adds_up(name, cells[ADDS_UP])
         return name
+
+    def _take_adds_up(self, name: str, box: Box) -> None:
+        """Give a measure `merge: sum` if a row says so. All that speak of one measure must agree."""
+        measure = self.values["measures"][name]
+        adds_up = self.value_of(box, ADDS_UP) == "sum"
+        if "merge" in measure:
+            self.adding_up[name] = measure["merge"] == "sum"
+        if self.adding_up.setdefault(name, adds_up) != adds_up:
+            raise SpecError(diagnostic(SUM_DISPUTED, box.span, title=_title(measure)))
+        if adds_up and "merge" not in measure:
+            self.put(measure, ("measures", name), ("merge",), "sum", box.span)
 
     def _has_decimals(self, title: str, unit: str, cells: Cells) -> bool:
         """Say whether money or a count has decimals, since it is told in thousands or more."""
@@ -231,6 +247,8 @@ def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
         cells["indicator"] = filling["title"]
         cells["unit"] = measures[name]["unit"]
         cells["better"] = filling["indicator"]["better"]
+        if measures[name].get("merge") == "sum":
+            cells["merge"] = "sum"
     elif keys:
         return None
     return {"slot": cells, "with": settings or None}

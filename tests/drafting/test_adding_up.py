@@ -1,0 +1,59 @@
+"""A row of the workbook says that an own indicator adds up."""
+
+from pathlib import Path
+
+import openpyxl
+import pytest
+from tests.forms import person
+
+import covenant_rules as cr
+from covenant_rules.cli import run
+
+DRIVE = Path(__file__).parents[2] / "specs/mau/cum-xa/dot-2026"
+pytestmark = pytest.mark.slow
+
+
+def workbook_with(folder, answers):
+    workbook = folder / "covenant.xlsx"
+    assert run(["sheet", str(DRIVE), "--out", str(workbook), "--lang", "en"]) == 0
+    person.type_rows(workbook, "Rules of targets", [{"Id of the criterion": "1.2", "A miss earns": "its proportion"}])
+    forest = {
+        "Id of the criterion": "1.2",
+        "Indicator (choose one, or name your own)": "Trồng rừng",
+        "Unit (of your own)": "ha",
+        "Direction (of your own)": "more is better",
+        "Target": 40,
+    }
+    rows = [
+        forest | {"Registered by": unit, "Adds up (if your own)": answer}
+        for unit, answer in zip(("Xã A", "Xã B"), answers, strict=True)
+    ]
+    person.type_rows(workbook, "Registered targets", rows)
+    return workbook
+
+
+@pytest.mark.parametrize(
+    ("answers", "merge"),
+    [(("their sum", "Có"), "sum"), ((None, "yes"), "sum"), (("không", None), None)],
+)
+def test_the_answer_reaches_the_measure_and_is_written_again(tmp_path, answers, merge):
+    workbook = workbook_with(tmp_path, answers)
+    assert cr.load(tmp_path).covenant.measures["trong-rung-ha"].merge == merge
+    assert run(["sheet", str(tmp_path), "--out", str(workbook), "--replace"]) == 0
+    assert cr.load(tmp_path).covenant.measures["trong-rung-ha"].merge == merge
+
+
+@pytest.mark.parametrize("answers", [("yes", "no"), ("no", "yes")])
+def test_rows_that_disagree_are_refused(tmp_path, answers):
+    workbook_with(tmp_path, answers)
+    assert [problem.code for problem in cr.check(tmp_path) if problem.severity == "error"] == ["E419"]
+
+
+def test_the_former_header_is_read_without_its_hidden_key(tmp_path):
+    workbook = workbook_with(tmp_path, (None, None))
+    book = openpyxl.load_workbook(workbook)
+    (key,) = [cell for cell in book["Measures"][1] if cell.value == "merge"]
+    key.offset(1).value = "Khi sáp nhập"
+    book["Measures"].delete_rows(1)
+    book.save(workbook)
+    assert cr.load(tmp_path).covenant.measures["roads"].merge == "sum"
