@@ -12,6 +12,7 @@ import covenant_rules as cr
 from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
+THEMED_SINCE = 11
 LINKS_SINCE = 4  # releases of earlier semantics pass over a links.yaml
 DRAWS_FOR_A_YEAR = 60  # the first releases know few of today's keys
 
@@ -85,6 +86,9 @@ def _write_drawn(case, seed, semantics):
         linked=is_linked,
         mid_year=not is_linked and dice.random() < 0.25,
     )
+    if semantics < THEMED_SINCE:
+        for drawn in (year, *year.sources.values()):
+            drawn.covenant.pop("themed", None)
     if semantics == 1:
         _give_both_languages([year.covenant, year.registrations, year.awards])
     year.write(case / routes.YEAR)

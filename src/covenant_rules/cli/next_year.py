@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.cli.next_year_review import review_lines
@@ -15,6 +16,7 @@ from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES
 from covenant_rules.files.conversion import read
+from covenant_rules.files.links.movements import running_movements
 from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.links.structuring import LAST_YEAR
 from covenant_rules.files.loader import LINKS, WORKBOOK, Files, is_workbook
@@ -24,7 +26,7 @@ from covenant_rules.model.links import Links
 from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
-from covenant_rules.text.language import say
+from covenant_rules.text.language import Language, say
 
 NOT_EMPTY = "E477"
 NO_HISTORY = "W457"
@@ -59,16 +61,8 @@ def next_year_command(
         if stage:
             sources[LAST_YEAR]["stage"] = chosen
     notices = [*review_lines(bloc, parts, language), say("links.next_steps", language)]
-    for name in sorted(name for name, source in sources.items() if "path" not in source):
-        if moved := _moved_path(bloc, name, folder, out):
-            sources[name]["path"] = moved
-            # Resolved first, since the way there leads through `out`, which is not made yet.
-            exists = (out / moved).resolve().exists()
-            notice = "links.moved_path" if exists else "links.awaited_path"
-            notices.append(say(notice, language, name, moved))
-        else:
-            file = WORKBOOK if is_workbook(files.covenant) else LINKS
-            notices.append(say("links.needs_path", language, file, name))
+    file = WORKBOOK if is_workbook(files.covenant) else LINKS
+    notices += _give_paths(sources, bloc, folder, out, file, language)
 
     documents = {f"{name}.yaml": values for name, values in parts.items() if values is not None}
     if is_workbook(files.covenant):
@@ -91,6 +85,26 @@ def next_year_command(
     if warnings := list(_warnings(bloc, is_linked=LAST_YEAR in sources)):
         show(warnings, language)
     return CLEAN
+
+
+def _give_paths(
+    sources: dict[str, Any], bloc: Bloc, folder: Path, out: Path, file: str, language: Language
+) -> list[str]:
+    """Give the new year's other *sources* their paths from *out*, and return a notice for each."""
+    notices = []
+    for name in sorted(running_movements(bloc) & sources.keys()):
+        sources[name]["path"] = _path_from(out, folder / sources[name]["path"].replace("\\", "/"))
+        notices.append(say("links.moved_path", language, name, sources[name]["path"]))
+    for name in sorted(name for name, source in sources.items() if "path" not in source):
+        if moved := _moved_path(bloc, name, folder, out):
+            sources[name]["path"] = moved
+            # Resolved first, since the way there leads through `out`, which is not made yet.
+            exists = (out / moved).resolve().exists()
+            notice = "links.moved_path" if exists else "links.awaited_path"
+            notices.append(say(notice, language, name, moved))
+        else:
+            notices.append(say("links.needs_path", language, file, name))
+    return notices
 
 
 def _warnings(bloc: Bloc, *, is_linked: bool) -> Iterator[Diagnostic]:

@@ -11,6 +11,7 @@ from covenant_rules.compiled.bloc import Bloc, Filling
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.structuring import keys
 from covenant_rules.files.definition import definition
+from covenant_rules.files.links.movements import ended_movements
 from covenant_rules.files.links.structuring import LAST_YEAR, YEAR
 from covenant_rules.files.links.succession import listed
 from covenant_rules.model.covenant import Registration
@@ -31,6 +32,7 @@ def review_lines(bloc: Bloc, new: Parts, language: Language) -> Iterator[str]:
     left_behind = _written(old, Lifetime.ONE_YEAR, Lifetime.EMPTIED)
     for key in ("path", "hash"):  # each source has a notice of its own
         left_behind.pop(key, None)
+    left_behind["ended_movements"] = sorted(ended_movements(bloc))
     old_units = {unit["unit"]: unit for unit in _units(old)}
     new_units = {unit["unit"]: unit for unit in _units(new)}
     for name, unit in old_units.items():

@@ -16,6 +16,7 @@ from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.structuring import IDENTIFIER, keys
 from covenant_rules.files.definition import definition
 from covenant_rules.files.links.meaning import whole_year_links
+from covenant_rules.files.links.movements import ended_movements, running_movements
 from covenant_rules.files.links.structuring import LAST_YEAR, THIS_YEAR, YEAR
 from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.quantity import parse_date
@@ -48,6 +49,7 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
     The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
     its figure `x`, at every stage but the mid-year review.
+    A themed movement that is still running stays linked. One that has ended is dropped, so its figures are open.
     Other sources lose their paths, since those are of the old year.
 
     Raises:
@@ -285,7 +287,9 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     links: Values = parts.get("links") or {"sources": {}}
     if parts["registrations"] is None and "units" not in links:
         return None  # only registered units can be linked
-    figures = _next_figures(links.pop("figures", {}), bloc)
+    movements = ended_movements(bloc)
+    _unlink_groups(links, parts["awards"], movements)
+    figures = _without_sources(_next_figures(links.pop("figures", {}), bloc), movements)
     gone = _measures_of_ended(bloc, ended)
     figures = {name: link for name, link in figures.items() if name.partition("@")[0] not in gone}
     if figures:
@@ -303,6 +307,31 @@ def _next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
     return links if links["sources"] else None
 
 
+def _without_sources(section: Values, dropped: set[str]) -> Values:
+    """Return the links of figures or groups without the *dropped* sources; a link that has no other goes."""
+    kept = {}
+    for name, link in section.items():
+        sources = to_names(link["from"])
+        remaining = [source for source in sources if source not in dropped]
+        if len(remaining) == len(sources):
+            kept[name] = link
+        elif remaining:
+            kept[name] = link | {"from": remaining}
+    return kept
+
+
+def _unlink_groups(links: Values, awards: Values | None, dropped: set[str]) -> None:
+    """Make an empty group of each that only *dropped* sources filled, since conditions still name it."""
+    linked = links.get("groups")
+    if not linked or awards is None:
+        return
+    links["groups"] = _without_sources(linked, dropped)
+    for name in sorted(linked.keys() - links["groups"].keys()):
+        facts = awards.get("facts") or {}
+        groups = {name: [], **(facts.get("groups") or {})}
+        awards["facts"] = facts | {"groups": groups}
+
+
 def _stage_to_name(bloc: Bloc) -> str | None:
     """Return the appraisal that decided a year. A link finds any other stage, and follows a later one."""
     stage = bloc.deciding_stage
@@ -318,6 +347,7 @@ def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:
     units = UnitNames(
         {registration.unit: registration.title for registration in bloc.registrations}
     )
+    running = running_movements(bloc)
     sources: Values = {}
     for names in uses:
         for name in [names] if isinstance(names, str) else names:
@@ -327,6 +357,8 @@ def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:
             if "match" in source:
                 match = source["match"]
                 source["match"] = {unit: match[unit] for unit in _without(match, ended, units)}
+            if name in running and "path" in old:
+                source["path"] = old["path"]
             if old.get("path") in THIS_YEAR:
                 source["path"] = old["path"]
                 for unit, staff in source.get("match", {}).items():

@@ -17,6 +17,7 @@ from covenant_rules.files.links.extraction import DECISIONS, UNKNOWN_RESULT
 from covenant_rules.files.links.history import History
 from covenant_rules.files.links.linked_values import LinkBuilder
 from covenant_rules.files.links.meaning import check_columns, check_years, is_earlier_year
+from covenant_rules.files.links.movements import movements_during
 from covenant_rules.files.links.sources import NOT_GIVEN, SourceFinder
 from covenant_rules.files.links.structuring import (
     ALL_UNITS,
@@ -83,7 +84,10 @@ def apply_links(
     for name, table in builder.successions.items():
         is_earlier = is_earlier_year(extracts[name], bloc.covenant)
         report_succession(table, name, extracts[name], problems, is_earlier=is_earlier)
-    check_years(bloc.covenant, evolve(shape, earlier=whole_shape.earlier), extracts, problems)
+    movements = movements_during(bloc.covenant, scored)
+    check_years(
+        bloc.covenant, evolve(shape, earlier=whole_shape.earlier), extracts, movements, problems
+    )
     check_columns(bloc.covenant, shape, extracts, problems)
     if shape.earlier:
         builder.check_earlier()

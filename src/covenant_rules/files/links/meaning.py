@@ -63,13 +63,18 @@ def is_earlier_year(extract: Extract, covenant: Covenant) -> bool:
 
 
 def check_years(
-    covenant: Covenant, shape: Links, extracts: Mapping[str, Extract], problems: Problems
+    covenant: Covenant,
+    shape: Links,
+    extracts: Mapping[str, Extract],
+    movements: set[str],
+    problems: Problems,
 ) -> None:
-    """Report sources that are of another year than their use says."""
+    """Report sources that are of another year than their use says; the *movements* run during this one."""
     own_year = _own_year(covenant)
     if own_year is None:
         return
     years = {name: year_of(extract.year, extract.edition) for name, extract in extracts.items()}
+    years |= dict.fromkeys(movements)
     wanted = {name: own_year for name, year in years.items() if year and year > own_year}
     for (_, name), link in links_of(shape):
         known = [year for source in link.from_ if (year := years[source]) is not None]

@@ -105,6 +105,7 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
         year = add_whole(drawing, year)
     if drawing.uses("shorthand", 4):
         covenant["rounding"]["and_total"] = True
+        covenant["themed"] = True
     if not linked and drawing.uses("computed", 2):
         year = add_deciding_figure(drawing, year)
     if linked:
