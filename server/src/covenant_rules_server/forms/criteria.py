@@ -28,9 +28,11 @@ from covenant_rules_server.forms.open_rows import (
 )
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers
 from covenant_rules_server.forms.slot_rule import fixed_number, rule_fields, under_rule, write_rule
+from covenant_rules_server.forms.sums import sum_fields, write_sums
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import written_lines
 from covenant_rules_server.state.questions import rule_sentences
+from covenant_rules_server.state.targets import ADDS_UP
 from covenant_rules_server.wording import both_languages, label, labels, open_question, spoken
 
 WAYS = {
@@ -111,6 +113,7 @@ class CriterionForm(DraftForm):
         rows = open_rows(self.draft)
         self.intro = "\n".join(self._present_rule(rows))
         self._add_numbers()
+        self.add_section(ADDS_UP, sum_fields(self.draft.rules.bloc, self.covenant, self.node["id"]))
         self.row_boxes = {
             f"row-{position}": row_box(row, proposal_of(self.node), initial=True)
             for position, row in enumerate(rows)
@@ -198,6 +201,7 @@ class CriterionForm(DraftForm):
             self._set_points("0" if way == "removed" else typed["points"])
         for key in {"combine", "not_applicable"}.intersection(self.changed_data):
             put(self.node, key, typed[key])
+        write_sums(self.covenant, {name: typed[name] for name in self.changed_data if name in self.data})
         self._take_way(way)
         if "registered" in self.node and (stays_slot or way == "registered"):
             write_rule(self.node, typed, self.changed_data)

@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.drafts import new_id
-from covenant_rules_server.forms.fields import ValueField
+from covenant_rules_server.forms.fields import DayInput, ValueField
 from covenant_rules_server.forms.uploads import TableFields
 from covenant_rules_server.models import Year
 from covenant_rules_server.services.editions import Draft
@@ -83,16 +83,37 @@ class TableYearForm(TableFields, NewYearForm):
         help_text=_("Chấm theo tháng, quý thì điểm năm là trung bình các kỳ."),
     )
     rates_persons = forms.BooleanField(label=_("Đánh giá cá nhân: mỗi người chỉ thấy kết quả của mình"), required=False)
-    field_order = ("title", "edition", "covenant", "rhythm", "rates_persons")
+    first_day = forms.DateField(label=_("Nếu là thi đua theo chuyên đề: từ ngày"), widget=DayInput(), required=False)
+    last_day = forms.DateField(label=_("Nếu là thi đua theo chuyên đề: đến ngày"), widget=DayInput(), required=False)
+    field_order = ("title", "edition", "covenant", "rhythm", "rates_persons", "first_day", "last_day")
 
     def read_draft(self) -> Draft:
         """Read the files."""
         rhythm = self.cleaned_data["rhythm"]
-        parts, open_rows = self.read_parts({"covenant": new_id(self.cleaned_data["title"]), **self.identity(rhythm)})
+        movement = self._movement()
+        identity = {"covenant": new_id(self.cleaned_data["title"]), **self.identity(rhythm)}
+        if movement:
+            identity["title"] = self.cleaned_data["title"]  # its papers give its dates
+        parts, open_rows = self.read_parts(identity)
         rules = load_rules(parts, {})
+        if movement:
+            rules = rules.replace(covenant=rules.definition("covenant") | movement)
         if rhythm and not rules.bloc.covenant.periods:
+            if rules.bloc.covenant.themed:
+                message = _("Phong trào có thời gian riêng; muốn chia kỳ, hãy ghi các kỳ trong tệp giao ước.")
+                raise forms.ValidationError({"rhythm": message})
             rules = rules.replace(covenant=rules.definition("covenant") | self.identity(rhythm))
         return Draft(rules, open_rows)
+
+    def _movement(self) -> dict[str, Any]:
+        """Return the keys that make the covenant a themed movement, if its days were typed."""
+        first = self.cleaned_data["first_day"]
+        last = self.cleaned_data["last_day"]
+        if not first and not last:
+            return {}
+        if not first or not last or last < first:
+            raise forms.ValidationError({"last_day": _("Ghi cả hai ngày, ngày kết thúc không trước ngày bắt đầu.")})
+        return {"themed": True, "year": {"from": first, "to": last}}
 
 
 class StarterYearForm(NewYearForm):

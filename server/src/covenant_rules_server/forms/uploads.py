@@ -20,7 +20,7 @@ NO_COVENANT_IN_WORKBOOK = "E943"
 SELDOM = ("tables", "text_column", "points_column", "registrations", "awards")
 HAVE_OWN_ROWS = ("W951", "W952", "W974")  # rows of the table, and words that became criteria
 # No table says these, so they stay when another one is uploaded.
-KEPT_KEYS = ("covenant", "edition", "title", "year", "periods", "rounding", "ranking", "when_missing")
+KEPT_KEYS = ("covenant", "edition", "title", "year", "themed", "periods", "rounding", "ranking", "when_missing")
 
 
 class TableFields(forms.Form):

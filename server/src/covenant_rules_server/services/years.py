@@ -43,7 +43,10 @@ def open_year(actor: Actor, draft: Draft, **settings: Any) -> Year:
 def set_up_year(actor: Actor, draft: Draft, *, year_end_only: bool = False, **settings: Any) -> Year:
     """Open a year with all rounds that its covenant allows; who opens it is its head and appraiser."""
     year = open_year(actor, draft, **settings)
-    add_rounds(year, draft.rules, [] if year_end_only else possible_rounds(draft.rules))
+    kinds = [] if year_end_only else possible_rounds(draft.rules)
+    if draft.rules.bloc.covenant.themed:  # most last only weeks; the head can add an interim review
+        kinds = [kind for kind in kinds if kind != Round.Kind.MIDYEAR]
+    add_rounds(year, draft.rules, kinds)
     if actor.member:
         for role in (Role.HEAD, Role.APPRAISER):
             accounts.grant(actor, actor.member, year, role)
@@ -112,8 +115,16 @@ def _next_rules(year: Year) -> Rules:
     record = bytes(publication.record) if publication else cr.record(bloc, stage=stage)
     if rules.definition("links").get("units"):  # its units came from blocs that it is no longer linked to
         parts["registrations"] = rules.registrations_with(registration.unit for registration in bloc.registrations)
-    parts["links"] = _lasting_links(parts["links"] or {}, {LAST_YEAR, *rules.own_sources})
-    return load_rules(parts, {LAST_YEAR: record.decode()} if LAST_YEAR in parts["links"].get("sources", {}) else {})
+    # The library has dropped the links to movements that have ended.
+    records = {name: rules.sources[name] for name in _movements(rules)} | {LAST_YEAR: record.decode()}
+    parts["links"] = _lasting_links(parts["links"] or {}, {*records, *rules.own_sources})
+    linked = parts["links"].get("sources", {})
+    return load_rules(parts, {name: text for name, text in records.items() if name in linked})
+
+
+def _movements(rules: Rules) -> set[str]:
+    themed = {name for name, source in rules.bloc.sources.items() if source.covenant.themed}
+    return themed.intersection(rules.sources).difference(rules.bloc.links.member_blocs)
 
 
 def _lasting_links(links: dict[str, Any], lasting: set[str]) -> dict[str, Any]:

@@ -22,7 +22,7 @@ from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indic
 from covenant_rules_server.state.rules import HALF_YEAR, Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.state.tasks import task_key
-from covenant_rules_server.wording import POINTS, Language, language, points, readable_id, spoken
+from covenant_rules_server.wording import POINTS, Language, labels, language, points, readable_id, spoken
 
 
 @frozen
@@ -460,6 +460,7 @@ def _slot_questions(
     yield Question(keys["bonus"], "measure", bonus, quantity=targets.AMOUNT, spare=not has_own_bonus)
     if not has_rule:
         return
+    yield Question(keys["merge"], "measure", str(targets.ADDS_UP), choices=_options(labels("merge", "sum")))
     for name, label in targets.RULE_LABELS.items():
         choices = _options(targets.RULE_CHOICES.get(name, {}))
         quantity = None if choices else targets.AMOUNT

@@ -18,18 +18,18 @@ DIRECTIONS = {"higher": _("Càng cao càng tốt"), "lower": _("Càng thấp cà
 
 @frozen
 class ReadyIndicator:
-    """A ready criterion with the description of its *target*; a *number* tells namesakes in a sector apart."""
+    """A ready criterion with the description of its *target*; namesakes in a sector are told apart by their sources."""
 
     sector: cr.Text
     ready: Any
     target: TargetDescription
-    number: int = 1
+    has_namesake: bool = False
 
     @property
     def label(self) -> str:
         """Its line in the list of its sector."""
         title = spoken(self.ready.title)
-        return f"{title} ({self.number})" if self.number > 1 else title
+        return f"{title} ({self.ready.source})" if self.has_namesake else title
 
     @property
     def description(self) -> str:
@@ -42,16 +42,19 @@ def ready_indicators() -> dict[str, ReadyIndicator]:
     """Return those whose target is a number, by id."""
     registry = cr.Registry.discover()
     indicators = {}
-    titles: Counter[tuple[str, str]] = Counter()
+    titles = Counter(title for ready in registry.ready_criteria for title in _titles_in_sector(ready))
     for ready in registry.ready_criteria:
         for target in cr.describe_targets(ready):
             if target.quantity.unit not in ("level", "yes_no", "date"):
                 sector = registry.sectors[ready.id.partition(".")[0]]
-                names = {(sector.id, ready.title.vi), (sector.id, ready.title.en)}
-                titles.update(names)
-                number = max(titles[name] for name in names)
-                indicators[ready.id] = ReadyIndicator(sector.title, ready, target, number)
+                has_namesake = any(titles[title] > 1 for title in _titles_in_sector(ready))
+                indicators[ready.id] = ReadyIndicator(sector.title, ready, target, has_namesake)
     return indicators
+
+
+def _titles_in_sector(ready: Any) -> set[tuple[str, str]]:
+    sector = ready.id.partition(".")[0]
+    return {(sector, ready.title.vi), (sector, ready.title.en)}
 
 
 def titled(title: cr.Text, target: TargetDescription) -> cr.Text:

@@ -18,7 +18,8 @@ from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.wording import spoken
 
 RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
-OWN_PARTS = ("title", "unit", "way")
+OWN_PARTS = ("title", "unit", "way", "merge")
+ADDS_UP = _("Cộng được")
 RULE_LABELS = {
     "below": _("Khi chưa đạt chỉ tiêu"),
     "each": _("Điểm thưởng mỗi bước vượt"),
@@ -260,6 +261,8 @@ def _row_filling(
     if not _is_shared(rules, measure):
         unit = "percent" if parts["unit"] == "%" else "number"
         measures[measure] = {"title": name, **AMOUNT_FIELDS, "unit": unit}
+        if parts["merge"]:
+            measures[measure]["merge"] = parts["merge"]
     indicator = {"figure": measure, "better": "lower" if parts["way"] == "lower" else "higher"}
     return {"title": name, "indicator": indicator, "with": settings}
 

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.targets import RULE_CHOICES, WAYS
-from covenant_rules_server.wording import grouped, readable_id, written
+from covenant_rules_server.wording import grouped, label, readable_id, written
 
 COLUMNS = {
     "task": _("Nhiệm vụ"),
@@ -56,6 +56,8 @@ def value_text(key: str, value: str) -> str:
         return str(WAYS.get(value, value))
     if (parsed.mark, parsed.part) == (Mark.SLOT, "use") and value in ready_indicators():
         return ready_indicators()[value].label
+    if (parsed.mark, parsed.part) == (Mark.SLOT, "merge") and value:
+        return label("merge", value)
     if parsed.mark == Mark.SLOT and parsed.part in RULE_CHOICES:
         return str(RULE_CHOICES[parsed.part].get(value, value))
     if parsed.mark != Mark.TASKS:

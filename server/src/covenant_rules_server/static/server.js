@@ -19,7 +19,7 @@ function describeIndicator({ target }) {
   if (!target.matches(".cell-use > select")) return;
   const row = target.parentElement.parentElement;
   row.querySelector(".indicator").textContent = target.selectedOptions[0]?.dataset.description ?? "";
-  for (const box of row.querySelectorAll(":is(.cell-title, .cell-unit, .cell-way) > [name^='value:']")) {
+  for (const box of row.querySelectorAll(":is(.cell-title, .cell-unit, .cell-way, .cell-merge) > [name^='value:']")) {
     const ownText = box.value || (box.dataset.ownText ?? "");
     if (!ownText) continue;
     box.dataset.ownText = target.value ? ownText : "";

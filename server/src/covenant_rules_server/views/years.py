@@ -124,7 +124,8 @@ def remove_year(request: Request) -> HttpResponse:
 def next_year(request: Request) -> HttpResponse:
     """Copy a year to the next."""
     successor = year_services.copy_to_next_year(actor(request), request.round.year)
-    if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR}:
+    linked = Snapshot.of(successor.final_round()).rules.sources
+    if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR, *linked}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
         messages.warning(request, message.format(", ".join(sorted(unlinked))))
     registrations = Snapshot.of(successor.final_round()).rules.bloc.registrations
