@@ -51,6 +51,7 @@ from covenant_rules.text.language import decimal_places
 from covenant_rules.text.memo import once_per_value
 
 FEW = 16  # rows that are folded sooner than a program is made of the formulas; measured
+WORTH_A_PROGRAM = 2**13  # complete rows that are run apart from those with gaps; measured
 ROWS_FOR_A_TRIAL = 4  # that are folded in the time of one more pass; measured
 MAX_KEPT = 256  # programs and proofs of one plan
 ROW = "#row"
@@ -170,12 +171,17 @@ class Plan:
         if not gaps:
             yield np.flatnonzero(waiting), *self.values(names, known)
             return
+        is_missing = known.table.select(pl.col(name).is_null() for name in gaps)
+        is_complete = ~is_missing.select(pl.any_horizontal(pl.all())).to_series().to_numpy()
+        # Large sums against plans, ranked exactly, need this pass: their ranges outgrow 64 bits,
+        # and Python's integers would then compute the complete rows too, five times slower.
+        if np.count_nonzero(is_complete) >= WORTH_A_PROGRAM:
+            yield np.flatnonzero(is_complete), *self.values(names, known.filter(is_complete))
         names = [*names, *(name + UNROUNDED for name in names if name + UNROUNDED in self.results)]
         yield np.flatnonzero(waiting), *self._ranges(names, known.filter(waiting))
         if np.count_nonzero(waiting) <= FEW:
             return
         symbols = {symbol.name: symbol for symbol in self.symbols(names)}
-        is_missing = known.table.select(pl.col(name).is_null() for name in gaps)
         undecided = is_missing.with_row_index(ROW).filter(waiting)
         for pattern, alike in undecided.partition_by(gaps, as_dict=True).items():
             missing = [symbols[name] for name in compress(gaps, pattern)]
