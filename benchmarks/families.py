@@ -15,7 +15,7 @@ import covenant_rules as cr
 from benchmarks.workloads import ROOT, SEED, revenue_bloc
 from covenant_rules.compiled.bloc import facts, fill
 from covenant_rules.compiled.switches import Role, role_of
-from covenant_rules.files.loader import RECENT_DEFINITIONS
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.formula import tree
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.text.language import id_of

@@ -19,7 +19,7 @@ from benchmarks.peers.translation import SQL, ZEN, translate
 from benchmarks.results import compare, numbered
 from benchmarks.timing import Comparison, Timing, middle, rounds_for, scaled, time_once
 from benchmarks.workloads import SEED
-from covenant_rules.files.loader import RECENT_DEFINITIONS
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 
 COMMUNES = 3321
 LARGE = 30_000

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from hypothesis import Phase, settings
 
-from covenant_rules.files.loader import RECENT_DEFINITIONS
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.rules.registry import ALLOWED, STRICT
 
 HERE = Path(__file__).parent

@@ -19,7 +19,7 @@ import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules.cli import run
 from covenant_rules.compiler.documents.value_keys import value_key
-from covenant_rules.files import definition_cache, loader
+from covenant_rules.files import compiled_definition, definition_cache, year_parts
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 from covenant_rules.text.semantics import undoing
 
@@ -72,8 +72,8 @@ def desk(divisor):
 
 @pytest.fixture
 def compiled():
-    with patch.object(loader, "read_sheet", wraps=loader.read_sheet) as read_sheet:
-        yield read_sheet
+    with patch.object(compiled_definition, "read_covenant", wraps=compiled_definition.read_covenant) as read_covenant:
+        yield read_covenant
 
 
 @pytest.mark.parametrize("form", ["dict", "object", "bytes", "open file", "folder", "workbook"])
@@ -119,13 +119,13 @@ def test_a_changed_file_of_the_same_size_and_time_is_read(tmp_path):
 def test_a_file_that_changes_while_it_is_read_is_not_kept(tmp_path):
     path = tmp_path / "covenant.yaml"
     path.write_text(m.to_yaml(covenant(60)), encoding="utf-8")
-    read_data = loader.read_data
+    read_data = year_parts.read_data
 
     def change_and_read(*arguments):
         path.write_text(m.to_yaml(covenant(80)), encoding="utf-8")
         return read_data(*arguments)
 
-    with patch.object(loader, "read_data", change_and_read):
+    with patch.object(year_parts, "read_data", change_and_read):
         assert total(tmp_path) == 40
     path.write_text(m.to_yaml(covenant(60)), encoding="utf-8")
 
@@ -288,7 +288,7 @@ def test_a_drawn_year_is_loaded_as_if_it_were_new(seed):
     bad = [row | {"value": "many"} for row in year.rows[:1]]
     series = [random.sample(year.rows, len(year.rows) // 2), bad + year.rows[1:], [], year.rows]
     years = [evolve(year, rows=rows) for rows in series]
-    with patch.object(loader, "_key_of_definition", lambda _: None):
+    with patch.object(compiled_definition, "_key_of_definition", lambda _: None):
         expected = [outcome(each.load) for each in years]
 
     assert [outcome(each.load) for each in years] == expected
@@ -300,7 +300,7 @@ def test_a_real_year_is_checked_as_if_it_were_new(pytestconfig, tmp_path):
     folder = copytree(pytestconfig.rootpath / "specs/tien-giang/moi-truong/mau", tmp_path / "year")
     assert run(["papers", str(folder), "--only", "bien-ban", "--out", str(tmp_path / "papers")]) == 0  # asks for no advice
     again = [cr.check(folder) for _ in range(2)]
-    loader.RECENT_DEFINITIONS.clear()
+    compiled_definition.RECENT_DEFINITIONS.clear()
 
     assert again == [cr.check(folder)] * 2
 

@@ -13,7 +13,7 @@ from covenant_rules.compiled.bloc import Bloc, Registration, Report
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.policy.builder import policy
-from covenant_rules.files.loader import read_sheet
+from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
@@ -61,7 +61,7 @@ def empty(text: str = SHEET) -> Bloc:
     """Return a sheet without units."""
     document = parse_yaml(text, "covenant.yaml")
     problems = Problems(document.places)
-    found = read_sheet(document, Registry.of(), problems)
+    found = read_covenant(document, Registry.of(), problems)
     assert found is not None
     assert not [one for one in problems.found if one.code.startswith("E")]
     return Bloc(found[0], ())

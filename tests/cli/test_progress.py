@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from covenant_rules.cli import progress, run
-from covenant_rules.files.loader import RECENT_DEFINITIONS
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.text.progress import tracked
 
 YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration")

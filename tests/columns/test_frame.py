@@ -22,7 +22,8 @@ from covenant_rules.columns.names import Kind, Word
 from covenant_rules.columns.results import exact_column
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import load, take_reports
+from covenant_rules.files.loader import load
+from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import SWITCH, Quantity

@@ -23,7 +23,8 @@ from attrs import evolve
 from tests.support.diagnostic_cases import CASES
 
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.loader import Files, check, inspect
+from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.rules.registry import Registry

@@ -8,7 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.drafting.tables import as_docx
 
-from covenant_rules.files.loader import Files, check, inspect
+from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.drafting import draft
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry

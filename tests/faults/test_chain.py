@@ -10,7 +10,8 @@ from tests.fuzz.blocs import put_bloc
 
 from covenant_rules.cli import run
 from covenant_rules.cli.blocs import opened
-from covenant_rules.files.loader import Files, load
+from covenant_rules.files.loader import load
+from covenant_rules.files.year_files import Files
 from covenant_rules.output.atomic_write import create_whole
 from covenant_rules.records.chain import append, read_record, records_of
 from covenant_rules.records.record import RecordError, broken_link, write

@@ -13,7 +13,8 @@ from tests.forms import person
 
 from covenant_rules.cli import run
 from covenant_rules.compiler.structuring import IDENTIFIER
-from covenant_rules.files.loader import Files, check, inspect
+from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import Marked, Measured, Not
 from covenant_rules.office.covenant_xlsx.cell_syntax import choices

@@ -13,7 +13,8 @@ from tests.support import strategies as some
 from tests.support.years import core
 
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.covenant_xlsx.cell_syntax import plain
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry

@@ -7,7 +7,7 @@ import yaml
 
 import covenant_rules as cr
 from covenant_rules import model
-from covenant_rules.files import loader
+from covenant_rules.files import year_parts
 
 pytestmark = pytest.mark.slow
 PARTS = ("registrations.yaml", "links.yaml", "awards.yaml")
@@ -31,7 +31,7 @@ def test_they_may_have_the_bytes_of_fifty_thousand_officials(officials):
 
 @pytest.mark.parametrize("part", PARTS)
 def test_a_larger_one_is_told_to_split_the_year(part, officials, monkeypatch):
-    monkeypatch.setattr(loader, "LARGEST_REGISTRATIONS", 3_000_000)
+    monkeypatch.setattr(year_parts, "LARGEST_REGISTRATIONS", 3_000_000)
     pad(officials / part, 3_000_000)
 
     with pytest.raises(cr.SpecError, match=rf"(?s)E106.*3 MB.*{part}.*a folder of its own"):

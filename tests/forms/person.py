@@ -12,7 +12,8 @@ from openpyxl.cell import Cell
 from openpyxl.workbook import Workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
-from covenant_rules.files.loader import Files, Loaded, inspect
+from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic

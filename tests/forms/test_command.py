@@ -10,7 +10,8 @@ from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 
 from . import person, sheet

@@ -12,7 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.text.diagnostics import catalogue
 

@@ -14,7 +14,8 @@ import docx
 import pytest
 
 from covenant_rules.cli import run
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 
 from . import person, sheet

@@ -8,7 +8,8 @@ from tests.support.slots import covenant_with, slot
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.text.language import word
 

@@ -13,7 +13,7 @@ from tests.support import strategies as some
 from tests.support.cells import cells_of
 
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.loader import take_reports
+from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv

@@ -6,7 +6,8 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv
 

@@ -11,7 +11,8 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from covenant_rules.files.loader import Files, inspect, load
+from covenant_rules.files.loader import inspect, load
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 
 from . import person, sheet

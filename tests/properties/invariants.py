@@ -20,8 +20,9 @@ from tests.support.years import load_without_lints
 
 import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.covenant_xlsx.cell_syntax import plain
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.scoring.possible_points import reach

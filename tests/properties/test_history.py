@@ -11,7 +11,7 @@ from tests.properties.effort import examples
 from tests.support.years import year_of
 
 import covenant_rules as cr
-from covenant_rules.files.loader import RECENT_DEFINITIONS
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
 from covenant_rules.scoring import compiled, whole
 from covenant_rules.text.semantics import undoing

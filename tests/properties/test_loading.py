@@ -24,7 +24,9 @@ from tests.support.years import core
 from covenant_rules.compiled.covenant import Line
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import read_sheet, take_reports, with_frame
+from covenant_rules.files.compiled_definition import read_covenant
+from covenant_rules.files.loader import with_frame
+from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.formula.quantity import Unit, number_from_text, unmistakable_text
 from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import Combine
@@ -41,7 +43,7 @@ def read(text):
     """Return the sheet that *text* writes; no error is let pass."""
     document = parse_yaml(text, "covenant.yaml")
     found = []
-    covenant, _ = read_sheet(document, core(), Problems(document.places, found))
+    covenant, _ = read_covenant(document, core(), Problems(document.places, found))
     assert not [d for d in found if d.code.startswith("E")]
     return covenant
 

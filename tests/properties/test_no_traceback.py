@@ -17,7 +17,8 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support.patience import SECONDS
 
-from covenant_rules.files.loader import Files, Loaded, inspect
+from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError

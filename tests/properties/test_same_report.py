@@ -22,7 +22,8 @@ from tests.support.folders import HEAD, write
 
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import Report, Waiver
-from covenant_rules.files.loader import load, take_reports
+from covenant_rules.files.loader import load
+from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.office.xlsx.form import form

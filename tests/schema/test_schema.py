@@ -26,7 +26,8 @@ from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.policy.builder import policy
 from covenant_rules.files.json_schema import document_schema
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.model.values import Scalar
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import SpecError

@@ -10,7 +10,8 @@ import pytest
 import yaml
 
 from covenant_rules import conclude, load, score
-from covenant_rules.files.loader import Files, check, inspect
+from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings

@@ -7,7 +7,8 @@ from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.plugin import Quantity, Sector
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.years.drawing import Feature

@@ -7,7 +7,7 @@ from covenant_rules.awards.reasons import Verdict
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import opened
 from covenant_rules.compiled.bloc import called, unknown_unit
-from covenant_rules.files.loader import Files
+from covenant_rules.files.year_files import Files
 from covenant_rules.output.data.standings import awards_json
 from covenant_rules.output.wording.awards import lines, why_lines
 from covenant_rules.scoring.score import score

@@ -16,7 +16,10 @@ from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show
 from covenant_rules.engine import batch
-from covenant_rules.files.loader import NO_UNITS, Files, Seen, inspect
+from covenant_rules.files.changed_files import Seen
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.loading_steps import NO_UNITS
+from covenant_rules.files.year_files import Files
 from covenant_rules.text.language import Text, key_for_count, say
 from covenant_rules.text.progress import watched_by
 

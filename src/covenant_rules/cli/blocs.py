@@ -11,7 +11,9 @@ from attrs import evolve
 
 from covenant_rules.cli.screen import show
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.loader import Files, Loaded, Seen, inspect
+from covenant_rules.files.changed_files import Seen
+from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic, SpecError
 from covenant_rules.text.language import Language

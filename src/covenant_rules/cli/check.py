@@ -11,7 +11,8 @@ from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.folder_search import bloc_years, named_under
-from covenant_rules.files.loader import Files, all_diagnostics, inspect
+from covenant_rules.files.loader import all_diagnostics, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order

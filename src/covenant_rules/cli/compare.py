@@ -13,7 +13,8 @@ from cyclopts import Parameter
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened, show_warnings
 from covenant_rules.compiled.bloc import called, unknown_unit
-from covenant_rules.files.loader import Files, inspect, is_workbook
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files, is_workbook
 from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import say

@@ -8,7 +8,8 @@ from rich.markup import escape
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli.screen import folded, output
-from covenant_rules.files.loader import LINKS, load
+from covenant_rules.files.loader import load
+from covenant_rules.files.year_files import LINKS
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.output.wording.awards import lines
 from covenant_rules.scoring.score import score

@@ -10,7 +10,7 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
-from covenant_rules.files.loader import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
+from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
 from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import Role
 from covenant_rules.office.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft

@@ -22,8 +22,8 @@ from covenant_rules.cli.screen import (
     write,
 )
 from covenant_rules.compiled.bloc import Bloc, called, unknown_unit
-from covenant_rules.files.loader import Files
 from covenant_rules.files.office import office_beside, read_office
+from covenant_rules.files.year_files import Files
 from covenant_rules.formula.quantity import number_from_text
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import check_place

@@ -8,9 +8,10 @@ from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiled.bloc import Bloc, unknown_unit
-from covenant_rules.files.loader import Files, Loaded, inspect
+from covenant_rules.files.loader import Loaded, inspect
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules.office.forms.stored_forms import stored_form
 from covenant_rules.output.atomic_write import make_folder

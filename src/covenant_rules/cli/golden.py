@@ -11,7 +11,7 @@ from covenant_rules.analysis.golden import golden_cases
 from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, language_of
-from covenant_rules.files.loader import Files
+from covenant_rules.files.year_files import Files
 from covenant_rules.output.atomic_write import check_place, write_whole
 from covenant_rules.output.data.reports_csv import spelt
 from covenant_rules.output.data.standings import json_document, plain

@@ -19,9 +19,9 @@ from covenant_rules.files.conversion import read
 from covenant_rules.files.links.movements import running_movements
 from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.links.structuring import LAST_YEAR
-from covenant_rules.files.loader import LINKS, WORKBOOK, Files, is_workbook
 from covenant_rules.files.next_year import next_path, next_year
 from covenant_rules.files.office import office_beside
+from covenant_rules.files.year_files import LINKS, WORKBOOK, Files, is_workbook
 from covenant_rules.model.links import Links
 from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.scoring.report_checks import choose_stage

@@ -16,9 +16,11 @@ from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.disk import Backups
-from covenant_rules.files.loader import Files, Seen, inspect
+from covenant_rules.files.loader import inspect
 from covenant_rules.files.office import office_beside, read_office
+from covenant_rules.files.year_files import Files
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.scoring.report_checks import choose_stage

@@ -13,7 +13,7 @@ from cyclopts.validators import LimitedChoice
 
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened
-from covenant_rules.files.loader import Files
+from covenant_rules.files.year_files import Files
 from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.records import signing
 from covenant_rules.records.chain import append, contents, read_record, records_of

@@ -13,8 +13,10 @@ from attrs import evolve
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.compiler.covenant.lints import check_results
+from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.folder_search import Folder, folders_under
-from covenant_rules.files.loader import Files, Seen, inspect, sheet_in
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import Files, covenant_in
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import check_place
 from covenant_rules.output.formats import Format, filed, format_names, format_of
@@ -59,7 +61,7 @@ def _check_jobs(jobs: int | None, language: Language) -> None:
 
 def _folders_inside(path: Path) -> list[Folder]:
     """Return the folders to score if *path* is a folder of folders, and none if it is one bloc-year."""
-    if not path.is_dir() or sheet_in(path).exists():
+    if not path.is_dir() or covenant_in(path).exists():
         return []
     return [folder for folder in folders_under(path) if folder.path != path]
 

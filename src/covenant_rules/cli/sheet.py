@@ -8,19 +8,19 @@ from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
+from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.definition import definition
-from covenant_rules.files.loader import (
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import (
     AWARDS,
     COVENANT,
     LINKS,
     REGISTRATIONS,
     WORKBOOK,
     Files,
-    Seen,
-    inspect,
     is_workbook,
-    scorecard_files,
 )
+from covenant_rules.files.year_parts import scorecard_files
 from covenant_rules.office.backups import write_keeping_old
 from covenant_rules.office.covenant_xlsx.cell_syntax import plain
 from covenant_rules.output.atomic_write import create_whole

@@ -14,7 +14,7 @@ from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.structuring import structure
-from covenant_rules.files import loader
+from covenant_rules.files import year_files, year_parts
 from covenant_rules.files.links.structuring import links_hooks
 from covenant_rules.files.unstructuring import unstructure
 from covenant_rules.model.awards import Awards
@@ -26,10 +26,10 @@ from covenant_rules.text.diagnostics import SpecError, diagnostic, in_file_order
 T = TypeVar("T")
 
 FILE_OF: Mapping[type, str] = {
-    Covenant: loader.COVENANT,
-    Registrations: loader.REGISTRATIONS,
-    Awards: loader.AWARDS,
-    Links: loader.LINKS,
+    Covenant: year_files.COVENANT,
+    Registrations: year_files.REGISTRATIONS,
+    Awards: year_files.AWARDS,
+    Links: year_files.LINKS,
 }
 
 
@@ -52,9 +52,9 @@ def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | Path
         if kind not in FILE_OF:
             raise TypeError("of a bloc, `read` gives the Covenant, Registrations, Awards or Links")
         if name not in source.texts:
-            raise SpecError(diagnostic(loader.MISSING_FILE, file=name))
+            raise SpecError(diagnostic(year_files.MISSING_FILE, file=name))
         source = source.texts[name].encode()
-    document = loader.read_part(name, source)
+    document = year_parts.read_part(name, source)
     problems = Problems(document.places)
     result = structure(document, kind, problems, _hooks_for_programs)
     if result is None:

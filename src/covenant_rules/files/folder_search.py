@@ -9,16 +9,16 @@ from pathlib import Path
 from attrs import frozen
 
 from covenant_rules.files.disk import BACKUPS
-from covenant_rules.files.loader import (
+from covenant_rules.files.reports.readers import report_files
+from covenant_rules.files.year_files import (
     AWARDS,
     COVENANT,
     LINKS,
     REGISTRATIONS,
     REPORTS,
     WORKBOOK,
-    sheet_in,
+    covenant_in,
 )
-from covenant_rules.files.reports.readers import report_files
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic, system_reason
 
 _BESIDE = (REGISTRATIONS, REPORTS, AWARDS, LINKS)
@@ -48,7 +48,7 @@ def bloc_years(path: Path) -> Iterator[Path]:
     A file that belongs to a covenant stands for the covenant beside it.
     """
     if not path.is_dir():
-        yield sheet_in(path.parent) if path.name in _BESIDE else path
+        yield covenant_in(path.parent) if path.name in _BESIDE else path
         return
     covenants = [file for name in (COVENANT, WORKBOOK) for file in named_under(path, name)]
     yield from sorted({file.parent: file for file in covenants}.values()) or [path / COVENANT]

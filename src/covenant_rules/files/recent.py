@@ -19,8 +19,10 @@ from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.value_keys import value_key
 from covenant_rules.compiler.lone_criterion import covenant_around
+from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.definition_cache import MAX_DEFINITIONS
-from covenant_rules.files.loader import Files, Seen, is_workbook, load
+from covenant_rules.files.loader import load
+from covenant_rules.files.year_files import Files, is_workbook
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import ALLOWED, STRICT, Registry

@@ -12,8 +12,10 @@ from typing import TypeAlias
 
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
+from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.folder_search import Folder, folders_under, path_text
-from covenant_rules.files.loader import MISSING_FILE, Files, Seen, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import MISSING_FILE, Files
 from covenant_rules.folders.results import FolderRow, ScoredFolder
 from covenant_rules.output.data.rows import card_row
 from covenant_rules.rules.registry import Registry

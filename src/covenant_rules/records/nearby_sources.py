@@ -10,7 +10,7 @@ from pathlib import Path, PureWindowsPath
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.conversion import read
-from covenant_rules.files.loader import COVENANT, LINKS, MOST_FOLDERS, WORKBOOK, sheet_in
+from covenant_rules.files.year_files import COVENANT, LINKS, WORKBOOK, covenant_in
 from covenant_rules.model.covenant import Covenant
 from covenant_rules.model.links import Links
 from covenant_rules.records.chain import read_record
@@ -18,6 +18,8 @@ from covenant_rules.records.record import Json
 from covenant_rules.records.sources import compare_source
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError
+
+MOST_FOLDERS = 5_000
 
 
 def find_sources(
@@ -74,7 +76,7 @@ def _folders_under(root: Path) -> Iterator[Path]:
 def _links_of_year(folder: Path, bloc: Bloc) -> Links | None:
     recorded = bloc.covenant
     with suppress(CovenantError, OSError):
-        covenant = read(Covenant, sheet_in(folder))
+        covenant = read(Covenant, covenant_in(folder))
         identity = (covenant.covenant, covenant.edition, covenant.title)
         if identity == (recorded.id, recorded.edition, recorded.title):
             return read(Links, folder / (LINKS if (folder / LINKS).exists() else WORKBOOK))

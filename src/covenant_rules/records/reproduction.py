@@ -15,7 +15,8 @@ from covenant_rules.compat.corrections import Correction, corrections_since, dec
 from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import Files, GivenSource, inspect
+from covenant_rules.files.loader import GivenSource, inspect
+from covenant_rules.files.year_files import Files
 from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
 from covenant_rules.records.misread_rules import as_released
 from covenant_rules.records.record import INPUTS, Difference, Json, Record, cut, first_difference

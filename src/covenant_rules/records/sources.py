@@ -21,7 +21,8 @@ from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.links.checks import UNKNOWN_SOURCE
 from covenant_rules.files.links.structuring import links_hooks
-from covenant_rules.files.loader import LINKS, Files, GivenSource, source_finder
+from covenant_rules.files.loader import GivenSource, source_finder
+from covenant_rules.files.year_files import LINKS, Files
 from covenant_rules.model.links import Links
 from covenant_rules.records.record import Json, RecordError, cut, plain
 from covenant_rules.rules.registry import Registry

@@ -331,6 +331,11 @@ def unknown(code: str, span: Span | None, **values: Any) -> Diagnostic:
     return diagnostic(code, span, suggestion=did_you_mean(name, names), **values)
 
 
+def errors_among(found: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
+    """Return the diagnostics that are errors, and not warnings."""
+    return tuple(problem for problem in found if problem.severity is Severity.ERROR)
+
+
 def in_file_order(diagnostics: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
     """Return *diagnostics* without repetitions: by file, sheet, line and column, unplaced ones last."""
     unique = {(d.code, d.span, tuple(sorted(d.values.items()))): d for d in diagnostics}.values()

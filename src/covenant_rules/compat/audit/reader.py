@@ -33,7 +33,8 @@ from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.compiler.documents.yaml_parser import read_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.folder_search import named_under
-from covenant_rules.files.loader import COVENANT, Files, inspect
+from covenant_rules.files.loader import inspect
+from covenant_rules.files.year_files import COVENANT, Files
 from covenant_rules.model.terms import Id
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import (

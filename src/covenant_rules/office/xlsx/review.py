@@ -14,7 +14,7 @@ from covenant_rules.compiled.titles import printed_number, upper_first
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
-from covenant_rules.files.loader import read_sheet
+from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.office.covenant_xlsx import review as layout
 from covenant_rules.office.rule_review.alone import scorer_of
 from covenant_rules.office.rule_review.examples import example_texts
@@ -64,7 +64,7 @@ def take_review_rows(
     try:
         document = parse_yaml(written(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
         problems = Problems(document.places)
-        compiled = read_sheet(document, registry, problems)
+        compiled = read_covenant(document, registry, problems)
     except SpecError:
         return []
     if compiled is None or any(one.severity is Severity.ERROR for one in problems.found):

@@ -14,7 +14,7 @@ from attrs import field, frozen
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.documents.in_memory import written
-from covenant_rules.files import loader
+from covenant_rules.files import loader, year_files
 from covenant_rules.model.values import scalar_text
 from covenant_rules.rules.registry import Registry
 
@@ -82,10 +82,10 @@ class BlocYear:
         """Write the files of the year into *folder*, and return it."""
         folder.mkdir(parents=True, exist_ok=True)
         documents = {
-            loader.COVENANT: self.covenant,
-            loader.REGISTRATIONS: self.registrations,
-            loader.AWARDS: self.awards,
-            loader.LINKS: self.links,
+            year_files.COVENANT: self.covenant,
+            year_files.REGISTRATIONS: self.registrations,
+            year_files.AWARDS: self.awards,
+            year_files.LINKS: self.links,
         }
         for name, source in self.sources.items():
             source.write(folder / name)

@@ -1,0 +1,63 @@
+"""The check that no file changed while a command read it, so that a result stands for one text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from hashlib import file_digest
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.compiler.documents.problems import LARGEST
+from covenant_rules.files.year_files import Files
+from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
+
+if TYPE_CHECKING:
+    pass
+
+
+@frozen
+class Seen:
+    """The hashes of the files of bloc-years, and of *others*, taken before they are read."""
+
+    files: tuple[Files, ...]
+    others: tuple[Path, ...]
+    digests: Mapping[Path, str]
+
+    @classmethod
+    def of(cls, *files: Files, others: tuple[Path, ...] = ()) -> Seen:
+        """Hash *files* before they are read."""
+        paths = (*others, *(path for one in files for path in _paths(one)))
+        return cls(files, others, {path: file_fingerprint(path) for path in paths})
+
+    def check(self) -> None:
+        """Refuse a result whose files are no longer what they were.
+
+        Raises:
+            SpecError: with every file that changed, came or went.
+        """
+        now = Seen.of(*self.files, others=self.others).digests
+        changed = [
+            path for path in {**self.digests, **now} if now.get(path) != self.digests.get(path)
+        ]
+        if changed:
+            raise SpecError([diagnostic("E709", Span(str(p), 1, 1), file=p) for p in changed])
+
+
+def _paths(files: Files) -> Iterator[Path]:
+    for path in (files.covenant, files.registrations, files.reports, files.awards, files.links):
+        if isinstance(path, Path):
+            yield from sorted(path.iterdir()) if path.is_dir() else (path,)
+
+
+def file_fingerprint(path: Path) -> str:
+    """Return the hash of a file, or the size and time of a huge one; "" if it cannot be read."""
+    try:
+        state = path.stat()
+        if not path.is_file() or state.st_size > LARGEST:
+            return f"{state.st_size} {state.st_mtime_ns}"
+        with path.open("rb") as stream:
+            return file_digest(stream, "sha256").hexdigest()
+    except (OSError, ValueError):
+        return ""

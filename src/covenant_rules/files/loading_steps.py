@@ -1,0 +1,152 @@
+"""The steps of loading that follow the compiled covenant; `loader.py` lists their order."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from attrs import define, evolve
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiler.covenant import lints
+from covenant_rules.compiler.documents.problems import Places, Problems
+from covenant_rules.files.compiled_definition import CompiledDefinition
+from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.readers import read_reports
+from covenant_rules.files.reports.reserved_names import check_reserved_names
+from covenant_rules.files.year_files import LINKS, Files
+from covenant_rules.files.year_parts import read_document
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import Diagnostic
+
+if TYPE_CHECKING:
+    from covenant_rules.files.links.sources import SourceFinder
+    from covenant_rules.model.links import Links
+
+NO_UNITS = "W306"
+
+
+@define
+class Loading:
+    """The inputs of the steps, and the notes that one step leaves for a later one."""
+
+    files: Files
+    definition: CompiledDefinition
+    registry: Registry
+    found: list[Diagnostic]
+    texts: dict[str, str]
+    source_finder: Callable[[], SourceFinder]
+    concludes: bool
+    doubts: bool
+    has_registrations: bool  # without them the units come from the reports
+    links: tuple[Links, Problems] | None = None
+    award_places: Places | None = None
+
+    @property
+    def covenant_problems(self) -> Problems:
+        """The collector of diagnostics that point into the covenant's file."""
+        return Problems(self.definition.places, self.found)
+
+
+def link_other_years(bloc: Bloc, loading: Loading) -> Bloc:
+    """Add the units and figures that the links take from other years."""
+    document = read_document(LINKS, loading.files.links, loading.found, loading.texts)
+    if document is None:
+        return bloc
+    from covenant_rules.files.links import builder  # noqa: PLC0415  (few years have links)
+
+    problems = Problems(document.places, loading.found)
+    links = builder.read_links(document, problems)
+    if links is None:
+        return bloc
+    loading.links = (links, problems)
+    if builder.takes_own_decisions(links):
+        loading.concludes = True
+    if not loading.concludes:
+        loading.texts[LINKS] = builder.text_without_awards(document)
+    finder = loading.source_finder()
+    bloc = builder.apply_links(bloc, links, finder, problems, concludes=loading.concludes)
+    loading.has_registrations = bool(bloc.registrations)
+    return bloc
+
+
+def read_units_from_reports(bloc: Bloc, loading: Loading) -> Bloc:
+    """Read the reports early if they are the only list of units, since the awards may name units."""
+    return bloc if loading.has_registrations else _with_reports(bloc, loading)
+
+
+def compile_awards(bloc: Bloc, loading: Loading) -> Bloc:
+    """Add the rules of classes and awards, if the caller needs them."""
+    if not loading.concludes:
+        return bloc
+    document = loading.definition.awards.take(loading.found, loading.texts)
+    if document is None:
+        return bloc
+    from covenant_rules.compiler.policy.builder import policy  # noqa: PLC0415  (most of what is read)
+
+    loading.award_places = document.places
+    return evolve(bloc, awards=policy(document, bloc, Problems(document.places, loading.found)))
+
+
+def link_decisions(bloc: Bloc, loading: Loading) -> Bloc:
+    """Add the links that need the awards, and those between units of this year."""
+    if loading.links is None:
+        return bloc
+    from covenant_rules.files.links.builder import link_awards  # noqa: PLC0415
+    from covenant_rules.files.links.own_results import apply_own_links  # noqa: PLC0415
+
+    links, problems = loading.links
+    return apply_own_links(link_awards(bloc, links, problems), links, problems)
+
+
+def lint_measures(bloc: Bloc, loading: Loading) -> Bloc:
+    """Warn of unused measures, unless an empty slot or awards that were not read may use them."""
+    has_slots = any(criterion.slot is not None for criterion in bloc.covenant.criteria)
+    if has_slots and not loading.has_registrations:
+        return bloc
+    if loading.definition.has_awards and not loading.concludes:
+        return bloc
+    asked = () if bloc.awards is None else bloc.awards.measures
+    used = {*loading.definition.used, *asked}
+    lints.check_measures(bloc.covenant, used, loading.covenant_problems)
+    return bloc
+
+
+def add_reports(bloc: Bloc, loading: Loading) -> Bloc:
+    """Read the reports of the registered units, unless an earlier step did."""
+    return _with_reports(bloc, loading) if loading.has_registrations else bloc
+
+
+def lint_links(bloc: Bloc, loading: Loading) -> Bloc:
+    """Warn of links that do not fit the reported stages."""
+    if loading.links is not None:
+        from covenant_rules.files.links.meaning import check_corrections, check_stages  # noqa: PLC0415
+
+        check_stages(bloc, *loading.links)
+        check_corrections(bloc, *loading.links)
+    return bloc
+
+
+def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
+    """Warn of likely slips in the covenant; a definition keeps them for later loads."""
+    if not bloc.registrations:
+        loading.covenant_problems.add(NO_UNITS, ("covenant",))
+    check_reserved_names(bloc, loading.covenant_problems)
+    definition = loading.definition
+    advises = loading.concludes and loading.doubts
+    known = definition.lints if bloc.covenant is definition.covenant else {}
+    if advises not in known:
+        problems = Problems(definition.places)
+        lints.check_slips(bloc.covenant, problems)
+        if advises:
+            lints.check_sheet(bloc.covenant, loading.registry, problems)
+        known[advises] = tuple(problems.found)
+    loading.found += known[advises]
+    return bloc
+
+
+def _with_reports(bloc: Bloc, loading: Loading) -> Bloc:
+    if loading.files.reports is None:
+        return bloc
+    cells = read_reports(loading.files.reports, bloc, loading.found, loading.texts)
+    return take_reports(bloc, cells, loading.found)

@@ -1,0 +1,163 @@
+"""The parts of a bloc-year as parsed documents, whether they come as files, a workbook, bytes or objects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from os import PathLike
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeAlias, overload
+
+from attrs import evolve, has
+
+from covenant_rules.compiler.documents.in_memory import Frame, Given, Text, Values
+from covenant_rules.compiler.documents.problems import (
+    LARGEST_FILE,
+    LARGEST_REGISTRATIONS,
+    Document,
+    decoded,
+    read_data,
+)
+from covenant_rules.compiler.documents.yaml_parser import (
+    MAX_UNIT_VALUES,
+    MOST_VALUES,
+    PARTS_WITH_UNITS,
+    parse_yaml,
+)
+from covenant_rules.files import office_input
+from covenant_rules.files.year_files import (
+    AWARDS,
+    COVENANT,
+    LINKS,
+    MISSING_FILE,
+    REGISTRATIONS,
+    Files,
+    is_workbook,
+    said_twice,
+)
+from covenant_rules.model import covenant as shapes
+from covenant_rules.model.covenant import Registrations
+from covenant_rules.rules.ready import Kind, Ready
+from covenant_rules.text.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    SpecError,
+    diagnostic,
+    errors_among,
+)
+
+if TYPE_CHECKING:
+    from covenant_rules.model.awards import Awards
+    from covenant_rules.model.links import Links
+
+    Shape: TypeAlias = shapes.Covenant | Registrations | Awards | Links
+
+
+Part: TypeAlias = str | PathLike[str] | Text | Values
+
+
+@overload
+def given_part(name: str, given: None) -> None: ...
+@overload
+def given_part(name: str, given: Part | Shape | Iterable[object] | Frame) -> Path | Given: ...
+def given_part(
+    name: str, given: Part | Shape | Iterable[object] | Frame | None
+) -> Path | Given | None:
+    """Return an argument of `load` as a path, or as `Given` content in memory."""
+    if isinstance(given, str) and ("\n" in given or given.lstrip().startswith("{")):
+        raise TypeError(
+            f"`{name}` is text, but a str names a file; give text as bytes: `text.encode()`"
+        )
+    if isinstance(given, str | PathLike):
+        return Path(given)
+    if given is None:
+        return None
+    if name != "reports" and isinstance(given, list | tuple):
+        raise TypeError(f"`{name}` is a list; wanted is one `model.{name.title()}`, or its dict")
+    if name != "reports" and hasattr(given, "read") and not isinstance(given, Mapping):
+        text: Any = given.read()  # a file can be read only once, and the cache needs its text too
+        return Given(name, text)
+    is_object = name != "reports" and has(type(given)) and not isinstance(given, Mapping)
+    content: Any = _unstructure(given) if is_object else given
+    return Given(name, content, _unstructure)
+
+
+def _unstructure(value: object) -> object:
+    from covenant_rules.files.unstructuring import unstructure  # noqa: PLC0415  (files need none of it)
+
+    return unstructure(value)
+
+
+def scorecard_files(scorecard: Ready) -> Files:
+    """Return the covenant and the awards that a sector ships as a whole."""
+    if scorecard.kind is not Kind.SCORECARD:
+        raise TypeError(f"`{scorecard.id}` is a {scorecard.kind}; a covenant takes it with `use`")
+    parts = scorecard.definition
+    return Files(
+        given_part("covenant", parts["covenant"]), awards=given_part("awards", parts.get("awards"))
+    )
+
+
+def read_part(name: str, given: Part) -> Document:
+    """Return one part by itself, such as the `awards.yaml` that a workbook holds.
+
+    Raises:
+        SpecError: it is not there, or cannot be parsed.
+    """
+    problems: list[Diagnostic] = []
+    document = read_document(name, given_part(name.removesuffix(".yaml"), given), problems, {})
+    if document is None:
+        raise SpecError(errors_among(problems) or [diagnostic(MISSING_FILE, file=name)])
+    return document
+
+
+def read_document(
+    name: str, part: Path | Given | Document | None, found: list[Diagnostic], texts: dict[str, str]
+) -> Document | None:
+    """Return a part as plain values with places, and keep its text, byte for byte, under *name* in *texts*."""
+    shown = str(part)
+    try:
+        if is_workbook(part):
+            part = _workbook(part, found).get(name)
+        if part is None or isinstance(part, Document):
+            texts |= {} if part is None else {name: part.text}
+            return part
+        if isinstance(part, Given):
+            data, in_paths = part.data, part.in_paths
+        else:
+            data, in_paths = read_data(part, shown), False
+        is_units = name.removesuffix(".yaml") in PARTS_WITH_UNITS
+        text = decoded(data, shown, LARGEST_REGISTRATIONS if is_units else LARGEST_FILE)
+        document = parse_yaml(
+            text, shown, in_paths=in_paths, limit=MAX_UNIT_VALUES if is_units else MOST_VALUES
+        )
+    except CovenantError as error:
+        found += error.diagnostics
+        return None
+    texts[name] = data.decode()
+    return document
+
+
+def open_workbook(files: Files, found: list[Diagnostic]) -> Files:
+    """Return *files* with a workbook replaced by the covenant, units, awards and links that it holds."""
+    path, units = files.covenant, files.registrations
+    if is_workbook(path):
+        try:
+            parts = _workbook(path, found)
+        except CovenantError as error:
+            found += error.diagnostics
+            return evolve(files, covenant=None)
+        for name, beside in ((REGISTRATIONS, units), (AWARDS, files.awards), (LINKS, files.links)):
+            if name in parts and isinstance(path, Path) and beside == path.with_name(name):
+                found.append(said_twice(path, name))
+        units = units or parts.get(REGISTRATIONS)
+        files = evolve(files, covenant=parts[COVENANT], awards=files.awards or parts.get(AWARDS))
+        if files.links is None:
+            folder = path.parent if isinstance(path, Path) else None
+            files = evolve(files, links=parts.get(LINKS), links_folder=folder)
+    return evolve(files, registrations=units or files.spare)
+
+
+def _workbook(path: Path | Given, warnings: list[Diagnostic]) -> Mapping[str, Document]:
+    """Return the parts in a workbook by the names of their YAML files, such as `awards.yaml`."""
+    data = path.data if isinstance(path, Given) else read_data(path, str(path))
+    return office_input.read_covenant_workbook(data, str(path), warnings)
