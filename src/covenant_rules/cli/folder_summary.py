@@ -9,6 +9,7 @@ from fractions import Fraction
 
 from attrs import Factory, define
 
+from covenant_rules.files.loader import NO_UNITS
 from covenant_rules.folders.results import FolderRow, ScoredFolder
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.text.diagnostics import told
@@ -59,7 +60,9 @@ class Summary:
 
     def _is_waiting(self, scored: ScoredFolder) -> bool:
         if not scored.rows:
-            return not scored.errors
+            return not scored.errors and any(
+                problem.code == NO_UNITS for problem in scored.diagnostics
+            )
         if self.stage is None and is_half_year(scored.rows[0].stage):
             return True
         return any(row.status == Status.PENDING for row in scored.rows)

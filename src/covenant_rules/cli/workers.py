@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import gc
 import multiprocessing
 import os
@@ -18,7 +19,7 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 MAX_ON_WINDOWS = 61  # `ProcessPoolExecutor` refuses more
 CPU_QUOTA = Path("/sys/fs/cgroup/cpu.max")
-COLLECTOR_THRESHOLD = 100_000
+COLLECTOR_THRESHOLD = 100_000  # at Python's default, the collector takes a sixth of the time
 
 
 def usable_cores() -> int:
@@ -74,6 +75,7 @@ def _interrupts_blocked() -> Iterator[None]:
 def _prepare_worker() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the command answers Ctrl-C for all
     gc.set_threshold(COLLECTOR_THRESHOLD)
+    atexit.register(gc.freeze)  # the command would wait for a last, useless collection
     Thread(target=_exit_with_parent, daemon=True).start()
 
 

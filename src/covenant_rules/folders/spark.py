@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 PARTITIONS_PER_CORE = 4  # a task for each folder would cost more than scoring it
 SCHEMA = """
     folder string, bloc string, unit string, title string, stage string, status string,
-    total decimal(38, 12), low decimal(38, 12), high decimal(38, 12), rank int,
+    total decimal(38, 18), low decimal(38, 18), high decimal(38, 18), rank int,
     class string, awards array<string>, undecided_classes array<string>, undecided_awards array<string>,
     themed boolean, warnings array<string>, errors string
 """
