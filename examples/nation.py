@@ -1,53 +1,47 @@
-"""Score each agency of a folder to its classes: python nation.py FOLDER OUT.csv."""
+"""Score each agency of a folder to a table of your own: python nation.py FOLDER OUT.csv."""
 
 import csv
 import sys
 from collections.abc import Iterable
 from concurrent.futures import ProcessPoolExecutor
 from io import TextIOWrapper
+from multiprocessing import get_context
 from pathlib import Path
-from typing import NamedTuple
+from tempfile import TemporaryDirectory
 
 import covenant_rules as cr
+from covenant_rules.types import ScoredFolder
 
-COLUMNS = ("agency", "unit", "status", "total", "class")
-
-
-class Part(NamedTuple):
-    """The rows of one agency and its warnings, or no rows and its error."""
-
-    agency: str
-    rows: list[tuple[object, ...]]
-    messages: list[str]
+COLUMNS = ("agency", "unit", "status", "total", "class", "stage", "rank", "awards")
 
 
-def score_agency(folder: Path) -> Part:
-    """Return plain rows, so that the agency's figures can be freed."""
-    try:
-        bloc = cr.load(folder)
-        standings = cr.score(bloc)
-        classes = cr.conclude(standings).classes
-    except (cr.CovenantError, OSError) as error:
-        return Part(folder.name, [], [str(error)])
-    rows: list[tuple[object, ...]] = []
-    for row in standings.to_rows():
-        unit = row["unit"]
-        rows.append((folder.name, unit, row["status"], row["total"], classes.get(unit)))
-    return Part(folder.name, rows, [str(warning) for warning in bloc.warnings])
+def score_agency(folder: Path) -> ScoredFolder:
+    """Return one part, for a program that hands out the folders itself."""
+    return next(cr.score_folders([folder]))
 
 
-def write_table(parts: Iterable[Part], count: int, out: Path) -> list[str]:
+def as_cell(value: object) -> object:
+    """Keep a spreadsheet from running a name as a formula."""
+    if isinstance(value, str) and value.startswith(tuple("=+-@\t\r")):
+        return f"'{value}"
+    return value
+
+
+def write_table(parts: Iterable[ScoredFolder], count: int, out: Path) -> list[str]:
     """Write each part as it arrives, and return the agencies that gave no rows."""
     faulty = []
     with out.open("w", encoding="utf-8", newline="") as file:
         table = csv.writer(file)
         table.writerow(COLUMNS)
         for number, part in enumerate(parts, 1):
-            table.writerows(part.rows)
-            progress = f"{number}/{count} {part.agency}: {len(part.rows)} scored"
-            print(progress, *part.messages, sep="\n", flush=True)
+            agency = Path(part.folder).name
+            for row in part.rows:
+                cells = row.to_dict() | {"agency": agency, "awards": " ".join(row.awards)}
+                table.writerow(as_cell(cells[column]) for column in COLUMNS)
+            progress = f"{number}/{count} {agency}: {len(part.rows)} scored"
+            print(progress, *part.diagnostics, sep="\n", flush=True)
             if not part.rows:
-                faulty.append(part.agency)
+                faulty.append(agency)
     return faulty
 
 
@@ -58,7 +52,10 @@ if __name__ == "__main__":
             stream.reconfigure(encoding="utf-8")
     nation, out = map(Path, sys.argv[1:])
     folders = sorted(path for path in nation.iterdir() if path.is_dir())
-    with ProcessPoolExecutor() as pool:
-        faulty = write_table(pool.map(score_agency, folders), len(folders), out)
+    pool = ProcessPoolExecutor(mp_context=get_context("spawn"))
+    with pool, TemporaryDirectory(dir=out.parent) as scratch:
+        draft = Path(scratch, out.name)
+        faulty = write_table(cr.score_folders(folders, executor=pool), len(folders), draft)
+        draft.replace(out)
     if faulty:
         sys.exit(f"Not scored: {', '.join(faulty)}")
