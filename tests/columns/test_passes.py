@@ -73,6 +73,7 @@ def test_wide_fractions_cost_no_python_calls():
 
 @pytest.mark.slow
 def test_every_pass_equals_the_exact_fold_on_generated_covenants(monkeypatch):
+    monkeypatch.setattr(plan, "WORTH_A_PROGRAM", 1)
     monkeypatch.setattr(plan, "ROWS_FOR_A_TRIAL", Fraction(1, 20))
     trials = []
     filled = plan.filled

@@ -13,12 +13,11 @@ from pathlib import Path
 import polars as pl
 import pyarrow as pa
 import pytest
-from benchmarks.agencies import count_differing, write_nation
-from benchmarks.peers import agencies_in_polars
 from benchmarks.sizes import write_officials
 from pyarrow import csv, parquet
 from tests.columns.frames import frame_of
 from tests.columns.test_task_lists import drawn_rows, officials, write
+from tests.folders.nations import write_mixed_nation
 from tests.links.years import links_to, year
 from tests.scoring import years
 
@@ -261,17 +260,16 @@ def test_tasks_are_summed_once_and_at_their_stage(session, tmp_path):
     assert passes.value == len(tasks)
 
 
-def test_the_page_gives_each_agency_its_classes(session, tmp_path, monkeypatch):
-    """The agencies differ in size, and so in their quotas."""
-    write_nation(tmp_path / "2026", 63)
-    expected = agencies_in_polars.classes(tmp_path / "2026")
-    (tmp_path / "2026/empty").mkdir()
-    monkeypatch.syspath_prepend(Path(__file__).parents[2] / "examples")
+def test_the_page_gives_the_rows_of_each_folder(session, tmp_path):
+    expected = write_mixed_nation(tmp_path / "2026")
     names = {"session": session}
     exec(code_under("### The parts on Spark").replace("/shared", tmp_path.as_posix()), names)
 
-    assert names["faulty"] == ["empty"]
-    assert count_differing(pl.read_csv(tmp_path / "classes.csv"), expected) == 0
+    rows = names["table"].where("unit is not null").drop("warnings", "errors").collect()
+    assert [row.asDict() for row in rows] == pa.Table.from_pylist(expected).to_pylist()
+    [faulty] = names["faulty"]
+    assert faulty.folder == "faulty"
+    assert "E156" in faulty.errors
 
 
 def test_doubles_beside_tasks_get_no_exponent(session):
