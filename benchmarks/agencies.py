@@ -1,18 +1,16 @@
 """Agencies as Decree 335 has them, with leaders and leave: `python -m benchmarks.agencies OFFICIALS`.
 
-The command runs `examples/nation.py` on so many officials, and compares its table with the peer's.
+The command runs `covenant-rules score` on so many officials, and compares its table with the peer's.
 """
 
 from __future__ import annotations
 
 import os
-import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
-from time import monotonic
 
 import polars as pl
 import yaml
@@ -20,8 +18,16 @@ import yaml
 import covenant_rules as cr
 from benchmarks.peers import agencies_in_polars
 from benchmarks.peers.agencies_in_polars import AGENCY_SIZE, TEAM_SIZE
-from benchmarks.sizes import MONTHS, ROOT, write_officials
-from benchmarks.timing import METER, Comparison, Timing, scaled, time_call, time_once, verdict
+from benchmarks.sizes import MONTHS, write_officials
+from benchmarks.timing import (
+    Comparison,
+    Timing,
+    scaled,
+    time_call,
+    time_folders,
+    time_once,
+    verdict,
+)
 
 OFFICIALS = 3000
 NATION = 2_000_000
@@ -116,15 +122,11 @@ def agencies(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
 
 
 def measure_recipe(folder: Path, count: int) -> str:
-    """Return the time, the memory and the verdict of the recipe on *count* officials."""
+    """Return the time, the memory and the verdict of the command on *count* officials."""
     nation = folder / "nation"
     table = folder / "classes.csv"
     write_nation(nation, count)
-    recipe = [sys.executable, ROOT / "examples/nation.py", nation, table]
-    started = monotonic()
-    usage = subprocess.check_output([sys.executable, "-c", METER, *recipe], text=True)  # noqa: S603
-    waited = monotonic() - started
-    seconds, megabytes = map(float, usage.split())
+    waited, seconds, megabytes = time_folders(nation, table)
     results = verdict(count_differing(pl.read_csv(table), agencies_in_polars.classes(nation)))
     return (
         f"{count:,} officials: {waited:.0f} s on {os.cpu_count()} cores, {seconds:.0f} s of processor time, "

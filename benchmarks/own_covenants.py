@@ -1,6 +1,7 @@
-"""Blocs that each signed a covenant of their own, from dicts and from folders to awards.
+"""Blocs that each signed a covenant of their own, to awards: by the command, and from dicts.
 
-All sides take turns bloc by bloc, so a machine that changes its pace slows them alike.
+The dicts and the peers take turns bloc by bloc, so a machine that changes its pace slows them alike.
+The command follows, on the same blocs as folders.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ import sys
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
+from decimal import Decimal
 from functools import partial
 from importlib.util import find_spec
 from pathlib import Path
@@ -24,10 +26,9 @@ from attrs import frozen
 from benchmarks.drawn_blocs import DrawnBloc, draw_bloc
 from benchmarks.own_targets import ROOT, SCRIPT
 from benchmarks.peers import drawn_rules
-from benchmarks.timing import METER, Comparison, Timing, rounds_for, scaled, verdict
+from benchmarks.timing import METER, Comparison, Timing, rounds_for, scaled, time_folders, verdict
 
 BLOCS = 500
-ROUTES = ("dicts", "folders")
 PUBLICODES = ROOT / "benchmarks/node_modules/publicodes"
 FIRST_TOTAL = "import sys, covenant_rules as cr; next(iter(cr.score(cr.load(sys.argv[1])))).total"
 
@@ -42,31 +43,46 @@ class Answer:
 
 
 def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
-    """Both routes beside each peer that is installed, a tenth of the blocs, and the start of a process."""
+    """The command and the dicts beside each installed peer, a tenth of the blocs, and the start of a process."""
     count = scaled(BLOCS, scale)
     answers = defaultdict(list)
     with ExitStack() as stack:
-        workers = {
-            route: _start(stack, sys.executable, "-m", "benchmarks.bloc_worker") for route in ROUTES
-        }
+        worker = _start(stack, sys.executable, "-m", "benchmarks.bloc_worker")
         peers = _peers(stack)
         for number in range(count):
             bloc = draw_bloc(number)
-            path = _write_folder(bloc.arguments, folder / str(number))
-            answers["dicts"].append(Answer(**_ask(workers["dicts"], bloc.arguments)))
-            answers["folders"].append(Answer(**_ask(workers["folders"], {"path": str(path)})))
+            _write_folder(bloc.arguments, folder / str(number))
+            answers["dicts"].append(Answer(**_ask(worker, bloc.arguments)))
             for peer, score in peers.items():
                 answers[peer].append(score(bloc))
-    for route in ROUTES:
-        call = f"{count} blocs, each with its own covenant, from {route} to awards"
+    waited, by_command = _by_command(folder, count)
+    calls = {
+        f"`covenant-rules score` of {count} blocs, from folders to one CSV file": by_command,
+        "the same blocs in one Python process, from dicts to awards": answers["dicts"],
+    }
+    for call, ours in calls.items():
         for peer in peers:
-            yield _compare(call, answers[route], peer, answers[peer])
+            yield _compare(call, ours, peer, answers[peer])
+    yield Timing("that command by the clock, on all cores", waited)
     tenth = scaled(count, 0.1)
     yield Timing(
         f"the first {tenth} of these blocs, from dicts", _seconds(answers["dicts"][:tenth])
     )
     starts = [_first_total(folder / "1") for _ in range(rounds_for(scale))]
     yield Timing("a new process to the first total of one bloc with slots", median(starts))
+
+
+def _by_command(folder: Path, count: int) -> tuple[float, list[Answer]]:
+    """Return the seconds on the clock, and each bloc's answer with an even share of all processes' time."""
+    table = folder / "table.csv"
+    waited, seconds, megabytes = time_folders(folder, table)
+    results = [{} for _ in range(count)]
+    with table.open(encoding="utf-8", newline="") as file:
+        for row in csv.DictReader(file):
+            hundredths = Decimal(row["total"]) * 100
+            has_flag = "flag" in row["awards"].split()
+            results[int(row["folder"])][row["unit"]] = [hundredths, int(row["rank"]), has_flag]
+    return waited, [Answer(seconds / count, bloc, megabytes) for bloc in results]
 
 
 def _compare(call: str, ours: Sequence[Answer], peer: str, theirs: Sequence[Answer]) -> Comparison:
@@ -101,7 +117,10 @@ def _peers(stack: ExitStack) -> dict[str, Callable[[DrawnBloc], Answer]]:
     if PUBLICODES.exists():
         release = json.loads((PUBLICODES / "package.json").read_bytes())["version"]
         worker = _start(stack, "node", "benchmarks/peers/with_publicodes.mjs")
-        peers[f"publicodes {release}"] = partial(_by_publicodes, worker)
+        node = subprocess.check_output(["node", "--version"], text=True).strip()  # noqa: S607
+        peers[f"publicodes {release}, Node {node.removeprefix('v')}"] = partial(
+            _by_publicodes, worker
+        )
     if find_spec("zen"):
         peers["zen-engine, decision"] = _by_zen
     peers[f"{SCRIPT}, as a floor"] = _by_script

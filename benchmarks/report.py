@@ -5,6 +5,8 @@ from __future__ import annotations
 import os
 import platform
 import re
+import sys
+import sysconfig
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from importlib.metadata import PackageNotFoundError, version
@@ -123,12 +125,24 @@ def describe_machine() -> str:
         processor,
         f"{os.cpu_count()} cores",
         platform.system(),
-        f"Python {platform.python_version()}",
+        f"Python {platform.python_version()} ({_python_build()})",
     ]
     for package in PACKAGES:
         with suppress(PackageNotFoundError):
             parts.append(f"{package} {version(package)}")
     return ", ".join(parts) + "."
+
+
+def _python_build() -> str:
+    """Return who built this Python, and whether with a profile, which makes it much faster."""
+    flags = " ".join(
+        str(value) for value in sysconfig.get_config_vars("CONFIG_ARGS", "PY_CORE_CFLAGS")
+    )
+    packager = re.search(r"packaged by ([^|]+) \|", sys.version)
+    build = packager[1] if packager else platform.python_compiler()
+    if "--enable-optimizations" in flags or "-fprofile-use" in flags:
+        return f"{build}, optimised"
+    return build
 
 
 def update_page(page: Path, section: str, measurements: Sequence[Measurement]) -> None:

@@ -51,7 +51,7 @@ def criterion(_: Path, scale: float) -> Iterator[Comparison]:
     from benchmarks.peers.with_zen import scorers  # noqa: PLC0415  (an optional peer)
 
     rule = cr.Registry.discover().ready("police.clearance")
-    count = scaled(10 * CALLS, scale)
+    count = 10 * CALLS  # at any scale, or the calls before `evaluate` compiles would weigh more
     rounds = [
         [{"solved_cases": 500 + row % 367, "offences": 867 + row // 367} for row in range(first, first + count)]
         for first in range(0, count * rounds_for(scale), count)
@@ -83,7 +83,7 @@ def _single_units(family: Family, scale: float) -> Iterator[Comparison]:
     results = {f"r{number}": text for number, text in enumerate(translation.results.values())}
     zen = scorers(steps, results)
 
-    count = scaled(CALLS, scale)
+    count = CALLS  # at any scale, or the later calls would come before `evaluate` compiles
     figures = family.figures((1 + rounds_for(scale)) * count)
     unit = figures["unit"][0]
     rules = family.rules([unit])

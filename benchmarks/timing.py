@@ -11,7 +11,7 @@ from functools import partial
 from operator import attrgetter
 from pathlib import Path
 from statistics import median
-from time import process_time
+from time import monotonic, process_time
 from typing import TypeVar
 
 from attrs import frozen
@@ -105,6 +105,16 @@ def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]
         seconds, megabytes = _run(words, checkout)
         rounds.append(seconds)
     return median(rounds), megabytes
+
+
+def time_folders(folder: Path, table: Path) -> tuple[float, float, float]:
+    """Score many folders; return the seconds on the clock and of all processes, and the largest one's megabytes."""
+    command = [sys.executable, "-m", "covenant_rules", "score", folder, "--out", table]
+    started = monotonic()
+    usage = subprocess.check_output([sys.executable, "-c", METER, *command], text=True)  # noqa: S603
+    waited = monotonic() - started
+    seconds, megabytes = map(float, usage.split())
+    return waited, seconds, megabytes
 
 
 def _run(words: Sequence[object], checkout: Path) -> tuple[float, float]:
