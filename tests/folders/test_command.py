@@ -72,6 +72,7 @@ def test_the_workbook_has_numbers_titles_and_notes(nation):
     ]
     assert first["Unit"].data_type == "s"
     assert any(folder == "b" and "provisional" in note for folder, note in notes.values)
+    assert notes.row_dimensions[notes.max_row].height > 50  # an error has several lines
     assert any(folder == "c" and "E156" in note for folder, note in notes.values)
 
 

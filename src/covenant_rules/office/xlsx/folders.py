@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
 
 from covenant_rules.folders.results import COLUMNS, FolderRow, ScoredFolder
-from covenant_rules.office.xlsx.writer import Book, as_number, page, text
+from covenant_rules.office.xlsx.writer import LINE_HEIGHT, Book, as_number, fit, page, text
 from covenant_rules.text.diagnostics import ReportError, diagnostic, told
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import is_half_year, stage_name
 
 MAX_ROWS = 1_048_575  # of a worksheet, below its headers
-NARROW_COLUMNS = ("stage", "status", "total", "low", "high", "rank", "themed")
+NARROW_COLUMNS = ("bloc", "stage", "status", "total", "low", "high", "rank", "themed")
 
 
 def workbook(folders: Iterable[ScoredFolder], language: Language) -> bytes:
@@ -31,7 +31,7 @@ def workbook(folders: Iterable[ScoredFolder], language: Language) -> bytes:
         kept.append(scored)
 
     book = Book(say("folders.results", language))
-    widths = {column: 13 if column in NARROW_COLUMNS else 30 for column in COLUMNS}
+    widths = {column: 16 if column in NARROW_COLUMNS else 30 for column in COLUMNS}
     rows = (_cells(row, scored, language) for scored in kept for row in scored.rows)
     _write_worksheet(book, "results", widths, rows, language)
     notes = [(scored.folder, note) for scored in kept for note in _notes(scored, language)]
@@ -40,7 +40,7 @@ def workbook(folders: Iterable[ScoredFolder], language: Language) -> bytes:
     return book.data()
 
 
-def _cells(row: FolderRow, scored: ScoredFolder, language: Language) -> Iterable[object]:
+def _cells(row: FolderRow, scored: ScoredFolder, language: Language) -> Collection[object]:
     def titled(ids: Sequence[str], titles: Mapping[str, Text]) -> str:
         return "; ".join(titles[name].in_(language) for name in ids)
 
@@ -72,7 +72,7 @@ def _write_worksheet(
     book: Book,
     key: str,
     widths: Mapping[str, int],
-    rows: Iterable[Iterable[object]],
+    rows: Iterable[Collection[object]],
     language: Language,
 ) -> None:
     title = say(f"folders.{key}", language)
@@ -82,6 +82,7 @@ def _write_worksheet(
         worksheet.write_string(
             0, column, say(f"folders.column_{name}", language), book.style("head")
         )
+    worksheet.set_row(0, 2 * LINE_HEIGHT)
     line = 0
     for line, cells in enumerate(rows, 1):
         for column, value in enumerate(cells):
@@ -92,6 +93,7 @@ def _write_worksheet(
                 worksheet.write_number(line, column, float(value), style)
             else:
                 worksheet.write_string(line, column, text(str(value)), book.style("text"))
+        fit(worksheet, line, [str(value or "") for value in cells], widths.values())
     worksheet.autofilter(0, 0, line, len(widths) - 1)
     page(worksheet, footer=title, head_row=0)
 
