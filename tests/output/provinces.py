@@ -52,7 +52,6 @@ def bloc(name, units, *, stage="final", plan=1000, titles=None, in_slots=False, 
         }
         | {"income": INCOME, "cover": COVER}
         | more.get("measures", {}),
-        **more.get("terms", {}),
         "contents": [
             {
                 "id": "all",
@@ -61,6 +60,7 @@ def bloc(name, units, *, stage="final", plan=1000, titles=None, in_slots=False, 
                 "criteria": [{"id": key, "points": 10, **one} for key, one in criteria.items()],
             }
         ],
+        **more.get("terms", {}),
     }
     own = {"slots": targets} if in_slots else {}
     registered = [

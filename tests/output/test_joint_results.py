@@ -189,3 +189,18 @@ def test_the_command_takes_an_ended_drive_at_mid_year_and_names_means_once(
         == 0
     )
     assert re.findall("W585.*?(“.*)", capsys.readouterr().err) == ["“Year 0”, “Drive 0”"]
+
+
+def test_ranks_and_the_cases_of_a_penalty_are_not_added():
+    place = {"title": "Place", "unit": "count", "low": 1, "high": 34}
+    lines = [
+        {"award": "core.declining", "with": {"each": "0.25"}, "from": {"count": "place"}},
+        {"penalty": "core.per_case", "with": {"each": 1}, "from": {"count": "faults"}},
+    ]
+    criterion = {"id": "1", "title": "Index", "points": 10, "lines": lines}
+    content = {"id": "all", "title": "All", "points": 10, "criteria": [criterion]}
+    units = {"An": {"place": 3}, "Binh": {"place": 4}}
+
+    text = summary(bloc("north", units, measures={"place": place}, terms={"contents": [content]}))
+
+    assert re.findall("(?m)^- .*", text) == ["- Index: 0/2 units reached the standard points."]
