@@ -6,7 +6,7 @@ from io import BytesIO
 import docx
 import pytest
 from attrs import evolve
-from tests.output.provinces import DRIVE, INCOME, bloc, prose, report, summary
+from tests.output.provinces import DRIVE, INCOME, bloc, indicator, prose, report, summary
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -204,3 +204,31 @@ def test_ranks_and_the_cases_of_a_penalty_are_not_added():
     text = summary(bloc("north", units, measures={"place": place}, terms={"contents": [content]}))
 
     assert re.findall("(?m)^- .*", text) == ["- Index: 0/2 units reached the standard points."]
+
+
+@pytest.mark.parametrize("is_shared", [False, True])
+def test_targets_typed_on_the_server_are_known_by_their_titles(is_shared):
+    def year(targets):
+        units = {}
+        measures = {}
+        registered = {}
+        for number, (unit, (title, value)) in enumerate(targets.items()):
+            name = "ket-qua-1" if is_shared else f"ket-qua-1-{number}"
+            measures[name] = INCOME | {
+                "unit": "number",
+                "title": "Result 1" if is_shared else title,
+            }
+            registered[unit] = {"slots": {"1": indicator(title, name, "higher", 10)}}
+            units[unit] = {name: value}
+        return bloc("north", units, in_slots=True, measures=measures, registered=registered)
+
+    rates = {"Dong": ("Cover (%)", 9), "Giang": ("Cover (%)", 11)}
+    now = year(
+        {"An": ("Forest (ha)", 8), "Binh": ("Forest (ha)", 12), "Cam": ("Herd", 900), **rates}
+    )
+    before = year({"Binh": ("Herd", 700), "An": ("Forest (ha)", 5)})
+
+    text = summary(now, previous=before)
+
+    assert re.search("Forest in 2 units had a mean per unit of 10 ha.*the 1 with.*up 3 ha", text)
+    assert "- Cover (%): 1/2 units met" in text

@@ -10,13 +10,15 @@ from fractions import Fraction
 from attrs import field, frozen
 
 from covenant_rules.account.outcomes import Outcome
-from covenant_rules.account.phrases import figure_title
+from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.titles import bare_title, with_period
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
 from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
+from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.text.language import Text
 from covenant_rules.wording.figure_names import bloc_name
 from covenant_rules.wording.indicators import Basis
@@ -187,9 +189,7 @@ class UnitFigures:
         reference, pace = indicator.paced
         if bloc_name(reference, "vi") or indicator.is_index:
             return  # the sum of each unit's copy of a mean, or of a fixed base, is nobody's plan
-        is_amount = self._pooling(reference) is not None or not may_be_rank(
-            self._measures[measure.name]
-        )
+        is_amount = self._pooling(reference) is not None or not may_be_rank(self._measure(measure))
         if indicator.basis is None or indicator.basis is Basis.BEFORE:
             is_told = indicator.reference is not None or outcome.line.effect is not Effect.PENALTY
             if is_amount and is_told:
@@ -201,19 +201,21 @@ class UnitFigures:
             subject = Subject(figure, against, pace=pace)
             yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 
-    def _figure(self, measure: Symbol) -> Figure:
+    def _figure(self, symbol: Symbol) -> Figure:
         covenant = self.last_year.standings.covenant
-        name = at_period(measure.name, self.period)
-        title = Text.each(lambda language: figure_title(covenant, measure.name, language))
+        measure = self._measure(symbol)
+        name = at_period(measure.id, self.period)
+        title = Text.each(lambda language: lower_first(bare_title(measure.title.in_(language))))
         period = next((one.title for one in covenant.periods if one.id == self.period), None)
-        folded_title = figure_title(covenant, name, "vi").casefold()
-        return Figure(name, measure.quantity.unit, folded_title, title, period)
+        folded_title = with_period(covenant, title, self.period or "").vi.casefold()
+        return Figure(name, symbol.quantity.unit, folded_title, title, period)
 
-    @property
-    def _measures(self) -> Mapping[str, Measure]:
-        return self.last_year.standings.covenant.measures
+    def _measure(self, symbol: Symbol) -> Measure:
+        measure = measure_of(self.last_year.standings, self.unit, symbol.name)
+        assert measure is not None
+        return measure
 
     def _pooling(self, node: Node | None) -> Pooling | None:
-        if isinstance(node, Symbol) and node.name in self._measures:
-            return pooling_of(self._measures[node.name])
+        if isinstance(node, Symbol) and node.name in self.last_year.standings.covenant.measures:
+            return pooling_of(self._measure(node))
         return None

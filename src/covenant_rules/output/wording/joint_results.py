@@ -8,12 +8,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from attrs import evolve, frozen
 
 from covenant_rules.account.outcomes import Outcome
-from covenant_rules.account.phrases import figure_title, lower_first
+from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import bare_title, upper_first
-from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
+from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import say
 from covenant_rules.text.stages import is_half_year
@@ -52,9 +53,14 @@ class _Entry:
         return bare_title(title.in_(self.overview.language))
 
     @property
-    def figures(self) -> str:
+    def measures(self) -> list[Measure]:
         names = (figure.name for outcome in self.outcomes for figure in outcome.figures)
-        titles = {figure_title(self.card.filled, name, self.overview.language) for name in names}
+        found = (measure_of(self.overview.standings, self.card.unit, name) for name in names)
+        return [measure for measure in found if measure is not None]
+
+    @property
+    def figures(self) -> str:
+        titles = {lower_first(one.title.in_(self.overview.language)) for one in self.measures}
         return ", ".join(sorted(titles))
 
     @property
@@ -95,9 +101,8 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
     results = []
     for entries in targets:
         first = entries[0]
-        for outcome in first.outcomes:
-            for figure in outcome.figures:
-                positions.setdefault(figure.name, first.position)
+        for measure in first.measures:
+            positions.setdefault(measure.id, first.position)
         units = {entry.key: entry for entry in entries}
         subject = _only_subject(entries)
         if subject is not None and subject in sums and beside_sum[subject].keys().isdisjoint(units):

@@ -19,6 +19,7 @@ from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
 from covenant_rules.output.wording.predecessors import Member, Predecessors
+from covenant_rules.output.wording.typed_targets import measure_of, reported_as
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language
@@ -54,7 +55,7 @@ class LastYear:
     ) -> Fraction | None:
         """Return last year's figure for the same months: as the unit gives it now, or else as it did then."""
         given = self._given(unit, measure)
-        declared = self.standings.covenant.measures.get(measure.name)
+        declared = measure_of(self.standings, unit, measure.name)
         if given is not None or declared is None or unit not in self.predecessors:
             return given
         formers = self.predecessors[unit]
@@ -98,7 +99,8 @@ class LastYear:
     ) -> Fraction | None:
         """Return the figure of a predecessor, in this year's unit of measure."""
         previous = former.standings
-        declared = previous.covenant.measures.get(measure.id)
+        name = reported_as(previous, former.unit, measure.id)
+        declared = measure_of(previous, former.unit, name)
         if declared is None or declared.quantity.unit is not measure.quantity.unit:
             return None
         titles = {split_unit(one.title.vi)[0].casefold() for one in (declared, measure)}
@@ -107,7 +109,7 @@ class LastYear:
         if has_unclear_unit(declared.title.vi, measure):
             return None
         evidence = evidence_of(previous.bloc, previous.stage).of(former.unit)
-        value = evidence.figures.get(at_period(measure.id, period))
+        value = evidence.figures.get(at_period(name, period))
         return None if value is None else value * conversion_factor(declared.title.vi, measure)
 
     def since(self, baseline: Node | None = None) -> str:
