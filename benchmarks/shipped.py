@@ -17,7 +17,7 @@ from benchmarks.families import FAMILIES, Family
 from benchmarks.peers.in_floats import DuckDBQuery, PolarsQuery
 from benchmarks.peers.translation import SQL, ZEN, translate
 from benchmarks.results import compare, numbered
-from benchmarks.timing import Comparison, Timing, middle, rounds_for, scaled, time_once
+from benchmarks.timing import MAX_ROUNDS, Comparison, Timing, middle, rounds_for, scaled, time_once
 from benchmarks.workloads import SEED
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 
@@ -44,7 +44,7 @@ def families(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
     gc.unfreeze()
 
 
-def criterion(_: Path, scale: float) -> Iterator[Comparison]:
+def criterion(_: Path, _scale: float) -> Iterator[Comparison]:
     """The first example of the README: one ready criterion of the police."""
     if not find_spec("zen"):
         return
@@ -54,7 +54,7 @@ def criterion(_: Path, scale: float) -> Iterator[Comparison]:
     count = 10 * CALLS  # at any scale, or the calls before `evaluate` compiles would weigh more
     rounds = [
         [{"solved_cases": 500 + row % 367, "offences": 867 + row // 367} for row in range(first, first + count)]
-        for first in range(0, count * rounds_for(scale), count)
+        for first in range(0, count * MAX_ROUNDS, count)
     ]
 
     def evaluate(rows: Sequence[dict]) -> list[dict]:
