@@ -25,6 +25,7 @@ def test_one_process_and_the_pool_give_the_rows_of_each_folder(tmp_path):
         pooled = list(cr.score_folders(tmp_path, executor=pool))
 
     assert pooled == alone
+    assert set(pooled) == set(alone)
     assert [row.to_dict() for scored in alone for row in scored.rows] == expected
     assert [(scored.folder, error.code) for scored in alone for error in scored.errors] == [
         ("faulty", "E156")

@@ -72,8 +72,8 @@ class ScoredFolder:
     folder: str
     rows: tuple[FolderRow, ...]
     diagnostics: tuple[Diagnostic, ...]
-    class_titles: Mapping[str, Text] = field(factory=FrozenDict, repr=False)
-    award_titles: Mapping[str, Text] = field(factory=FrozenDict, repr=False)
+    class_titles: Mapping[str, Text] = field(factory=FrozenDict, hash=False, repr=False)
+    award_titles: Mapping[str, Text] = field(factory=FrozenDict, hash=False, repr=False)
     illustrative: bool = False
 
     @property
