@@ -4,6 +4,7 @@ import contextlib
 import csv
 import os
 import re
+import shutil
 import subprocess
 import urllib.parse
 import urllib.request
@@ -147,6 +148,23 @@ def test_a_year_goes_from_a_word_table_through_forms_to_a_signed_record(bundle, 
     type_at_prompt(bundle, folder, "keygen --out key.pem")
     type_at_prompt(bundle, folder, "record khoi --reports forms --sign key.pem --out record.json")
     assert run(["verify", str(folder / "record.json"), "--key", str(folder / "key.pub.pem")]) == 0
+
+
+def results_in(path):
+    """Return the first worksheet. The warnings after it name files as each system does."""
+    return list(openpyxl.load_workbook(path).worksheets[0].values)
+
+
+def test_workers_score_a_folder_of_folders_as_one_process_does_here(bundle, tmp_path, monkeypatch):
+    shutil.copytree(Path(__file__).parents[2] / "specs/kien-giang", tmp_path / "2026/Kiên Giang")
+    monkeypatch.chdir(tmp_path)
+    for ending in ("csv", "xlsx"):
+        type_at_prompt(bundle, tmp_path, f"score 2026 --out there.{ending} --jobs 2 --lang vi")
+        assert run(["score", "2026", "--out", f"here.{ending}", "--jobs", "1", "--lang", "vi"]) == 0
+
+    assert "Công an tỉnh Kiên Giang" in Path("there.csv").read_text(encoding="utf-8")
+    assert Path("there.csv").read_bytes() == Path("here.csv").read_bytes()
+    assert results_in("there.xlsx") == results_in("here.xlsx")
 
 
 def test_an_account_made_on_the_first_page_survives_a_backup_and_a_move_of_the_bundle(bundle):
