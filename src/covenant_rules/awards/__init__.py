@@ -1,3 +1,3 @@
-"""Awards: a policy over the facts of a bloc-year, concluded by conditions, then cut by quotas."""
+"""Classes and awards: who meets their conditions, and who of these gets a place in the quota."""
 
 from __future__ import annotations

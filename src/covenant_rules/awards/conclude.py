@@ -53,7 +53,7 @@ class Award:
 
 @frozen
 class Conflict:
-    """More are registered for an award than its quota has places; at most *places* can have it."""
+    """An award for which more units registered than its quota has *places*."""
 
     award: str
     registered: tuple[str, ...]
@@ -200,7 +200,7 @@ def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
 
 
 def _uncut(facts: Facts) -> Facts:
-    """Return the facts as they would be if no class had a quota, where some quota counts them."""
+    """Return the facts with classes decided without their quotas, if some quota is a percentage of a class."""
     policy = facts.policy
     quotas = [one.quota for one in policy.decisions if one.quota is not None]
     if not any(one.of is not None and one.of.kind == "class" for one in quotas):
@@ -222,9 +222,9 @@ Decided = tuple[str, str]
 
 
 def in_order(policy: Policy) -> tuple[ClassRule | AwardRule, ...]:
-    """Return classes and awards so that each comes after those that it looks at.
+    """Return classes and awards in the order of deciding: each after those on which it depends.
 
-    The loader refused circles (E872); of a policy made by hand the first of a circle goes first.
+    Loading refuses a cycle (E872). In a policy that a program built, the first rule of a cycle goes first.
     """
     left = {(rule.sort, rule.id): rule for rule in policy.decisions}
     needs = {key: _needs(policy, rule) - {key} for key, rule in left.items()}
@@ -261,7 +261,7 @@ def _asked(policy: Policy, when: Iterable[Condition]) -> Iterator[Decided]:
 
 
 def _decide(evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas) -> dict[str, Placed]:
-    """Decide a class or an award, and put what was decided on record for those that look at it."""
+    """Decide one class or award, add the result to the facts, and return it for each candidate."""
     facts = evaluator.facts
     if rule in facts.policy.classes[:1]:
         facts.add(_unclassified(evaluator))
@@ -287,7 +287,7 @@ def _decide(evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas) -
 def _rivals(
     evaluator: Evaluator, rule: ClassRule | AwardRule, quotas: Quotas, meets: Truth
 ) -> list[Rivals]:
-    """Return those who meet the conditions, and those who do unless they get another award with few places."""
+    """Return the sure candidates for *rule*, and those who are candidates unless they win an award that excludes it."""
     rivals = [Rivals(meets.sure)]
     if isinstance(rule, ClassRule) or rule.quota is None or meets.sure == meets.possible:
         return rivals
@@ -307,7 +307,7 @@ def _rivals(
 
 
 def _unclassified(evaluator: Evaluator) -> Iterator[Fact]:
-    """Yield whom the policy gives no class, or none yet."""
+    """Yield a fact for each unit that a rule under `unclassified` leaves without a class, or still may."""
     for rule in evaluator.facts.policy.unclassified:
         truth = evaluator.truth(AllOf(rule.when))
         for who in truth.possible:
@@ -333,7 +333,7 @@ def _record_vetoed(evaluator: Evaluator, rule: ClassRule) -> None:
 def _record(
     facts: Facts, what: str, name: str, sure: AbstractSet[str], possible: AbstractSet[str]
 ) -> None:
-    """Put on record who may have a class or an award, and who of them surely has."""
+    """Add the facts that those in *sure* have a class or an award, and that the others in *possible* may."""
     says = phrase(f"has_{what}", facts.policy.title(name))
     facts.add(Fact(who, what, name, YES if who in sure else MAYBE, says) for who in possible)
 

@@ -1,9 +1,8 @@
-"""Candidates of classes and awards named by durable-rules, an inference engine in C: the extra `durable`.
+"""A second computation of the candidates for classes and awards, by durable-rules (the extra `durable`).
 
-A flat fact holds whole numbers: on which side of each limit a unit or person lies. Positive rules look at
-them, and chain forward: who meets one condition is a number of the next fact. That much of the engine was
-measured to be right. Its joins, its negation and its host, whose timers never end, are not used, and no
-word of a user reaches it.
+Each unit or person becomes a flat fact of integers, which say on which side of each limit it lies. The result of
+one condition is a field of the next fact. Only that part of durable-rules was measured to be right, so its joins,
+its negation and its host, whose timers never end, are not used. No text of a user reaches it.
 """
 
 from __future__ import annotations
@@ -34,7 +33,7 @@ Column = Sequence[int]
 
 
 def installed() -> bool:
-    """Say whether the extra is there, and was built for this Python."""
+    """Say whether durable-rules can be imported."""
     try:
         import_module(MODULE)
     except ImportError:
@@ -44,13 +43,13 @@ def installed() -> bool:
 
 @frozen
 class Chain:
-    """Reads conditions by rules that chain; what is open may be kept."""
+    """Evaluates conditions with durable-rules, as a check of `Evaluator`; an undecided condition counts as met."""
 
     evaluator: Evaluator
     _columns: dict[tuple[Condition, str, bool, bool], Column] = field(factory=dict, init=False)
 
     def agree(self, rule: ClassRule | AwardRule, asked: Condition) -> None:
-        """Let the engine name who may meet *asked*.
+        """Check that durable-rules and the evaluator find the same candidates for the condition *asked*.
 
         Raises:
             InferenceError: the evaluator names others, so nothing may be concluded.
@@ -67,7 +66,7 @@ class Chain:
             raise InferenceError(told)
 
     def kept(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
-        """Return of whom a condition may hold, or without *holds* may not; negation goes down to the limits."""
+        """Return for each unit or person a number that is at least 0 if *asked* may hold, or without *holds* may fail."""
         key = (asked, award, people, holds)
         if key not in self._columns:
             self._columns[key] = self._infer(asked, award, people=people, holds=holds)
@@ -113,7 +112,7 @@ class Chain:
 
 
 def _concluded(columns: Sequence[Column], count: int, *, every: bool) -> Column:
-    """Let the engine name those of *count* subjects who keep every one of *columns*, or one of them."""
+    """Combine *columns* of conditions in durable-rules, by "and" if *every* is true and else by "or"."""
     if not columns:
         return [KEPT if every else BROKEN] * count
     if len(columns) == 1:
@@ -133,7 +132,7 @@ def _concluded(columns: Sequence[Column], count: int, *, every: bool) -> Column:
 
 
 def _by(value: Interval, limit: Band) -> int:
-    """Return on which side of its one limit a number may lie: 1, 0 or -1, and one less if the limit is open."""
+    """Return at least 0 if some number in the range *value* meets the one-sided *limit*, and else less."""
     if limit.low is not None:
         upper = value.high
         lower: Fraction | None = limit.low

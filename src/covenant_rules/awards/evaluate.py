@@ -33,7 +33,7 @@ from covenant_rules.text.semantics import undone
 
 
 class State(StrEnum):
-    """How far a condition or a decision about one unit or person stands."""
+    """Whether a condition or an award is given, refused or still undecided for a unit or person."""
 
     GIVEN = "given"
     REFUSED = "refused"
@@ -42,7 +42,7 @@ class State(StrEnum):
 
 @frozen
 class Truth:
-    """Of whom a condition holds.
+    """The units or people who meet a condition, surely or possibly.
 
     Attributes:
         sure: those of whom it holds.
@@ -72,7 +72,7 @@ class Evaluator:
     _truths: dict[tuple[Condition, str, bool], Truth] = field(factory=dict, init=False)
 
     def truth(self, asked: Condition, award: str = "", *, people: bool = False) -> Truth:
-        """Return of whom a condition holds; ranks are the places for *award*."""
+        """Return who meets the condition *asked*; ranks are counted after withdrawals from *award*."""
         key = (asked, award, people)
         truth = self._truths.get(key)
         if truth is None:
@@ -118,7 +118,7 @@ class Evaluator:
 
 
 def _joined(parts: Sequence[Truth], join: Callable[..., AbstractSet[str]]) -> Truth:
-    """Join *parts*; the grounds are those of the parts that came out like the whole."""
+    """Combine conditions by *join*, an intersection or union; the reasons come from those that decided the result."""
 
     def grounds(who: str) -> tuple[Fact, ...]:
         deciding = (part for part in parts if part.state(who) is whole.state(who))
@@ -147,7 +147,7 @@ def _measured(facts: Facts, asked: Measured, award: str, everybody: AbstractSet[
 
 
 def _marked(facts: Facts, asked: Marked, everybody: AbstractSet[str]) -> Truth:
-    """Return who has one of the names on record; of a class, the one that they have instead is a ground."""
+    """Return who has a fact that *asked* names, such as a violation or a class."""
     spelling: Callable[[str], str] = violation_key if asked.what == "violation" else str
     names = set(map(spelling, asked.names))
 
@@ -193,7 +193,7 @@ def _earlier(facts: Facts, asked: Held, everybody: AbstractSet[str]) -> Truth:
 
 
 def meaning(policy: Policy, asked: Marked) -> Condition:
-    """Return what a named condition or a veto stands for; `struck` is a veto of the sheet itself."""
+    """Return the definition of the named conditions or vetoes in *asked*; a veto line becomes the fact `struck`."""
     given = policy.conditions if asked.what == "holds" else policy.vetoes
     named: dict[str, Condition] = {one.id: AllOf(one.when) for one in given}
     names = (ANY, *named) if ANY in asked.names else asked.names
@@ -215,7 +215,7 @@ DECIDED = Marked("decided", (ANY,))
 
 
 def considered(policy: Policy, rule: ClassRule) -> Condition:
-    """Return who is considered for a class: its points lie in the band and in none above, or it fell into it."""
+    """Return the condition for being a candidate for a class: by points, by a decision, or by moving down from above."""
     above = policy.classes[: policy.classes.index(rule)]
     taken = (Measured("points", one.points) for one in above)
     free = Not(AnyOf((Marked("unclassified", (ANY,)), VETOED, *taken)))
@@ -226,7 +226,7 @@ def considered(policy: Policy, rule: ClassRule) -> Condition:
 
 
 def required(policy: Policy, rule: ClassRule | AwardRule) -> Condition:
-    """Return all that a class or an award asks for, before its quota."""
+    """Return the whole condition that a candidate for a class or an award must meet, apart from its quota."""
     if isinstance(rule, ClassRule):
         asks = (AnyOf((DECIDED, AllOf(rule.asks))),) if policy.year.decided else rule.asks
         return AllOf((considered(policy, rule), *asks))

@@ -1,4 +1,4 @@
-"""What a bloc-year knows of everybody: numbers of the standings, and what the year has on record.
+"""The facts that conditions test: results from the standings, and events such as violations and votes.
 
 Every fact is a number. Whether something is on record is one too: 1 for yes, 0 for no, and from 0 to 1
 while it is open.
@@ -62,12 +62,12 @@ class Fact:
 
     @property
     def of(self) -> Mapping[str, str]:
-        """Whom and what the fact is about, by name."""
+        """The fields `name`, `what` and `who`, as a mapping."""
         return {"name": self.name, "what": self.what, "who": self.who}
 
     @property
     def fields(self) -> tuple[tuple[str, str], ...]:
-        """The pairs of `of`."""
+        """The fields `name`, `what` and `who`, as pairs of key and value."""
         return tuple(self.of.items())
 
 
@@ -106,7 +106,7 @@ class Facts:
         return evolve(self, policy=policy, recorded=recorded)
 
     def add(self, facts: Iterable[Fact]) -> None:
-        """Put *facts* on record."""
+        """Store *facts*, each once."""
         for fact in facts:
             by_subject = self.recorded.setdefault(fact.what, {})
             known = by_subject.get(fact.who, ())
@@ -114,7 +114,7 @@ class Facts:
                 by_subject[fact.who] = (*known, fact)
 
     def on_record(self, who: str, what: str) -> tuple[Fact, ...]:
-        """Return what is on record of somebody, of one sort."""
+        """Return the stored facts of the sort *what*, such as `violation`, about a unit or person."""
         return self.recorded.get(what, {}).get(who, ())
 
     def decisions_for(self, who: str, rule: ClassRule | AwardRule) -> tuple[Fact, ...]:
@@ -123,11 +123,11 @@ class Facts:
         return tuple(fact for fact in self.on_record(who, what) if fact.name == rule.id)
 
     def column(self, asked: Measured, award: str) -> Mapping[str, Interval]:
-        """Return the number that a condition looks at, by unit; ranks are the places for *award*."""
+        """Return the number that the condition *asked* tests, by unit; ranks are counted after withdrawals from *award*."""
         return self.numbers.column(asked.what, _name_of(asked, award))
 
     def measured(self, asked: Measured, award: str, who: str) -> tuple[Fact, ...]:
-        """Return the number of *who* in that column as a fact, if there is one."""
+        """Return the number that the condition *asked* tests for *who*, as one fact, or none if there is no number."""
         value = self.column(asked, award).get(who)
         if value is None:
             return ()
@@ -172,7 +172,7 @@ def _of_card(card: Scorecard) -> Iterator[Fact]:
 
 
 def _decisions(policy: Policy) -> Iterator[Fact]:
-    """Yield the decided classes and the choices for awards; they are two sorts, as only a class overrides rules."""
+    """Yield a fact for each class (`decided`) and each award (`chosen`) that a meeting or an authority decided."""
     for decided in policy.year.decided:
         if decided.class_ is not None:
             title = policy.title(decided.class_)
@@ -197,7 +197,7 @@ def _exemptions(policy: Policy, numbers: Numbers) -> Iterator[Fact]:
 
 
 def _of_year(policy: Policy, everybody: Sequence[str]) -> Iterator[Fact]:
-    """Yield what `facts:` of the policy has on record."""
+    """Yield the facts that `awards.yaml` lists under `facts`, such as registrations, violations and votes."""
     year = policy.year
     for person in year.people:
         if person.leader:
@@ -254,7 +254,7 @@ def _report(policy: Policy, report: Due, who: str) -> Fact:
 
 
 def _votes(policy: Policy, ballot: Ballot, everybody: Sequence[str]) -> Iterator[Fact]:
-    """Yield who passed a ballot and who did not; nobody knows while there is no result."""
+    """Yield a fact for each candidate on whether they passed *ballot*; without a result, all are undecided."""
     count = policy.year.ballots.get(ballot.id)
     if count is None:
         says = phrase("no_result", ballot.title)

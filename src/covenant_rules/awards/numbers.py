@@ -37,7 +37,7 @@ from covenant_rules.text.semantics import undone
 
 @frozen
 class Numbers:
-    """The numbers of all units. *what* is the kind of a number, *name* its node, measure or award."""
+    """The numbers that conditions test. *what* is a kind, such as `points`; *name* a content, criterion, measure or award."""
 
     policy: Policy
     standings: Standings
@@ -58,7 +58,7 @@ class Numbers:
         )
 
     def column(self, what: str, name: str) -> Mapping[str, Interval]:
-        """Return a number of every unit that has it."""
+        """Return one kind of number, such as the points in criterion *name*, for every unit that has it."""
         if (what, name) not in self._columns:
             if what == "rank":
                 column = dict(self._ranks(name))
@@ -71,7 +71,7 @@ class Numbers:
         return self._columns[what, name]
 
     def describe(self, unit: str, what: str, name: str) -> Phrase:
-        """Return the number that *unit* has in a column, as a phrase."""
+        """Return one of a unit's numbers, such as its rank, as a phrase for the reasons of a decision."""
         value = self.column(what, name)[unit]
         result = self.standings[unit]
         match what:
@@ -187,7 +187,10 @@ class Numbers:
         return self._standards[key]
 
     def _weakest(self, card: Scorecard, level: str) -> Interval | None:
-        """Return the lowest percentage; exact ones are compared as integers, which is several times faster."""
+        """Return a unit's lowest per cent of standard points among its contents or criteria.
+
+        Exact shares are compared as integers, which is several times faster.
+        """
         scores = card.contents if level == "contents" else card.criteria
         shares = []
         lowest = (1, 0)  # numerator and denominator, above every share
@@ -205,7 +208,7 @@ class Numbers:
         return minimum(shares) if shares else None
 
     def _ranks(self, award: str) -> Iterator[tuple[str, Interval]]:
-        """Yield the rank of every ranked unit in its bloc, for an award or (empty name) for none."""
+        """Yield each ranked unit's rank for *award*, after any moving up for withdrawn or disqualified units."""
         year = self.policy.year
         gone = [
             *(year.withdrawn if self.policy.withdrawal is Below.MOVE_UP else ()),

@@ -25,7 +25,7 @@ class Part(NamedTuple):
 
 @frozen
 class Division:
-    """The parts of one quota.
+    """The blocs, groups or units among which one quota is divided.
 
     Attributes:
         within: `group` or `unit`; empty where a bloc is not divided.
@@ -43,7 +43,7 @@ class Division:
 
 
 def groups_of(policy: Policy, quota: Quota, links: Links) -> dict[str, list[str]]:
-    """Return, for everybody who surely is in any, the groups that divide *quota*."""
+    """Return the groups of each unit or person, leaving out those that have no share of *quota* of their own."""
     groups = defaultdict[str, list[str]](list)
     for name, members in policy.year.groups.items():
         if name not in quota.except_groups:
@@ -67,7 +67,7 @@ def _linked_members(links: Links, quota: Quota, membership: Interval) -> Iterato
 
 
 def divide(facts: Facts, quota: Quota) -> Division:
-    """Return the parts of *quota*; a person who is in no group counts in that of their unit."""
+    """Return who competes with whom for *quota*: by bloc, group or unit. A person without a group has their unit's."""
     within = "unit" if quota.by_class else quota.within or ""
     # A ballot is held by one body, whichever blocs its candidates come from.
     across_blocs = within == ALL or (quota.order is Order.VOTES and not within)

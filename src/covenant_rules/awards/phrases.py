@@ -46,14 +46,14 @@ class Subjects:
 
 @frozen
 class Item:
-    """A content or a criterion."""
+    """The id of a content or criterion within a phrase."""
 
     id: str
 
 
 @frozen
 class Quoted:
-    """Something that a condition names. Where the policy has no title for it, *title* is its id."""
+    """A class, award or other name that a phrase prints in quotes; *title* is its id where it has no other."""
 
     id: str
     title: Text
@@ -109,7 +109,7 @@ Part: TypeAlias = (
 
 
 def phrase(key: str, *values: Part) -> Phrase:
-    """Return the phrase that the catalogue of awards has under *key*."""
+    """Return the sentence `awards.KEY` of the catalogue with its *values*, to be worded later."""
     return Phrase(f"awards.{key}", values)
 
 
@@ -168,17 +168,17 @@ class Wording:
         return str(part)
 
     def number(self, value: Fraction, language: Language) -> str:
-        """Return points, a share or a rank."""
+        """Return points, a share or a rank as text."""
         return spoken_text(value, language)
 
     def figure(self, figure: Figure, language: Language) -> str:
-        """Return the value of a measure."""
+        """Return the value of a measure as text."""
         unit = " %" if figure.quantity.unit is Unit.PERCENT else ""
         return figure.quantity.text(figure.value).in_(language) + unit
 
 
 def plain_text(part: Part) -> Text:
-    """Return *part* with ids and exact numbers.
+    """Return a phrase as text in both languages, with ids for names and with exact numbers.
 
     >>> plain_text(phrase("full", 1, Subjects(("so-a", "so-b")))).en
     'the quota of 1 is used up: ahead are so-a, so-b'

@@ -36,7 +36,7 @@ Ends = tuple[int, int]  # at least and at most
 
 @frozen
 class Quotas:
-    """Gives the places of a bloc-year, decision by decision.
+    """Allots the places of each quota of a bloc-year, one class or award after another.
 
     Attributes:
         uncut: the facts as they would be if no class had a quota.
@@ -61,7 +61,7 @@ class Quotas:
         meets: Truth,
         rivals: Sequence[Rivals] = (),
     ) -> list[Placed]:
-        """Return what becomes of those of *subjects* who meet the conditions of *rule*, or may."""
+        """Return for each candidate for *rule* whether its quota gives them a place, refuses one, or is undecided."""
         quota = rule.quota
         possible = [who for who in subjects if who in meets.possible]
         if quota is None:
@@ -140,7 +140,7 @@ class Quotas:
         return {who for ahead in counts for who, count in ahead.items() if count >= places}
 
     def most(self, rule: AwardRule, part: Part) -> int | None:
-        """Return the most places that an award has in *part*, where no decision has to be known for it."""
+        """Return the most places that an award has in *part*; None without a quota, or if other decisions affect it."""
         quota = rule.quota
         if quota is None or quota.amount is None:
             return None
@@ -157,10 +157,9 @@ class Quotas:
     def _inherited(
         self, rule: ClassRule | AwardRule, division: Division, parts: Iterable[Part]
     ) -> tuple[Counter[Part], Counter[Part]]:
-        """Return how many places other quotas left to each part, at least and at most.
+        """Return the fewest and the most unused places that other awards pass to each bloc or group of this one.
 
-        A quota that is divided like the other one inherits part by part. Places that were left to no
-        part of its own may be anybody's.
+        If both quotas are divided alike, each part inherits from its counterpart. Otherwise any part may get them.
         """
         least = Counter[Part]()
         most = Counter[Part]()
@@ -181,7 +180,7 @@ class Quotas:
     def _places(
         self, rule: ClassRule | AwardRule, quota: Quota, part: Part, candidates: Sequence[Candidate]
     ) -> Ends:
-        """Return how many places a part of a quota has of its own."""
+        """Return the fewest and the most places of one bloc, group or unit, without inherited ones."""
         if quota.amount is not None:
             return self._amount_of(rule, quota, quota.amount, part, candidates)
         classes = self.facts.on_record(part.name, "class")
@@ -214,10 +213,10 @@ class Quotas:
         part: Part,
         candidates: Sequence[Candidate],
     ) -> Ends:
-        """Return how many may be in a class whose base is what is left after the cut.
+        """Return the fewest and the most places of a class whose quota is a percentage of classes, counted afterwards.
 
-        Whoever is cut joins the class below and makes the base larger: the most is taken for which
-        the limit still holds.
+        Each unit that gets no place moves to the class below, which may change the base. The result is the largest
+        number that still keeps the percentage.
         """
         assert quota.of is not None
         names = quota.of.names
@@ -245,7 +244,7 @@ class Quotas:
     def _members(
         self, facts: Facts, what: str, names: Iterable[str], quota: Quota, part: Part
     ) -> Ends:
-        """Return how many of a part of a quota have one of the classes or awards *names*."""
+        """Return the fewest and the most members of *part* who have one of the classes, awards or groups *names*."""
         key = quota, facts is self.uncut, what, tuple(names)
         if key not in self.counted:
             parts = self.division(quota).part_of
@@ -258,7 +257,7 @@ class Quotas:
         return _of_part(self.counted[key], part)
 
     def _base(self, quota: Quota, part: Part, candidates: Sequence[Candidate]) -> Ends:
-        """Return how many there are of what a percentage is taken of."""
+        """Return the smallest and the largest size of the base of a quota's percentage, such as the ranked units."""
         base, year = quota.of, self.facts.policy.year
         assert base is not None
         match base.kind:
@@ -288,7 +287,7 @@ class Quotas:
         return _of_part(self.counted[key], part)
 
     def _listed(self, rule: ClassRule | AwardRule) -> Mapping[str, int | None]:
-        """Return the places of all who are proposed or registered for an award, as they are listed.
+        """Return the position of each unit or person in the list of those proposed or registered for an award.
 
         Without a list the standings are the list, so a unit has no place while its bloc has open ranks.
         """
@@ -305,7 +304,7 @@ class Quotas:
         return places | {result.unit: None for result in results if result.card.bloc in open_blocs}
 
     def _key(self, quota: Quota, who: str, listed: Mapping[str, int | None]) -> Interval:
-        """Return what decides the order of *who*; the greater the earlier."""
+        """Return the sort key of *who* in a quota, from rank, points, votes or list; a greater key comes first."""
         policy, result = self.facts.policy, self.facts.results[self.facts.units[who]]
         match quota.order:
             case Order.LISTED:
@@ -329,7 +328,7 @@ def _explain(reason: str, change: str, *places: int) -> tuple[Phrase, Phrase]:
 
 
 def _refused(placed: Placed, places: int) -> Placed:
-    """Return *placed* without a place, unless it is decided already."""
+    """Turn an undecided candidate into a refused one; return a decided one unchanged."""
     if placed.state is not State.OPEN:
         return placed
     explain = partial(_explain, "out_of_reach", "be_first", places)

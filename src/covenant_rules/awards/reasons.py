@@ -34,7 +34,7 @@ def _optional_text(part: Part | None) -> Text | None:
 @also_accepts(former_says)
 @frozen
 class Reason:
-    """One thing that a decision asks for: met, not met, or open, the facts, and what would change it."""
+    """One requirement of a class or award: whether it is met, the facts behind that, and what would change it."""
 
     phrase: Part = field(eq=plain_text)
     state: State
@@ -99,7 +99,7 @@ class Verdict(_ReasonsOnDemand):
 
 @frozen
 class Decision:
-    """One class or award after everything is decided.
+    """The outcome of one class or award, from which each unit's verdict and reasons are made.
 
     Attributes:
         placed: what the quota made of each candidate.
@@ -167,7 +167,7 @@ class Decision:
             yield from self._quota(who)
 
     def _entry(self, rule: ClassRule, who: str, entered: State, points: tuple[Fact, ...]) -> Reason:
-        """Return how the total of *who* stands to a class; it never ticks a band that the total misses."""
+        """Return the reason that compares the total of *who* with the points of a class, or says that it moved down."""
         truth = self.evaluator.truth
         facts = self.evaluator.facts
         asked = Measured("points", rule.points)
@@ -199,7 +199,7 @@ class Decision:
         yield from self._quota(who)
 
     def _vetoed(self, who: str, *, given: bool) -> Iterator[Reason]:
-        """Yield the veto that strikes or may; *given* says that it is why somebody is in a class."""
+        """Yield a reason if *who* is or may be vetoed; with *given*, the veto is why they are in this class."""
         vetoed = self.evaluator.truth(VETOED, people=self._to_people)
         if who not in vetoed.possible:
             return
@@ -249,7 +249,7 @@ def _barred(facts: Sequence[Fact]) -> Iterator[Reason]:
 
 @frozen
 class ShareFound:
-    """A share as it came out: *part* of *whole* people; open while a decision about one of them is."""
+    """The share of non-leaders among the people awarded, *part* of *whole*, and whether it meets its rule."""
 
     rule: ShareRule
     part: int
@@ -260,7 +260,7 @@ class ShareFound:
 def check_shares(
     policy: Policy, verdicts: Sequence[Verdict]
 ) -> tuple[tuple[Verdict, ...], tuple[ShareFound, ...]]:
-    """Return the verdicts, leaders cut where the policy says so, and every share as it came out."""
+    """Check each required share of non-leaders; return the verdicts, with leaders refused under `cut`, and the shares."""
     kept, found = tuple(verdicts), []
     leaders: set[str] = {person.person for person in policy.year.people if person.leader}
     for rule in policy.shares:
@@ -276,7 +276,7 @@ def _awarded(rule: ShareRule, verdicts: Sequence[Verdict], state: State) -> list
 
 
 def _share(rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]) -> ShareFound:
-    """Return a share; each person counts once, however many awards it gets."""
+    """Return the share of non-leaders among the people awarded; each person counts once."""
     given = {one.who for one in _awarded(rule, verdicts, State.GIVEN)}
     maybe = {one.who for one in _awarded(rule, verdicts, State.OPEN)} - given
     part, whole = len(given - leaders), len(given)
@@ -289,7 +289,7 @@ def _share(rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]) -> S
 def _giving_way(
     rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]
 ) -> dict[str, State]:
-    """Return the leaders who give way to the share (refused), or still may (open); the last go first."""
+    """Return the leaders who lose their award, or still may, so that enough are non-leaders; the last listed lose first."""
     given = [verdict.who for verdict in _awarded(rule, verdicts, State.GIVEN)]
     undecided = {verdict.who for verdict in _awarded(rule, verdicts, State.OPEN)}
     fewest = len(set(given) - leaders)

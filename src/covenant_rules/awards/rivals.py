@@ -13,7 +13,7 @@ from covenant_rules.formula.interval import Interval
 
 @frozen
 class Rivals:
-    """Candidates who will meet the conditions, but for *leaving* of them who may get an excluding award."""
+    """Sure candidates for an award, of whom up to *leaving* may drop out by winning another award."""
 
     members: AbstractSet[str]
     leaving: int = 0

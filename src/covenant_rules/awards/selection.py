@@ -1,4 +1,4 @@
-"""Who of the candidates for the same places gets one, while keys and places may still be ranges."""
+"""Which candidates get the places of a quota, also while their order or the number of places is uncertain."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ class Candidate:
 
 @frozen
 class Placed:
-    """What became of one candidate; *explain* returns why, and what would change it."""
+    """Whether one candidate got a place in a quota; *explain* returns why, and what would change it."""
 
     who: str
     state: State
@@ -43,7 +43,7 @@ class Placed:
 
 
 def select(candidates: Sequence[Candidate], low: int, high: int, ties: Ties) -> tuple[Placed, ...]:
-    """Return what becomes of each of *candidates* where there are *low* to *high* places."""
+    """Return for each candidate whether they get one of *low* to *high* places, get none, or are undecided."""
     worst = {}
     best = {}
     for candidate in candidates:

@@ -22,14 +22,14 @@ EXEMPT = "exempt"  # the sort of the fact that nothing of a part applies to a un
 
 
 def is_read_of_the_unit(condition: Condition) -> bool:
-    """Say whether a person answers *condition* by their unit, having no points or class of their own."""
+    """Say whether *condition* tests points, figures or a class, which for a person are those of their unit."""
     is_class = isinstance(condition, Marked) and condition.what == "class"
     is_result = is_class or isinstance(condition, Measured)
     return is_result and not undone("conditions-on-people")
 
 
 def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:
-    """Return the kinds of subject of which a simple *condition* can ever hold."""
+    """Return whether a simple *condition* can hold of units, of people, or of both."""
     year = policy.year
     match condition:
         case Measured() | Marked("class" | "struck"):
@@ -77,7 +77,7 @@ def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = Fal
 
 
 def personal_part(policy: Policy, veto: Condition, *, negated: bool = False) -> Condition:
-    """Return *veto* as it strikes a person.
+    """Return *veto* for people, without the conditions that only a unit can meet.
 
     Vetoes are held against everybody, and what they say about units must strike no person:
     `not: {points: ">= 50"}` would otherwise bar all people, who have no points.

@@ -1,4 +1,4 @@
-"""What a condition asks for, and what somebody has of a measure, as phrases."""
+"""Conditions and figures as phrases, for the reasons of a decision."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def condition_text(policy: Policy, asked: conditions.Condition) -> Text:
 
 
 def condition_phrase(policy: Policy, asked: conditions.Condition) -> Part:
-    """Return what a condition asks for."""
+    """Return a condition as a phrase, to be worded in either language."""
     match asked:
         case conditions.Measured():
             return _measured(policy, asked)
@@ -77,7 +77,7 @@ def condition_phrase(policy: Policy, asked: conditions.Condition) -> Part:
 
 
 def _nested(policy: Policy, asked: conditions.Condition) -> Part:
-    """Return a condition inside another; "a and b or c" would have two readings."""
+    """Return the phrase of an inner condition, in brackets where needed, since "a and b or c" has two readings."""
     words = condition_phrase(policy, asked)
     is_list = isinstance(asked, conditions.Marked) and len(asked.names) > 1
     is_negated = isinstance(words, Phrase) and words.key == "awards.not"
@@ -132,7 +132,7 @@ def _of_measure(policy: Policy, name: str, band: Band) -> Phrase:
 
 
 def figure_phrase(measure: Measure, value: Interval) -> Phrase:
-    """Return what somebody has of a measure."""
+    """Return a phrase with the title of *measure* and its *value* or range."""
     if value.exact is None:
         return phrase("number", measure.title, value)
     return phrase("number", measure.title, Figure(value.exact, measure.quantity))

@@ -21,7 +21,7 @@ def names_own_time(covenant: Covenant, name: str) -> bool:
 
 
 def same_months_figures(covenant: Covenant) -> set[str]:
-    """Return the measures that hold last year's figure for the months that a stage covers."""
+    """Return the ids of last year's measures that follow the stage: at mid-year they hold last year's first half."""
     measures = covenant.measures
     names = {name + BASELINE_SUFFIX for name in measures} & measures.keys()
     for line in covenant.lines:

@@ -1,4 +1,4 @@
-"""One year of a bloc: what each unit signed, what it reported, and the sheet that holds them."""
+"""One year of a bloc: its covenant, and each unit's registration and reports."""
 
 from __future__ import annotations
 
@@ -53,14 +53,13 @@ class Waiver:
 
 
 def _numbers(given: Mapping[str, Exact]) -> Mapping[str, Fraction]:
-    """Return what a program put into a report as exact numbers."""
     if {Fraction}.issuperset(map(type, given.values())):
         return frozen_dict(given)  # type: ignore[arg-type]
     return FrozenDict({name: exact(value) for name, value in given.items()})
 
 
 class _FromFile(DeferredField):
-    """Has room for the measures that a reader held the values against; no copy has them."""
+    """The base of `Report`, with the attribute that `mark_checked` sets; a copy does not inherit it."""
 
     __slots__ = ("_checked_against",)
 
@@ -103,7 +102,7 @@ class Report(_FromFile):
     bloc: str | None = field(default=None, kw_only=True)
 
     def __repr__(self) -> str:
-        """Return whose report it is, of which stage, and how much it says."""
+        """Return the unit, the stage and the number of values."""
         said = len(self.values) + len(self.stated)
         return f"Report({self.unit!r}, {self.stage!r}, {said} values)"
 
@@ -127,7 +126,7 @@ def mark_checked(report: Report, covenant: Covenant) -> None:
 
 
 def is_checked(report: Report, covenant: Covenant) -> bool:
-    """Say whether a reader has held the values of *report* against the measures of *covenant*."""
+    """Say whether the figures of *report* were already checked against the limits of this covenant's measures."""
     return getattr(report, "_checked_against", None) is covenant.measures
 
 
@@ -142,7 +141,7 @@ Targets = Mapping[tuple[str, str], Fraction]
 
 @frozen(cache_hash=True)
 class Filling(DeferredField):
-    """What a unit registered for one slot; its limits may only narrow those of the slot."""
+    """The compiled lines that a unit registered for one slot."""
 
     items: tuple[Item, ...]
     title: Text | None = None
@@ -154,7 +153,7 @@ class Filling(DeferredField):
 
     @property
     def shared(self) -> Filling:
-        """The filling that scoring uses: that of all who signed alike, with open targets in place of `arguments`."""
+        """The filling of all units with the same indicator, whose targets are variables that `arguments` fills."""
         return self._shared or self
 
     @property
@@ -164,7 +163,7 @@ class Filling(DeferredField):
 
 
 def with_arguments(shared: Filling, arguments: Targets, title: Text | None) -> Filling:
-    """Return one unit's filling. Its own lines are made when they are first read, which scoring never does."""
+    """Return one unit's filling, made of a *shared* one and the unit's targets. Its own lines are built on first use."""
     filling = Filling((), title, shared.combine, shared.ready)
     object.__setattr__(filling, "_shared", shared)
     object.__setattr__(filling, "arguments", FrozenDict(arguments))
@@ -211,7 +210,7 @@ class Registration(AddedFields):
     shares: Mapping[str, Fraction] = field(factory=FrozenDict, hash=False, kw_only=True)
 
     def __repr__(self) -> str:
-        """Return whose registration it is, and how much it registers."""
+        """Return the unit and its numbers of slots and targets."""
         return f"Registration({self.unit!r}, {len(self.slots)} slots, {len(self.targets)} targets)"
 
 
@@ -223,7 +222,9 @@ def fill(covenant: Covenant, registration: Registration) -> Covenant:
 
 
 def shared_covenant(covenant: Covenant, registration: Registration) -> Covenant:
-    """Return the covenant of all who chose the unit's indicators; with `all_targets` it scores as `fill` does.
+    """Return the covenant with the unit's indicators in its slots, and with variables for their targets.
+
+    All units with the same indicators share it. `all_targets` gives one unit's numbers.
 
     Its digest may be that of other signers.
     """
@@ -233,7 +234,7 @@ def shared_covenant(covenant: Covenant, registration: Registration) -> Covenant:
 
 
 def signed_again(earlier: Covenant, digest: str) -> Covenant:
-    """Return *earlier* under the *digest* of other signers, who score by the formulas that it has prepared."""
+    """Return a copy of *earlier* with a new *digest*, for another bloc with the same text; both share their formulas."""
     covenant = evolve(earlier, digest=digest)
     covenant._memo[signed_again] = _first_equal(earlier)  # noqa: SLF001
     return covenant
@@ -249,7 +250,7 @@ def shared_slots(registration: Registration) -> frozenset[tuple[str, Filling]]:
 
 
 def all_targets(registration: Registration) -> Targets:
-    """Return a unit's numbers for the open targets of its `shared_covenant`, however it wrote them."""
+    """Return all targets that a unit registered, directly or in its slots, by line and setting."""
     if not registration.slots:
         return registration.targets
     targets = dict(registration.targets)
@@ -260,7 +261,7 @@ def all_targets(registration: Registration) -> Targets:
 
 @once_per_value
 def _shared_filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covenant:
-    """Keep the few shared covenants apart, or the accounts of many units would push them out."""
+    """Return `_filled` from a second cache, from which the covenants of single units cannot evict it."""
     return _filled(covenant, slots)
 
 
@@ -285,13 +286,13 @@ def _filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covena
 
 
 def before_filling(covenant: Covenant) -> Covenant:
-    """Return the bloc's covenant that a unit's was made from, which keeps what no choice of indicators changes."""
+    """Return the bloc's covenant, with empty slots, from which a unit's *covenant* was made."""
     return cast("Covenant", covenant._memo.get(before_filling, covenant))  # noqa: SLF001
 
 
 @once_per_value
 def _filled_slot(covenant: Covenant, slot_id: str, filling: Filling) -> Criterion:
-    """Return one criterion for all who filled a slot alike, whatever they chose for the others."""
+    """Return the slot as a criterion with the lines of *filling*; units with the same filling share it."""
     slot = next(criterion for criterion in covenant.criteria if criterion.id == slot_id)
     return evolve(
         slot,
@@ -337,7 +338,7 @@ FACTS: Mapping[str, Measure] = {
 
 
 def every_measure(covenant: Covenant) -> Mapping[str, Measure]:
-    """Return all that units can be compared by: what they report, what is computed, what the engine knows of them."""
+    """Return all measures by id: reported, computed, and built in, such as `registration.days_late`."""
     computed = {
         name: Measure(name, one.title, one.source.quantity)
         for name, one in covenant.computed.items()
@@ -383,7 +384,7 @@ def existed(valid: Dates, covenant: Covenant, registration: Registration) -> boo
 
 
 def facts(covenant: Covenant, registration: Registration) -> Mapping[str, Fraction]:
-    """Return what the engine knows of a registration; a date that is not known gives no fact."""
+    """Return a unit's built-in figures, such as its unfilled slots and, if dates are known, the days it registered late."""
     slots = [criterion for criterion in covenant.criteria if criterion.slot is not None]
     below = sum(_below_floor(registration, criterion) for criterion in slots)
     found = {
@@ -417,7 +418,7 @@ def _below_floor(registration: Registration, criterion: Criterion) -> int:
 
 
 def _is_ceiling(line: Line, setting: str) -> bool:
-    """Say whether a lower number is the harder promise, so that no floor applies to it."""
+    """Say whether the target *setting* is an upper limit, to which a slot's lowest allowed target does not apply."""
     if undone("ceiling-has-no-floor"):
         return False
     return any(target.setting == setting and target.direction < 0 for target in targets_of(line))
@@ -463,7 +464,7 @@ class Bloc(AddedFields):
 
     @cached_property
     def _memo(self) -> dict[object, object]:
-        """What `once_per_value` keeps; neither a copy nor a pickle has it."""
+        """The cache of `once_per_value`; it is neither copied nor pickled."""
         return {}
 
     @property
@@ -494,7 +495,7 @@ class Bloc(AddedFields):
 
 
 def mark_as_loaded(bloc: Bloc, registry: object) -> None:
-    """Note that the `texts` of a new *bloc* are all that it was loaded from, with *registry*; no copy has the note."""
+    """Note that *bloc* was loaded from just its `texts` with *registry*, so that a record need not load it again."""
     bloc._memo[mark_as_loaded] = registry  # noqa: SLF001
 
 
@@ -511,7 +512,7 @@ def called(name: str, known: Mapping[str, Text]) -> str:
 
 
 def unknown_unit(unit: str, known: Mapping[str, Text]) -> Diagnostic:
-    """Return what is said where nobody has the id *unit*; who wrote a name, or its beginning, is told the id."""
+    """Return the error for an unknown *unit*, suggesting the id of a unit with a similar id or name."""
     wanted, near = unmarked(unit), did_you_mean(unit, known)
     named = {unmarked(text): id_ for id_, title in known.items() for text in (title.vi, title.en)}
     begun = {id_ for name, id_ in named.items() if name.startswith(wanted)}

@@ -10,7 +10,7 @@ from covenant_rules.formula.tree import arrange
 
 
 def applications_in(lines: Iterable[Line], covenant: Covenant) -> Iterator[Line]:
-    """Yield how each figure under *lines* is computed, before the figures that it is made of."""
+    """Yield the rule of each computed figure that *lines* use, as a `Line`, outermost first."""
     for node in reversed(arrange(line.formula for line in lines)):
         label = figure_at(node)
         figure = None if label is None else covenant.computed.get(label.id)

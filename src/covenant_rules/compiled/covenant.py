@@ -1,8 +1,4 @@
-"""The covenant: a tree of capped sums.
-
-Contents hold criteria, criteria hold lines; a line applies one rule. Everything that a sheet may
-decide is a field without a default in meaning: where the sheet is silent, loading it fails.
-"""
+"""The compiled covenant: contents hold criteria, criteria hold lines, and a line applies one rule."""
 
 from __future__ import annotations
 
@@ -59,9 +55,10 @@ class Effect(StrEnum):
 
 @frozen
 class TieBreaker:
-    """What decides between equal totals: *what*, a key of `TIE_BREAKERS`, of *node*, or of the sheet.
+    """A tie-breaker between equal totals.
 
-    Of a measure, which *node* then names and *source* gives, it is `highest` or `lowest`.
+    *what* is `points`, `bonus` or `penalty` of the content or criterion *node*, or without one of the total.
+    It is `highest` or `lowest` where *node* names a measure, whose formula is *source*.
     """
 
     what: str
@@ -93,7 +90,7 @@ class Ranking:
 
 @frozen
 class Making:
-    """How a source is made of others, for its words: the formula of a median no longer shows that it is one.
+    """How the covenant wrote a computed figure, such as a median of three measures, kept in order to word it.
 
     Attributes:
         kind: the key that the covenant wrote, such as `ratio`; `days` for a sum of dates, `jury_KEY` for jurors.
@@ -107,7 +104,7 @@ class Making:
 
 @frozen
 class Source(AddedFields):
-    """Where a line takes one piece of evidence from: a node over measures, and its allowed values.
+    """One figure that a line takes: a measure or a formula over measures, with its allowed values.
 
     A computed source, such as a ratio, is checked against *quantity* when a report is read, and so are the
     *ratios* that are written inside it. One that *is_capped* is not refused, but counts as the nearest allowed value.
@@ -121,9 +118,9 @@ class Source(AddedFields):
 
     @cached_property
     def clamped(self) -> Node:
-        """The node, held to the declared range.
+        """The formula of the figure, clamped to its declared range.
 
-        Unless it is capped, a report outside that range is refused, and the hold only lets limits be proved.
+        Unless it is capped, a report outside that range is refused, and the clamp only serves proofs of limits.
         """
         node, found = self.node, self.quantity
         if isinstance(node, Symbol) and node.quantity is found:
@@ -137,14 +134,14 @@ class Source(AddedFields):
 
 
 def _check_made(name: str, made_of: tuple[object, ...], *now: object) -> None:
-    """Raise SpecError where a part of a formula was changed, such as by `attrs.evolve`, and the formula was not."""
+    """Raise SpecError if the fields *now* differ from those that a formula was compiled from, as after `attrs.evolve`."""
     if made_of and made_of != now:
         raise SpecError(diagnostic("E551", name=name))
 
 
 @frozen
 class Line(AddedFields):
-    """A rule applied: the leaf of the tree.
+    """A compiled line: one rule applied to figures, with its formula.
 
     Attributes:
         formula: the points of the line; its symbols are measures, targets and bloc aggregates.
@@ -183,14 +180,14 @@ class Line(AddedFields):
     __repr__ = brief_repr
 
     def __attrs_post_init__(self) -> None:
-        """Refuse a change that its formula does not know of."""
+        """Refuse a copy whose rule, settings or points differ from those that its formula was compiled from."""
         _check_made(
             self.id, self.made_of, self.rule, self.sources, self.settings, self.bound, self.points
         )
 
     @cached_property
     def roles(self) -> tuple[tuple[Role | None, tuple[str, ...]], ...]:
-        """The role and the key of every symbol of its formula; every unit is asked for them."""
+        """What each variable of the line's formula stands for, such as a measure or a target; see `role_of`."""
         return tuple(role_of(symbol.name) for symbol in symbols(self.formula))
 
     @cached_property
@@ -274,7 +271,7 @@ class Heading:
 
 @frozen
 class Criterion(AddedFields):
-    """A scored item of the sheet, with its standard points and the *headings* above it, outermost first.
+    """A compiled criterion: a scored item with its standard points, its lines, and its *headings*, outermost first.
 
     *wording* is its rule in the words of the office, whether its lines compute that or not. *ready* is the sector's
     criterion that it was made from. *caution* is printed beside the wording: the words differ from the lines, or
@@ -307,7 +304,7 @@ class Criterion(AddedFields):
 
     @property
     def _memo(self) -> dict[object, object]:
-        """What `once_per_value` keeps. Many covenants hold one criterion, so a replay neither reads nor adds to it."""
+        """The cache of `once_per_value`. Covenants share criteria, so the replay of an old record bypasses it."""
         return {} if is_replay() else self._prepared
 
     @cached_property
@@ -322,7 +319,7 @@ class Criterion(AddedFields):
 
 @frozen
 class Content:
-    """A top group of criteria."""
+    """A compiled content: a top-level group of criteria."""
 
     id: str
     title: Text
@@ -403,7 +400,7 @@ class Covenant(AddedFields):
 
     @cached_property
     def _memo(self) -> dict[object, object]:
-        """What `once_per_value` keeps; neither a copy nor a pickle has it."""
+        """The cache of `once_per_value`; it is neither copied nor pickled."""
         return {}
 
     @property

@@ -26,7 +26,7 @@ SourceStandings: TypeAlias = Any
 
 @frozen
 class ResultColumn(AddedFields):
-    """One result of each unit of a source that has it, a range while it is open; yes is 1 and no is 0.
+    """One kind of result of a linked year, such as the rank, by unit. An undecided one is a range; yes is 1, no 0.
 
     Points are out of *scale*.
     """
@@ -50,7 +50,7 @@ class EarlierAward:
 
 @frozen
 class Extract(AddedFields):
-    """As much of a source as a year asks for. A record holds it, and so is recomputed without the source.
+    """The results that a year takes from one linked year. A record stores them, and so verifies without that year.
 
     Attributes:
         hash: of the inputs that these results follow from; a folder and its record have the same.
@@ -78,14 +78,14 @@ class Extract(AddedFields):
 
     @property
     def label(self) -> Text:
-        """How an explanation names the source."""
+        """The title, edition and stage of the linked year, as an account cites it."""
         stage = words("standings").get(f"stage_{stage_key(self.stage)}", self.stage)
         return word("links.source").filled(self.title, self.edition, stage)
 
 
 @frozen
 class LinkedValue:
-    """A value of one unit with where it came from; it counts at all stages unless *stages* names some."""
+    """A value that a unit takes from a linked year, with its *origin*; it counts at all stages, or only at *stages*."""
 
     value: Interval
     origin: Text
@@ -143,7 +143,7 @@ class Links(AddedFields):
         return any(extract.illustrative for extract in self.extracts.values())
 
     def figures_of(self, unit: str, stage: str) -> Mapping[str, LinkedValue]:
-        """Return the figures that *unit* has from sources at *stage*."""
+        """Return the figures that *unit* takes from linked years at *stage*."""
         if unit not in self.figures:
             return {}
         return {

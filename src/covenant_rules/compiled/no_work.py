@@ -21,9 +21,10 @@ AMOUNTS = (Unit.COUNT, Unit.MONEY, Unit.NUMBER)
 
 
 def work_behind(figure: Source, better: str) -> tuple[Source, ...]:
-    """Return the amounts that are all 0 for a unit without work; none if that earns *figure* nothing anyway.
+    """Return the figures that measure a unit's workload under the per cent *figure*, such as the cases received.
 
-    That is the whole of a ratio, or all the amounts from which a rule computes a per cent.
+    These are the divisor of a ratio, or all amounts from which a rule computes the per cent. The result is empty
+    where no workload already gives the worst value.
     """
     worst = _worst(figure, better)
     if figure.quantity.unit is not Unit.PERCENT or worst is None:
@@ -46,7 +47,7 @@ def work_behind(figure: Source, better: str) -> tuple[Source, ...]:
 
 
 def achieved(figure: Source, better: str) -> Source:
-    """Return *figure* as the bloc's best is chosen by it: at its worst for a unit without work."""
+    """Return *figure* with its worst value for a unit without work, so that such a unit never leads the bloc."""
     work = work_behind(figure, better)
     worst = _worst(figure, better)
     if not work or worst is None:
@@ -61,7 +62,7 @@ def line_formula(
     settings: Mapping[str, Node | Table | str],
     work: Sequence[Source],
 ) -> Node:
-    """Return the points of a line; without *work* they hold nothing for an excess."""
+    """Return the formula of a line. Where all figures of *work* are 0, it gives nothing for exceeding the target."""
     evidence = {name: source.clamped for name, source in sources.items()}
     if not work:
         return bind(rule, evidence, settings)

@@ -1,4 +1,4 @@
-"""The lines of an indicator repeat one target, which frames and scenarios name once."""
+"""The names by which a frame or a scenario sets a target that several lines of one criterion share."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _Value = TypeVar("_Value")
 
 @once_per_value
 def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
-    """Return for each number of a line the keys that may give it, the line's own first."""
+    """Return, for each numeric setting of each line, the (id, setting) pairs that may set it, the line's own first."""
     names = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:
@@ -28,7 +28,7 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
 
 
 def by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value]:
-    """Return what is *given* under any of its names, for each line that it is meant for."""
+    """Return the *given* settings by (line, setting); one that is given for a criterion goes to each line that shares it."""
     values = {}
     for key, names in setting_names(covenant).items() if given else ():
         name = next((name for name in names if name in given), None)
@@ -38,7 +38,7 @@ def by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value
 
 
 def _other_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
-    """Return the criterion's id where it means this number, and the lines of an indicator that repeat it."""
+    """Return the other ids under which this *setting* may be given: the criterion's, and those of lines that share it."""
     having = [other for other in criterion.lines if setting in other.bound]
     registered = [other for other in having if setting not in other.settings]
     alike = [

@@ -29,7 +29,7 @@ MINUS = "\N{MINUS SIGN}"
 
 
 def printed_points(points: Interval, rounding: Rounding) -> Interval:
-    """Return points at the decimals of the covenant, two at least; a range only ever widens."""
+    """Round points to the covenant's decimals, two at least; the ends of a range are rounded outwards."""
     decimals = max(rounding.decimals, MIN_DECIMALS)
     value = points.exact
     if value is not None:
@@ -62,7 +62,7 @@ def printed_ends(values: Interval, endless: int = ENDLESS_POINTS) -> tuple[End, 
 
 
 def as_decimal(value: Fraction) -> Fraction:
-    """Return *value* itself where a decimal writes it, else rounded."""
+    """Return *value* unchanged if it has a finite decimal form, and otherwise rounded."""
     return value if decimal_places(value) is not None else rounded_beside(value, Fraction(0))
 
 
@@ -101,7 +101,7 @@ def format_number(value: Fraction, language: Language, *, exactly: bool = False)
 def format_figure(
     value: Fraction, quantity: Quantity, language: Language, *, exactly: bool = False
 ) -> str:
-    """Return a figure with its unit; what a count counts is left to its title."""
+    """Return a figure as text with its unit of measure, such as `14 days`; a count is a bare number."""
     if quantity.unit in IN_WORDS and value.denominator == 1:
         return quantity.format(value, language)
     number = format_number(value, language, exactly=exactly)
@@ -193,7 +193,7 @@ def points_number(value: Fraction, language: Language) -> str:
 
 
 def points_text(points: Interval, language: Language, *, signed: bool = False) -> str:
-    """Return points for a reader; *signed* puts a plus or minus before them, apart."""
+    """Return points or their range as text; with *signed*, exact points read `+ 2` or `− 2`."""
     if points.exact is None:
         ends = printed_ends(points)
         return "–".join("…" if end is None else points_number(end, language) for end in ends)

@@ -43,7 +43,7 @@ class Roster:
 
     @cached_property
     def choices(self) -> Counter[frozenset[tuple[str, Filling]]]:
-        """The number of units with each `shared_slots`."""
+        """The number of units that made each choice of indicators for their slots."""
         return Counter(map(shared_slots, self.units))
 
     @cached_property
@@ -65,5 +65,5 @@ def roster_of(bloc: Bloc) -> Roster:
 
 @once_per_value
 def _latest_roster(covenant: Covenant) -> list[Roster]:
-    """Return the place in which a covenant keeps the roster that it was last used with."""
+    """Return a list of one item that caches the roster last used with *covenant*."""
     return [Roster(covenant, ())]

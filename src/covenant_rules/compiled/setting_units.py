@@ -1,4 +1,4 @@
-"""The unit and the scale in which the number of a setting is typed: those of the figure that it is held against."""
+"""The unit of measure and the scale in which a setting is typed: those of the figure that it is compared with."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Figures(Protocol):
 
 @frozen
 class SettingUnit:
-    """The values of a setting, and the *title* that states their scale; None where no scale is known."""
+    """The unit of measure of a setting, and the *title* that states its scale, such as "(triệu đồng)", if any."""
 
     quantity: Quantity
     title: str | None
@@ -67,7 +67,7 @@ class SettingUnit:
 
 @frozen
 class Setting:
-    """The setting of *rule* with this *name*, in a line whose choices are among the *bound* settings."""
+    """The setting *name* of a *rule* in one line; *bound* holds that line's settings."""
 
     rule: Rule
     name: str
@@ -77,7 +77,7 @@ class Setting:
 def setting_unit(
     setting: Setting, quantity: Quantity, sources: Mapping[str, Source], figures: Figures
 ) -> SettingUnit:
-    """Return how a *setting* of a line is typed, whose values are of *quantity*."""
+    """Return the unit of measure and the scale in which a *setting* is typed, such as millions of đồng for a target."""
     parameters = {parameter.name: parameter for parameter in setting.rule.settings}
     like = parameters[setting.name].like
     if like is not None:

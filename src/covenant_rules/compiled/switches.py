@@ -31,18 +31,18 @@ class Role(StrEnum):
 
 
 def switch(role: Role, *key: str, quantity: Quantity = SWITCH) -> Symbol:
-    """Return the symbol of *role* for *key*."""
+    """Return the variable of a formula that stands for *role* and *key*, such as `waived:1.2/1`."""
     return Symbol(":".join((role, *key)), quantity)
 
 
 def role_of(name: str) -> tuple[Role | None, tuple[str, ...]]:
-    """Return the role and the key of a symbol's name; a measure has no role and one key."""
+    """Split a variable's name: `waived:1.2/1` gives `Role.WAIVED` and `("1.2/1",)`; a measure has the role None."""
     role, *key = name.split(":")
     return (Role(role), tuple(key)) if key else (None, (name,))
 
 
 def in_period(node: Node, period: str | None) -> Node:
-    """Return *node* with its measures as they are reported for *period*; targets are the same in every period."""
+    """Return the formula *node* with each measure `x` renamed to `x@period`; targets stay as they are."""
     return node if period is None else rewrite(node, partial(_named_at, period))
 
 

@@ -1,4 +1,4 @@
-"""The targets of a line: the figure that each binds, its unit and its direction.
+"""The targets of a line: the figure that each is compared with, its unit of measure and its direction.
 
 They are read from the formula of the rule, so a plugin declares nothing for them.
 """
@@ -28,7 +28,7 @@ _DIRECTIONS: Mapping[object, int] = {"higher": 1, "lower": -1}
 
 @frozen
 class Use:
-    """The use that a rule makes of a target, over the parameters of that rule.
+    """How a rule's formula compares a figure with a target.
 
     Attributes:
         result: the evidence that *operation* holds against it, or None if the formula does not show that.
@@ -45,20 +45,20 @@ class Use:
 
     @property
     def plain_result(self) -> Node | None:
-        """The result before the rule holds it to limits."""
+        """The formula of the compared figure, without any clamp that the rule puts around it."""
         return None if self.result is None else _unclamped(self.result)
 
 
 @frozen(eq=False)
 class Target:
-    """A *setting* of a *line* that a figure is held against, whether the covenant fixes it or a unit signs it."""
+    """A target: the *setting* of a *line* with which a figure is compared, fixed by the covenant or registered by a unit."""
 
     line: Line
     setting: str
     use: Use
 
     def value(self, registered: Mapping[tuple[str, str], Fraction]) -> Fraction | None:
-        """Return the number for a unit with these *registered* targets; None if it is open, or a figure."""
+        """Return the target of a unit with these *registered* numbers; None if it has none, or the target is a figure."""
         return setting_value(self.line, self.setting, registered)
 
     @property
@@ -70,13 +70,13 @@ class Target:
 
     @cached_property
     def source(self) -> Source | None:
-        """The evidence that it binds; None where the rule itself computes the figure."""
+        """The line's figure that is compared with the target; None where the rule computes it from several."""
         plain = self.use.plain_result
         return self.line.sources[plain.name] if isinstance(plain, Symbol) else None
 
     @cached_property
     def figure(self) -> Node | None:
-        """The figure that it binds, over measures."""
+        """The formula of the figure that is compared with the target, in terms of measures."""
         plain = self.use.plain_result
         return None if plain is None else self._over_measures(plain)
 
@@ -105,7 +105,7 @@ class Target:
 
     @property
     def counted(self) -> Node | None:
-        """The figure as the rule counts it, held to its limits."""
+        """The formula of the compared figure, clamped as the rule clamps it."""
         if self.use.result is None:
             return None
         evidence = {name: source.clamped for name, source in self.line.sources.items()}
@@ -147,7 +147,7 @@ class Target:
 
 
 def targets_of(line: Line) -> Iterator[Target]:
-    """Yield the targets of *line*; a setting that binds two figures is yielded for each."""
+    """Yield the targets of *line*; one that is compared with two figures is yielded twice."""
     for setting, use in target_uses(line.rule, line.bound, frozenset(line.sources)):
         if isinstance(line.bound.get(setting), Node):
             yield Target(line, setting, use)
@@ -156,7 +156,7 @@ def targets_of(line: Line) -> Iterator[Target]:
 def target_uses(
     rule: Rule, settings: Mapping[str, object], evidence: frozenset[str]
 ) -> Iterator[tuple[str, Use]]:
-    """Yield each target of *rule* with its use, in the formula that the choices among *settings* select."""
+    """Yield the name of each target of *rule*, and how the rule compares a figure with it under these *settings*."""
     choices = {name: value for name, value in settings.items() if isinstance(value, str)}
     formula = rule.reading.formula(choices)
     for parameter in rule.settings:
@@ -242,7 +242,7 @@ def _held_against(
 
 
 def _step(result: Node, setting: Symbol, operations: Sequence[Apply]) -> str | None:
-    """Return the setting that divides the difference between *result* and the target."""
+    """Return the name of the setting `per` in a formula such as `(result - target) / per`, or None."""
     differences = (Apply(Op.SUBTRACT, (result, setting)), Apply(Op.SUBTRACT, (setting, result)))
     for operation in operations:
         if operation.op not in (Op.DIVIDE, Op.STEPS):
@@ -261,7 +261,7 @@ def _step(result: Node, setting: Symbol, operations: Sequence[Apply]) -> str | N
 
 
 def _relative_step(setting: Symbol, operations: Sequence[Apply]) -> str | None:
-    """Return the setting that divides a per cent of the target."""
+    """Return the name of the setting `per` in a formula such as `excess / target * 100 / per`, or None."""
     for operation in operations:
         step = operation.args[-1]
         if operation.op not in (Op.DIVIDE, Op.STEPS) or not isinstance(step, Symbol):

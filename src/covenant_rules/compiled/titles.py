@@ -17,7 +17,7 @@ _WORD = re.compile(r"[a-z]{3}|[a-z]{2}[-_][a-z]")
 
 
 def printed_number(node: str) -> str:
-    """Return an id that numbers its row; nothing for one that is a name in a file.
+    """Return an id as the number that papers print, such as `1.2`; "" for an id that is a word.
 
     >>> [printed_number(node) for node in ("A.I.2.dd", "iii", "muc-1", "y-te-xa")]
     ['A.I.2.đ', 'iii', '', '']
@@ -112,7 +112,7 @@ def line_title(covenant: Covenant, name: str) -> Text:
 
 
 def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
-    """Return the titles of lines, or of the slots that stand for them."""
+    """Return the quoted titles of the lines or unfilled slots with these *ids*, joined by commas."""
     titles = {criterion.id: criterion.title for criterion in covenant.criteria}
     titles |= {line.id: line.title for line in covenant.lines}
     for criterion in covenant.criteria:

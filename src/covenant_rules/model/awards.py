@@ -14,7 +14,7 @@ from covenant_rules.text.reprs import brief_repr
 
 @frozen(field_transformer=freeze_items)
 class Election:
-    """An office that a ballot fills.
+    """An election to an office, such as next year's head of the bloc.
 
     >>> from covenant_rules import model
     >>> head = model.Election("truong", "Khối trưởng", "bau", seats=1, ties=model.Ties.UNDECIDED)
@@ -41,7 +41,7 @@ class Election:
 
 @frozen(field_transformer=freeze_items)
 class Awards:
-    """A whole `awards.yaml`.
+    """A bloc's rules for classes and awards, with the facts of its year, as in `awards.yaml`.
 
     Attributes:
         covenant: the id of its covenant.

@@ -1,4 +1,4 @@
-"""What a node of the sheet earns as four numbers, the caps that limit them, and the ties they decide.
+"""The award, bonus, penalty and points of a criterion, content or covenant, with their caps and tie-breakers.
 
 Arithmetic, accounts, checks and scenarios read `CAPS` and `TIE_BREAKERS`. CONTRIBUTING.md lists what else a new
 entry needs.
@@ -20,7 +20,7 @@ from covenant_rules.text.frozen import FrozenDict
 
 
 class Sides(NamedTuple):
-    """What a node would come to without its penalty, and without its bonus."""
+    """The formulas of some points without their penalty, and without their bonus."""
 
     with_bonus: Node
     with_penalty: Node
@@ -28,13 +28,13 @@ class Sides(NamedTuple):
 
 @frozen
 class Parts(AddedFields):
-    """The award, bonus and penalty of a node, its points, and whether it applies.
+    """The formulas of a criterion, content or covenant: award, bonus, penalty, points, and whether it applies.
 
-    Until it is rounded, *points* equals award + bonus - penalty. It is carried as a formula of its own, in which
-    a cap stands once: ranges of it are tight where those of the three parts together are not.
+    The *award* is what the scoring lines earn. Before rounding, *points* equals award + bonus - penalty. It is a
+    formula of its own in which each cap occurs once, which keeps its range narrow.
 
-    Rounded parts no longer add up to rounded points. So from there on the *rounded* sides are carried too, and a cap
-    further up gives what the rounded points would be without bonus (or penalty), and then the cap in its place.
+    After rounding that equation no longer holds. So *rounded* keeps the rounded points without the penalty and
+    without the bonus, and a cap of a higher level starts from those.
     """
 
     award: Node
@@ -67,7 +67,7 @@ class Parts(AddedFields):
 
 @frozen
 class Limits:
-    """The caps of one node; None where there is none. All are in points.
+    """The caps of a criterion, content or covenant, in points; None where there is none.
 
     *bonus* and *penalty* limit the sums of bonuses and penalties, *net_low* and *net_high* their
     difference, *floor* and *ceiling* the points of the node. A name with an underscore is written as
@@ -97,7 +97,7 @@ Numbers = tuple[Node, Node, Node, Node]
 
 @frozen
 class Cap:
-    """One kind of cap.
+    """One kind of cap, such as that on bonuses, with the way in which it changes the points.
 
     Attributes:
         apply: the numbers of a node after the cap; what it takes comes off the part that caused it.
@@ -167,7 +167,7 @@ def _net_low_sides(parts: Parts, cap: Node) -> Sides:
 
 
 def _ceiling(parts: Parts, cap: Node) -> Numbers:
-    """Too much comes off the bonus first, then off the award."""
+    """Lower the points to the ceiling *cap*: first reduce the bonus, then the points of the scoring lines."""
     award, bonus, penalty, points = parts.numbers
     most = tree.add(cap, penalty)
     room = tree.maximum(tree.subtract(most, award), ZERO)
@@ -182,7 +182,7 @@ def _ceiling_sides(parts: Parts, cap: Node) -> Sides:
 
 
 def _floor(parts: Parts, cap: Node) -> Numbers:
-    """Too little is made good by forgiving penalty first, then by award."""
+    """Raise the points to the floor *cap*: first reduce the penalty, then raise the points of the scoring lines."""
     award, bonus, penalty, points = parts.numbers
     room = tree.maximum(tree.subtract(tree.add(award, bonus), cap), ZERO)
     award = tree.maximum(award, tree.subtract(cap, bonus))

@@ -39,7 +39,7 @@ def to_text(value: str | Text) -> Text:
 
 
 def to_optional_text(value: str | Text | None) -> Text | None:
-    """Return `to_text`, or None."""
+    """Return a title in both languages, or None for None."""
     return None if value is None else to_text(value)
 
 
@@ -51,12 +51,12 @@ def to_number(value: ExactNumber) -> Fraction:
 
 
 def to_optional_number(value: ExactNumber | None) -> Fraction | None:
-    """Return `to_number`, or None."""
+    """Return an exact number as a fraction, or None for None."""
     return None if value is None else to_number(value)
 
 
 def to_numbers(values: Mapping[str, ExactNumber]) -> Mapping[str, Fraction]:
-    """Return `to_number` of each of *values*, by name."""
+    """Return a read-only mapping with each exact number as a fraction."""
     if isinstance(values, Mapping):
         return FrozenDict({name: to_number(value) for name, value in values.items()})
     return values
@@ -75,7 +75,7 @@ def to_optional_texts(values: Mapping[str, str | Text] | None) -> Mapping[str, T
 
 
 def to_word(value: str | int) -> str:
-    """Return a word that may be given as a whole number."""
+    """Return a whole number as text, and text unchanged."""
     return str(value) if isinstance(value, int) else value
 
 
@@ -164,7 +164,7 @@ def to_band(value: str | int | Band) -> Band:
 
 
 def to_optional_band(value: str | int | Band | None) -> Band | None:
-    """Return `to_band`, or None."""
+    """Return the band that a text such as `>= 90` writes, or None for None."""
     return None if value is None else to_band(value)
 
 

@@ -85,7 +85,7 @@ class Ranking:
 
 
 def caps_shape(name: str, caps: Mapping[str, Cap]) -> type:
-    """Return a shape with a key for each of *caps*; `net_low` and `net_high` are keys of one called `net`."""
+    """Return an attrs class with a field for each of *caps*; `net_low` and `net_high` are nested under `net`."""
     marks = {GAIN: Amount, LOSS: Annotated[Fraction, "not above zero"]}
     fields: dict[str, Any] = {}
     for key in dict.fromkeys(cap.partition("_")[0] for cap in caps):
@@ -125,7 +125,7 @@ else:
 
 @frozen(field_transformer=freeze_items)
 class Measure(AddedFields):
-    """A figure that units report, or that is computed from other measures.
+    """A measure: something that units report, such as their revenue, or that is computed from other measures.
 
     Attributes:
         title: what forms and accounts call it.
@@ -175,7 +175,7 @@ class Measure(AddedFields):
 
 @frozen(field_transformer=freeze_items)
 class Line:
-    """One rule applied to evidence, or a group of lines (`best_of`, `mean`, `sum`).
+    """A line of a criterion: one rule applied to figures, or a group of such lines (`best_of`, `mean`, `sum`).
 
     Give exactly one of the first seven fields. A rule is given by name or as a function.
 
@@ -231,7 +231,7 @@ class Line:
 
 @frozen
 class Indicator:
-    """What a criterion measures: a *figure*, which is any source, and whether `higher` or `lower` is *better*.
+    """An indicator: the reported or computed *figure* of a criterion, and whether `higher` or `lower` is *better*.
 
     >>> from covenant_rules import model
     >>> patrols = model.Indicator("patrols", "higher")
@@ -265,7 +265,7 @@ class Review:
 
 @frozen(field_transformer=freeze_items)
 class Criterion(AddedFields):
-    """A scored item; one line may be written flat, as `rule`, `with` and `from`.
+    """A criterion: one scored item of a covenant, with its standard points and its rule or lines.
 
     Attributes:
         id: its number or name, unique in the covenant.
@@ -330,7 +330,7 @@ class Criterion(AddedFields):
 
 @frozen(field_transformer=freeze_items)
 class Content:
-    """A top-level group of criteria.
+    """A content: a top-level group of a covenant's criteria, such as its political tasks.
 
     Attributes:
         id: its number or name, unique in the covenant.
@@ -367,7 +367,9 @@ class Content:
 
 @frozen(field_transformer=freeze_items)
 class Covenant(AddedFields):
-    """A whole `covenant.yaml`. `covenant_of` makes one from a list of criteria.
+    """A covenant: the scoring rules that a bloc signs, as in `covenant.yaml`.
+
+    `covenant_of` makes one from a list of criteria.
 
     Attributes:
         covenant: its id, which registrations and awards repeat.
@@ -422,7 +424,7 @@ class Covenant(AddedFields):
 
 @frozen(field_transformer=freeze_items)
 class Filling(AddedFields):
-    """What a unit registered for one slot; a single line may be written flat.
+    """The indicator and target, or the rule, that a unit registered for one slot.
 
     Attributes:
         title: what the unit's form and account call the criterion.
@@ -458,7 +460,7 @@ class Filling(AddedFields):
 
 @frozen(field_transformer=freeze_items)
 class Registration:
-    """One unit with what it signed.
+    """A unit's registration: its name, its dates, and the targets and slots that it signed.
 
     Attributes:
         unit: its id, which its reports repeat.
@@ -508,7 +510,7 @@ class Registration:
 
 @frozen(field_transformer=freeze_items)
 class Registrations:
-    """A whole `registrations.yaml`; its measures are those that only slots need."""
+    """The units that signed a covenant, as in `registrations.yaml`, with any measures that only their slots need."""
 
     covenant: Id
     units: Items[Registration]

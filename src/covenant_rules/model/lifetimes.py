@@ -1,4 +1,4 @@
-"""Whether what a field says still holds in the next year.
+"""Which fields of a year's files are carried into the next year.
 
 The rules of a covenant and of its awards all last. What units register, the facts of the year and its sources say
 so field by field, in their metadata.
@@ -28,6 +28,6 @@ EMPTIED = {"lifetime": Lifetime.EMPTIED}
 
 
 def lifetime_of(field: Attribute[Any]) -> Lifetime:
-    """Return what *field* says of itself; one that does not say is a defect."""
+    """Return whether *field* is carried into the next year; every field must state that in its metadata."""
     lifetime: Lifetime = field.metadata["lifetime"]
     return lifetime

@@ -84,7 +84,7 @@ def _to_match(match: Mapping[str, str | Sequence[str]]) -> dict[str, tuple[str, 
 
 @frozen(kw_only=True)
 class Source(AddedFields):
-    """Another bloc-year.
+    """Another bloc-year whose results this one takes, such as last year.
 
     Attributes:
         path: its folder or its record, from the folder of `links.yaml`; `.` is this year itself.
@@ -132,7 +132,7 @@ class Link:
 
 @frozen(kw_only=True, field_transformer=freeze_items)
 class Links:
-    """A whole `links.yaml`.
+    """The results that a year takes from other bloc-years, as in `links.yaml`.
 
     Attributes:
         units: the sources whose units take part here.

@@ -21,7 +21,7 @@ from covenant_rules.text.names import key_text
 
 
 def to_plain(value: object) -> Plain:
-    """Return a value as a file would have written it."""
+    """Return a Python value as parsed YAML would hold it, with each number or word as a `Scalar` of text."""
     if isinstance(value, Scalar):
         return value
     if isinstance(value, Measure):
@@ -45,7 +45,7 @@ def _key_text(key: object) -> str:
 
 
 def to_optional_plain(value: object) -> Plain | None:
-    """Return `to_plain`, or None."""
+    """Return a Python value as parsed YAML would hold it, or None for None."""
     return None if value is None else to_plain(value)
 
 
@@ -71,12 +71,12 @@ def as_given(value: Any) -> Any:
 
 
 def to_given_tuple(values: Iterable[object]) -> tuple[Any, ...]:
-    """Return `as_given` of each of *values*."""
+    """Return a tuple of read-only copies of *values*."""
     return cast("tuple[Any, ...]", as_given(to_tuple(values)))
 
 
 def to_settings(values: Mapping[str, object] | None) -> dict[str, Any] | None:
-    """Return `as_given` of each of *values*, by name."""
+    """Return a read-only copy of a rule's settings."""
     return cast("dict[str, Any] | None", as_given(values))
 
 
@@ -88,12 +88,12 @@ def to_limit(value: str | ExactNumber | date | None) -> str | None:
 
 
 def to_ready_name(ready: str | Ready | None) -> str | None:
-    """Return the name of a ready criterion or quota that is given as itself."""
+    """Return the id of a ready criterion or quota, whether the object or its id is given."""
     return ready.id if isinstance(ready, Ready) else ready
 
 
 def to_rule_name(rule: str | Rule | Callable[..., object] | None) -> str | None:
-    """Return the name of a rule that is given as itself, or as the function of a plugin.
+    """Return the name of a rule, whether the name, the `Rule` or its function is given.
 
     Raises:
         TypeError: no sector has declared the function.

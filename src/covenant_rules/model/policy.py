@@ -84,7 +84,7 @@ def to_manner(word: Manner | Literal["secret", "open"]) -> Manner:
 
 @frozen
 class Share:
-    """A part of a whole that is needed: at least *least*, or with *strict* more than that."""
+    """A required share, such as two thirds of the votes: at least *least*, or with *strict* more than that."""
 
     least: Fraction
     strict: bool
@@ -108,7 +108,7 @@ class Share:
         raise SpecError(diagnostic("E876", share=text))
 
     def met(self, part: int, whole: int) -> bool:
-        """Say whether *part* of *whole* is enough; nothing is ever divided."""
+        """Say whether *part* out of *whole* reaches this share; it does not divide, so *whole* may be 0."""
         above = part * self.least.denominator - whole * self.least.numerator
         return above > 0 if self.strict else above >= 0
 
@@ -147,7 +147,7 @@ class Ballot:
     source: str | None = None
 
     def whole(self, count: Count, of: Denominator | None = None) -> int:
-        """Return how many votes make the whole, or how many *of* another denominator there are."""
+        """Return the number that votes are counted out of, such as those present; *of* overrides the ballot's own."""
         return {
             Denominator.MEMBERS: self.members,
             Denominator.PRESENT: count.present or 0,
@@ -162,7 +162,7 @@ class Ballot:
         return (count.present or 0) + count.written
 
     def passed(self, count: Count, votes: int) -> bool:
-        """Say whether so many *votes* pass, in a meeting that is valid."""
+        """Say whether the meeting had its quorum, and so many *votes* are the required majority."""
         share, counts = self.quorum.share, self.quorum.counts
         valid = counts is None or share.met(self.whole(count, counts), self.members)
         if count.spoilt and not votes:  # of no valid paper at all, no vote would be every share
@@ -170,7 +170,7 @@ class Ballot:
         return valid and self.passes.met(votes, self.whole(count))
 
     def impossible(self, count: Count) -> Iterator[tuple[tuple[str, ...], int, int]]:
-        """Yield what of a result cannot be: where it stands, what it says, and the most it could."""
+        """Yield each number of *count* that is too high, such as more votes than voters: its key, value and limit."""
         present, written = count.present or 0, count.written
         if written and not self.written:
             yield ("written",), written, 0
@@ -217,7 +217,7 @@ def to_order(word: Order | Literal["rank", "points", "votes", "listed"]) -> Orde
 
 @frozen
 class Amount:
-    """How many: a number, or a *percent* of the base."""
+    """The size of a quota: a number of places, or a *percent* of its base."""
 
     at_most: Whole | None = None
     percent: Fraction | None = field(default=None, converter=to_optional_number)
@@ -225,7 +225,7 @@ class Amount:
 
 @frozen
 class Base:
-    """What a percentage is taken of: a *kind* alone, one with *names*, or `number` with how many."""
+    """What a quota's percentage is taken of, such as `ranked` units, `class tot, kha` or `number 40`."""
 
     kind: str
     names: tuple[str, ...] = ()
@@ -304,14 +304,14 @@ class Quota(AddedFields):
 
     @property
     def amount(self) -> Amount | None:
-        """How many; None where that depends on the class of the unit."""
+        """The size of the quota; None where it depends on the class of the unit."""
         most = None if self.at_most is None else Whole(self.at_most)
         percent = self.percent if self.share is None else 100 * self.share
         return None if self.by_class else Amount(most, percent)
 
     @property
     def after(self) -> bool:
-        """Whether its base are the members of classes after a cut, which may be its own."""
+        """Whether its percentage is of the members of classes, counted after quotas have moved some down."""
         classes = self.of is not None and self.of.kind == "class"
         return classes and self.counted is Counted.AFTER
 
@@ -347,7 +347,7 @@ class ClassRule:
 
     @property
     def asks(self) -> tuple[Condition, ...]:
-        """What it asks for beside points: its floors, then its conditions."""
+        """The conditions of the class besides its range of points, beginning with its floors."""
         floors = self.floors or Floors()
         given = (("criteria", floors.criteria), ("contents", floors.contents))
         least = (Measured("weakest", Band(low=low), of) for of, low in given if low is not None)
@@ -408,7 +408,7 @@ class Named:
 
 @frozen
 class Unclassified(Named):
-    """Who gets no class; with *pending*, whose class stays open as long as the conditions hold."""
+    """The conditions under which a unit gets no class; with *pending* its class is undecided instead."""
 
     pending: bool = False
 
@@ -627,7 +627,7 @@ class Policy(AddedFields):
 
     @property
     def decisions(self) -> tuple[ClassRule | AwardRule, ...]:
-        """Everything that is decided: classes, then awards."""
+        """The rules of all classes, and then those of all awards."""
         return (*self.classes, *self.awards)
 
     def title(self, name: UnitKey) -> Text:
@@ -638,7 +638,7 @@ class Policy(AddedFields):
         return next(named, Text.same(name))
 
     def below(self, rule: ClassRule) -> str | None:
-        """Return the class of those who have the points of *rule* and miss the rest; None for none."""
+        """Return the class for units that have the points of *rule* but miss its conditions or quota, if any."""
         if rule.otherwise == NEXT:
             return next((one.id for one in self.classes[self.classes.index(rule) + 1 :]), None)
         return None if rule.otherwise == NONE else rule.otherwise

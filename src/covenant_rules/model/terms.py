@@ -81,7 +81,7 @@ def to_unknown(word: Unknown | Literal["pending", "zero", "not_classified"]) -> 
 
 
 class Stage(StrEnum):
-    """Where rounding happens: once, at one of these."""
+    """The level at which points are rounded; not a stage of reports."""
 
     LINE = "line"
     CRITERION = "criterion"
@@ -125,7 +125,7 @@ class Dates:
         return not starts or not ends or max(starts) <= min(ends)
 
     def after(self, day: date | None) -> bool:
-        """Say whether the span begins after *day*; without a day nothing does."""
+        """Say whether the span begins after *day*; False if either date is None."""
         return day is not None and self.first is not None and self.first > day
 
 
@@ -135,7 +135,7 @@ ALWAYS = Dates()
 
 @frozen
 class Rounding(AddedFields):
-    """To how many decimals, by which mode, and at which stage points are rounded.
+    """To how many decimals, by which mode, and at which level points are rounded.
 
     With *and_total* the total is rounded as well, for which a mean, a rescaling or a finer cap may call.
     """
@@ -206,5 +206,5 @@ class Period:
 
     @property
     def mark(self) -> str:
-        """How reports and the formula name it beside contents, criteria and lines."""
+        """The period as special rows and formulas name it, such as `@t3`."""
         return f"@{self.id}"

@@ -58,7 +58,7 @@ def definitions_of(sector: LoadedSector) -> dict[str, Definition]:
 
 
 def rule_definition(rule: Rule) -> Definition:
-    """Return what *rule* takes and gives."""
+    """Return the parameters of *rule* and the limits of its result, for comparison with another release."""
     parts: list[object] = [rule.reading.promise, *map(_parameter_parts, rule.parameters)]
     if rule.reading.result is not None:
         parts.append(_quantity_parts(rule.reading.result))

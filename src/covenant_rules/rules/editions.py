@@ -47,7 +47,7 @@ def lasting_name(rule: Rule) -> str:
 
 
 def respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
-    """Return the *part* of a definition that stands under *key*, with other *names* for its rules."""
+    """Return *part* of a definition with its rules renamed by *names*; *key* is the key that it stands under."""
     if isinstance(part, Mapping):
         return {name: respelt(inner, names, name) for name, inner in part.items()}
     if isinstance(part, list | tuple):

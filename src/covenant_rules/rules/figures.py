@@ -31,7 +31,7 @@ def prove_figure(rule_id: str, reading: Reading) -> None:
 
 
 def check_figure(rule_id: str, formula: Node, quantity: Quantity, at: Span) -> Diagnostic | None:
-    """Return why *formula* may give what is no value of *quantity*, or None."""
+    """Return an error if *formula* can leave the limits of *quantity*, or give a fraction of a count."""
     limits = range_of(formula)
     if not limits.within(quantity.range):
         return diagnostic(BEYOND_LIMITS, at, rule=rule_id, range=limits, wanted=quantity.range)

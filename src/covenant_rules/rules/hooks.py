@@ -21,7 +21,7 @@ class Hooks:
 
 
 def sectors_of(plugin: object, name: str) -> list[object]:
-    """Return what one plugin answers. It has a manager of its own, so that its faults touch no other."""
+    """Call the sector hook of one plugin, in a manager of its own so that its faults touch no other."""
     manager = pluggy.PluginManager(PROJECT)
     manager.add_hookspecs(Hooks)
     manager.register(plugin, name=name)

@@ -106,7 +106,7 @@ class Indicator:
         return cls(evidence[0], better, USUAL | defaults, names=names)
 
     def award(self, words: Mapping[str, str]) -> Line:
-        """Return the line of the standard points; *words* are the covenant's choices."""
+        """Return the scoring line of the indicator, as a file writes it; *words* are the covenant's settings."""
         if words.get(AGAINST) == LEADER:
             evidence = {"actual": self.achieved}
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
@@ -119,7 +119,7 @@ class Indicator:
         }
 
     def bonus(self, words: Mapping[str, str], *, is_capped: bool) -> Line:
-        """Return the line of the bonus for the excess."""
+        """Return the bonus line for exceeding the target, as a file writes it."""
         is_relative = words.get("counted", self.defaults["counted"]) == "relative"
         line = {
             "bonus": RELATIVE_EXCESS if is_relative else EXCESS,
@@ -147,7 +147,7 @@ class Indicator:
 
     @property
     def achieved(self) -> Any:
-        """The figure, at its worst where it is a share of nothing: no work is no excess, and does not lead."""
+        """The figure, with a ratio of 0 to 0 at its worst value, so that a unit without work gets no bonus."""
         if not isinstance(self.figure, Mapping) or "ratio" not in self.figure:
             return self.figure
         worst = self.figure.get("low" if self.better == "higher" else "high")
@@ -157,7 +157,7 @@ class Indicator:
 
 
 def with_usual(rule: Mapping[str, str]) -> dict[str, str]:
-    """Return the settings of a slot with those that it leaves out, which are the same for all sectors."""
+    """Return the settings of a slot's rule, completed with their defaults."""
     settings = {name: str(value) for name, value in USUAL.items()} | dict(rule)
     if EACH in rule:
         return settings

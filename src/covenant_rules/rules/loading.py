@@ -1,4 +1,4 @@
-"""Plugins: what installed packages claim, and what came of each when it was asked for.
+"""Finding installed plugins, and importing each one safely.
 
 A plugin is imported for a limited time: one that raises, exits, blocks or never ends is named with its own
 fault, and the engine and the others go on. Its prints are left alone: stdout belongs to the program, which
@@ -39,7 +39,7 @@ LONGEST = 300
 
 
 class PluginStatus(StrEnum):
-    """What became of a plugin."""
+    """Whether a plugin was loaded, or why not."""
 
     LOADED = "loaded"
     FAILED = "failed"
@@ -50,7 +50,7 @@ class PluginStatus(StrEnum):
 
 @frozen
 class Outcome:
-    """What came of one plugin: its sector, or the reasons why there is none."""
+    """The result of loading a plugin: its sector, or the reasons why there is none."""
 
     status: PluginStatus
     sector: LoadedSector | None = None
@@ -59,7 +59,7 @@ class Outcome:
 
 @frozen
 class Plugin(AddedFields):
-    """One claim to a sector.
+    """A plugin that supplies one sector.
 
     Its package is imported, and its rules are read and proved, when the outcome is first asked for: a
     sheet pays only for the sectors that it names. What a *quiet* plugin prints goes to stderr.
@@ -84,12 +84,12 @@ class Plugin(AddedFields):
 
     @cached_property
     def outcome(self) -> Outcome:
-        """What came of it."""
+        """The result of loading the plugin, which is imported on first use."""
         return self._run(self._read)
 
     @cached_property
     def proved(self) -> Outcome:
-        """The outcome with every rule read. The faulty rules of a lazy sector are left out, and are its reasons."""
+        """The result of loading with every rule traced and proved; faulty rules are left out and named in `reasons`."""
         sector = self.outcome.sector
         if sector is None or not isinstance(sector.editions, LazyRules):
             return self.outcome
@@ -103,7 +103,7 @@ class Plugin(AddedFields):
 
     @property
     def status(self) -> PluginStatus:
-        """What became of it."""
+        """Whether the plugin was loaded, or why not."""
         return self.outcome.status
 
     @property
@@ -202,7 +202,7 @@ def _speaks_of(group: str, package: Distribution) -> bool:
 
 
 def fault(origin: Origin, error: BaseException) -> Diagnostic:
-    """Return what is said of a package that raised *error* while it was loaded."""
+    """Return the diagnostic for a package that raised *error* while it was loaded."""
     told = type(error).__name__
     with suppress(Exception):  # its text is made by code of the package, too
         told = f"{told}: {error}"
@@ -226,7 +226,7 @@ def _place_in_plugin(error: BaseException) -> Span | None:
 
 
 class _TimeIsUp(BaseException):
-    """No error that a plugin expects, so it lets this one pass."""
+    """Ends a plugin's import at the time limit. It is no `Exception`, so that the plugin does not catch it."""
 
 
 def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> Outcome:
@@ -263,7 +263,7 @@ def _is_importing(target: str) -> bool:
 
 
 def _is_alarm_free() -> bool:
-    """Say whether this thread can have the alarm, and the program has neither a handler nor a timer for it."""
+    """Say whether SIGALRM can be used: in the main thread on Unix, if the program does not use it."""
     if sys.platform == "win32" or current_thread() is not main_thread():
         return False
     has_timer = any(signal.getitimer(signal.ITIMER_REAL))
@@ -279,7 +279,7 @@ def _folder() -> str | None:
 
 
 def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
-    """Load a plugin until the alarm; it ends what no other thread can, such as a careless regular expression."""
+    """Run *work*, or return None after *seconds*. SIGALRM interrupts even an endless regular expression."""
     alarms: list[int] = []
 
     def stop(alarm: int, frame: FrameType | None) -> None:
@@ -308,7 +308,7 @@ def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
 
 
 def _in_thread(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
-    """Load a plugin beside the caller, who has no alarm and goes on without it."""
+    """Run *work* in a thread, where SIGALRM cannot be used; after *seconds* abandon it and return None."""
     found: list[Outcome] = []
     thread = Thread(target=lambda: found.append(work()), daemon=True, name=GROUP)
     thread.start()
@@ -317,7 +317,7 @@ def _in_thread(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
 
 
 class IncompatibleError(CovenantError):
-    """The plugin speaks another API."""
+    """The plugin was written for another version of the plugin API."""
 
 
 def _outcome(claim: Claim) -> Outcome:

@@ -107,7 +107,7 @@ class Citation(AddedFields):
 
     @property
     def dated(self) -> Text:
-        """The instrument with its first day, where that is known."""
+        """The name of the document with its first day in force, where that is known."""
         if self.since is None:
             return Text.same(str(self))
         return word("ready.from_day").filled(str(self), day_text(self.since))
@@ -130,7 +130,7 @@ class Citation(AddedFields):
 
 
 class Kind(StrEnum):
-    """What a sector can ship ready."""
+    """The kinds of ready definition that a sector can supply."""
 
     CRITERION = "criterion"
     CONDITION = "condition"
@@ -177,7 +177,7 @@ class Ready(AddedFields):
 
     @cached_property
     def _memo(self) -> dict[object, object]:
-        """What `once_per_value` keeps for all covenants and replays, so nothing in it may ask `undone`."""
+        """The cache of `once_per_value`. Replays of old records share it, so no entry may depend on `undone`."""
         return {}
 
     @property
@@ -275,13 +275,13 @@ def indicator_of(ready: Ready) -> Indicator | None:
 
 
 def all_settings(ready: Ready) -> tuple[str, ...]:
-    """Return the names of all that a covenant may set."""
+    """Return the names of all settings of *ready*: its own, and those that every indicator takes."""
     shared = () if indicator_of(ready) is None else indicators.SETTINGS
     return tuple(dict.fromkeys((*ready.settings, *shared)))
 
 
 def shared_name(ready: Ready, setting: str) -> str:
-    """Return what every indicator calls a *setting* of this one."""
+    """Return the common name of a ready criterion's own *setting*, such as `target` for `ceiling`."""
     indicator = indicator_of(ready)
     # Few settings have another name, and `settings` walks the whole definition.
     if indicator is None or setting not in indicator.names or setting not in ready.settings:
@@ -290,7 +290,7 @@ def shared_name(ready: Ready, setting: str) -> str:
 
 
 def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = None) -> bool:
-    """Say whether the settings that are *given*, or other *points*, ask for more than the criterion's own lines."""
+    """Say whether *ready* must be scored from its indicator, since its own lines cannot take these settings or *points*."""
     indicator = indicator_of(ready)
     if indicator is None:
         return False
@@ -303,7 +303,7 @@ def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = No
 
 
 def scored_by(ready: Ready, words: Mapping[str, str]) -> Ready:
-    """Return *ready* with the lines that the shared settings make of its indicator.
+    """Return *ready* with a scoring line and a bonus that are built from its indicator.
 
     *words* has the text of each setting that the covenant gives.
     """
@@ -329,7 +329,7 @@ def scored_by(ready: Ready, words: Mapping[str, str]) -> Ready:
 
 
 def with_bonus_for_work(ready: Ready) -> Ready:
-    """Return *ready* with its own bonus reading the indicator as the shared one does: no work is no excess."""
+    """Return *ready* with its bonus line changed so that a unit without work, a ratio of 0 to 0, earns no bonus."""
     if not ready.indicator or "from" not in ready.optional.get(EACH, {}):
         return ready
     indicator = Indicator.declared(ready.indicator)
@@ -343,7 +343,7 @@ def with_bonus_for_work(ready: Ready) -> Ready:
 
 
 def choices_among(ready: Ready, given: Mapping[str, object]) -> set[str]:
-    """Return the settings that are *given* and chose the rules of *ready*, which `scored_by` has made."""
+    """Return the *given* settings that only selected a rule for the lines of *ready*, such as `below`."""
     rules = {line.get("award") for line in ready.definition["lines"]}
     rules |= {line.get("bonus") for name, line in ready.optional.items() if name in given}
     return {
@@ -367,7 +367,7 @@ def percent_of(part: object, whole: object, *, if_zero: int, at_most: int = 100)
 
 
 def placeholders(value: object) -> Iterator[str]:
-    """Yield the name of each setting that stands in part of a definition."""
+    """Yield the name of each `$setting` within *value*, a part of a ready definition."""
     if isinstance(value, Mapping):
         value = list(value.values())
     if isinstance(value, list | tuple):

@@ -49,7 +49,7 @@ NAMESAKE = "P149"
 
 
 def _former_registry(args: Arguments, keywords: Keywords) -> Arguments:
-    """Translate `Registry(sectors, plugins)`, whose plugins only said why others were not loaded."""
+    """Convert the arguments of the earlier constructor `Registry(sectors, plugins)` to today's."""
     if args and isinstance(args[0], Mapping):
         keywords.update(zip(("sectors", "plugins"), args, strict=False))
         args = ()
@@ -264,7 +264,7 @@ class Registry:
 
 
 def registry_for(*definitions: object, given: Registry | None = None) -> Registry:
-    """Return the registry that scores the rule functions in the objects *definitions* by those very functions.
+    """Return the registry for *definitions*, such as a covenant, which may give their rules as Python functions.
 
     Unless one is *given*, it holds the installed sectors and those of the functions, which replace their namesakes.
 
@@ -291,7 +291,7 @@ def registry_for(*definitions: object, given: Registry | None = None) -> Registr
 
 
 def _has_namesake(registry: Registry, name: DeclaredName) -> bool:
-    """Say whether *registry* has a sector of that id which lacks the function *name*, or an equal one."""
+    """Say whether *registry* has a sector of the same id in which the rule *name* is missing or different."""
     sector = registry.sector(name.sector.id)
     if sector is None:
         return False
@@ -306,7 +306,7 @@ def _has_namesake(registry: Registry, name: DeclaredName) -> bool:
 
 
 def _reads_like(name: DeclaredName, held: Rule) -> bool:
-    """Say whether the function *name* is the rule *held* but for its identity, as after a reload."""
+    """Say whether the rule *name* has the formula and parameters of *held*, as after a module's reload."""
     try:
         handed = load_sector(name.sector, held.origin, lazy=True).editions[name]
     except CovenantError:

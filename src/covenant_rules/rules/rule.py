@@ -1,4 +1,4 @@
-"""Rules: what the lines of a sheet name, each a function that was read and proved."""
+"""Rules: Python functions that were traced into formulas, and proved to keep their limits."""
 
 from __future__ import annotations
 
@@ -96,12 +96,12 @@ class Rule(AddedFields):
 
     @cached_property
     def evidence(self) -> tuple[Parameter, ...]:
-        """What a report supplies."""
+        """The parameters that take a unit's figures."""
         return tuple(p for p in self.parameters if p.is_evidence)
 
     @cached_property
     def settings(self) -> tuple[Parameter, ...]:
-        """What a sheet fixes, without the standard points, which come from the line."""
+        """The parameters that a covenant sets, such as a target, except the standard points."""
         return tuple(p for p in self.parameters if not p.is_evidence and p.name != POINTS_SETTING)
 
     @cached_property
@@ -111,11 +111,11 @@ class Rule(AddedFields):
 
     @cached_property
     def takes_every_evidence(self) -> bool:
-        """Whether the sheet names as many pieces of evidence as it likes."""
+        """Whether the rule takes any number of figures, as `*values`."""
         return any(p.kind is ParameterKind.EVERY_EVIDENCE for p in self.parameters)
 
     def quantity_of(self, evidence: str) -> Quantity:
-        """Return the values of a piece of evidence; as many as a covenant names share one quantity."""
+        """Return the unit of measure and the limits of the parameter *evidence*; all of `*values` have the same."""
         known = {p.name: p.quantity for p in self.evidence}
         return known.get(evidence, self.evidence[0].quantity)
 
@@ -237,7 +237,7 @@ def build(  # noqa: PLR0913  (all that an author declares)
     terms: Mapping[str, str] | None = None,
     reader: Callable[[Callable[..., object]], Reading] = read,
 ) -> Rule:
-    """Read *function*, prove its limits, and return the rule.
+    """Trace *function* into a formula, prove its limits, and return the rule.
 
     Raises:
         FormulaError: the function does something that no formula can say.
@@ -295,7 +295,7 @@ def _prove(rule: Rule, formula: Node) -> None:
 
 
 def _prove_whole(node: Apply) -> None:
-    """Raise RuleError where a table of the rule's own leaves out a value of its evidence."""
+    """Raise RuleError if a table inside a rule has no row for some possible figure."""
     table, columns = node.data, [arg.quantity for arg in node.args if isinstance(arg, Symbol)]
     if isinstance(table, Table) and table.otherwise is None and len(columns) == len(node.args):
         left = coverage(table, dict(zip(table.columns, columns, strict=True))).uncovered
@@ -307,7 +307,7 @@ def _prove_whole(node: Apply) -> None:
 
 
 def keeps(promise: Yield, found: Interval, standard: Fraction) -> bool:
-    """Say whether points in the range *found* keep what a rule promises."""
+    """Say whether the range *found* fits a rule's declared result: any points, at least 0, or 0 to *standard*."""
     if promise is Yield.SIGNED:
         return True
     if found.low is None or found.low < 0:

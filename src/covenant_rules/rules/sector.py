@@ -138,7 +138,7 @@ def _with_names(value: Any) -> Any:
 
 
 def _dated(title: Text, until: date | None) -> Text:
-    """Return a title with the last day of the bodies that it names, wherever it is read."""
+    """Return *title* followed by the last day on which such bodies existed, if there is one."""
     return title if until is None else word("commands.until").filled(title, day_text(until))
 
 
@@ -450,7 +450,7 @@ class Sector:
 
 @frozen
 class LoadedSector(AddedFields):
-    """A sector whose rules are read and proved before anybody gets them.
+    """A sector as the registry holds it, with traced and proved rules.
 
     Attributes:
         rules: every rule by its id, in the edition that its bare name means.

@@ -9,7 +9,7 @@ from covenant_rules.rules.registry import Registry
 
 
 def last_day(ready: Ready, registry: Registry) -> date | None:
-    """Return the last day of the text of *ready*, or of the bodies that its sector is for."""
+    """Return the last day in force of the legal text behind *ready*, or of the bodies that its sector is for."""
     sector = registry.sector(ready.id.partition(".")[0])
     return ready.source.until or (None if sector is None else sector.until)
 

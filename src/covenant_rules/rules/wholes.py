@@ -14,7 +14,7 @@ WITHOUT_PARTS = (Unit.DATE, Unit.LEVEL)
 
 
 def wholes_above(part: str, wholes_of: Callable[[str], Iterable[str]]) -> dict[str, str]:
-    """Return all that *part* lies within, nearest first, each with the measure just below it.
+    """Return the measures of which *part* is a part, nearest first, each mapped to the measure just inside it.
 
     >>> wholes = {"good": ["done"], "done": ["assigned"], "assigned": []}
     >>> wholes_above("good", wholes.__getitem__)
@@ -33,7 +33,7 @@ def wholes_above(part: str, wholes_of: Callable[[str], Iterable[str]]) -> dict[s
 def check_circle(
     part: str, wholes_of: Callable[[str], Iterable[str]], at: Span | None
 ) -> Iterator[Diagnostic]:
-    """Yield an error where *part* lies within itself."""
+    """Yield an error if the declarations of `part_of` lead from *part* back to itself."""
     below = wholes_above(part, wholes_of)
     if part not in below:
         return

@@ -1,4 +1,4 @@
-"""The points of a part beside the standard that applies to a unit.
+"""A unit's points in a content, a criterion or the total, beside the standard points left after its exemptions.
 
 Whatever judges or compares a unit by one part reads it here, so that an exemption counts alike everywhere.
 """
@@ -30,7 +30,7 @@ MAX_KINDS = 512  # of participation whose standards a covenant keeps
 
 @frozen
 class Standard:
-    """The standard of a content, a criterion or the total for one unit.
+    """The standard points of a content, a criterion or the total, after one unit's exemptions.
 
     Attributes:
         declared: the standard points that the covenant states.
@@ -67,14 +67,14 @@ class Assessment:
 
     @property
     def comparable_points(self) -> Interval:
-        """The points on the scale of the declared standard, in which limits are written and units compared."""
+        """The points scaled up to the full standard points: 40 of the 50 that apply count as 80 of 100."""
         if self.standard.portion == 1 or undone("standard-that-applies"):
             return self.points
         return self.points * Interval.point(1 / self.standard.portion)
 
 
 def assess(card: Scorecard, evidence: UnitEvidence, part: str) -> Assessment | None:
-    """Return a unit's points in a part with the standard that applies, or None where the part gives it no points."""
+    """Return a unit's points and standard points in a content, criterion or the total; None if an exemption removed it."""
     standard = standards_of(evidence)[part]
     if not standard.portion:
         return None
@@ -83,7 +83,7 @@ def assess(card: Scorecard, evidence: UnitEvidence, part: str) -> Assessment | N
 
 
 def assess_nearest(card: Scorecard, evidence: UnitEvidence, part: str) -> Assessment | None:
-    """Assess *part*, or in its place the nearest part around it that gives the unit points."""
+    """Return `assess` of *part*; if an exemption removed it, that of its content, or else of the total."""
     assessment = assess(card, evidence, part)
     parent = standards_of(evidence)[part].parent
     if assessment is None and parent is not None:
@@ -92,7 +92,7 @@ def assess_nearest(card: Scorecard, evidence: UnitEvidence, part: str) -> Assess
 
 
 def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
-    """Return the standard of every part for one unit; units that take part alike share the result."""
+    """Return a unit's standard points after exemptions, for the total and each content and criterion, by id."""
     known = _standards_by_participation(evidence.shared)
     standards = known.get(evidence.participation)
     if standards is None:
@@ -110,7 +110,7 @@ def _standards_by_participation(_covenant: Covenant) -> dict[Participation, Mapp
 
 @once_per_value
 def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, list[str], Formulas]:
-    """Return the parts, and for each in turn its declared standard, its portion and whether it applies."""
+    """Return the `Standards`, the ids of all parts, and three formulas for each: `declared`, `portion` and `applies`."""
     standards = compile_covenant(covenant, stated).formula.standards
     parts = [TOTAL, *standards.parents]
     roots = []

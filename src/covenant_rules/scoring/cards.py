@@ -104,5 +104,5 @@ def _open_slots(evidence: UnitEvidence) -> tuple[str, ...]:
 
 @once_per_value
 def _cards_so_far(_bloc: Bloc, _stage: str) -> dict[str, Scorecard]:
-    """Return the cards by unit; a figure taken from another unit's points needs its card early."""
+    """Return the cache of scorecards by unit, which links between the units of one year fill early."""
     return {}

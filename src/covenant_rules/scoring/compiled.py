@@ -43,7 +43,7 @@ class Compiled:
 
     @cached_property
     def points(self) -> tuple[Formulas, Mapping[str, slice]]:
-        """The numbers of a card, and where each section of them stands.
+        """The formulas of a scorecard's numbers, and the slice of them that belongs to each section.
 
         `standing` is what ranks need; `contents` and `criteria` have points, bonus and penalty of each in turn.
         """
@@ -116,14 +116,14 @@ def _numbers_of(formula: Whole, node_ids: Iterable[str]) -> list[tree.Node]:
 
 @once_per_value
 def _common_criteria(covenant: Covenant) -> Calculation:
-    """Return the calculation of the criteria that are no slots, which each choice of indicators extends."""
+    """Return the calculation of the criteria that are not slots, which all units of the bloc share."""
     common = [criterion.id for criterion in covenant.criteria if criterion.slot is None]
     return Calculation.of(_numbers_of(whole(covenant), common))
 
 
 @once_per_value
 def compile_covenant(covenant: Covenant, stated: frozenset[str], /) -> Compiled:
-    """Return *covenant* as a formula, the points of the nodes in *stated* being given."""
+    """Return *covenant* as one formula, in which the contents and criteria in *stated* take stated points."""
     return Compiled(covenant, whole(covenant, stated), stated)
 
 

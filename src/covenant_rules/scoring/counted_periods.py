@@ -18,7 +18,9 @@ from covenant_rules.scoring.participation import is_marked
 def counts_inside(
     nodes: Sequence[Content | Criterion], stated: frozenset[str], periods: Mapping[str | None, Node]
 ) -> list[Node]:
-    """Return for each period the condition that what lies inside all *nodes* counts.
+    """Return for each period the condition that none of *nodes* is exempt or has stated points.
+
+    Where that holds in no period, all conditions are true, so that accounts show what the figures would have earned.
 
     *periods* holds the condition under which each period counts at all.
     """

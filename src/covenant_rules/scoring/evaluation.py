@@ -1,4 +1,4 @@
-"""Formulas evaluated for one unit: exactly as far as its evidence goes, as ranges only where a gap bears."""
+"""Formulas evaluated for one unit: exactly, or as ranges where a figure is missing."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ FIRST_UNITS = 16  # that show which share of a bloc would gain from it
 
 
 class Shortcut:
-    """Formulas as straight-line code, compiled for each kind of participation once enough units need it."""
+    """Formulas compiled to a fast Python function, once enough units with the same exemptions and dates need them."""
 
     def __init__(self, roots: Callable[[], Sequence[Node]], first_units: int = FIRST_UNITS) -> None:
         self._roots = roots
@@ -45,7 +45,7 @@ class Shortcut:
         return None if compiled is None else compiled.numbers(evidence)
 
     def count(self, evidence: UnitEvidence) -> None:
-        """Note a unit for which the ordinary way gave a number for each formula."""
+        """Count a unit that was evaluated without a missing figure, and compile once enough like it are expected."""
         participation = evidence.participation
         if participation in self._compiled or len(self._compiled) >= MAX_STARTS:
             return
@@ -90,7 +90,7 @@ def _compile(roots: Sequence[Node], example: UnitEvidence) -> StraightLine | Non
 
 
 class Formulas:
-    """Formulas prepared once for all the units that signed a covenant; *common* has steps that they need anyway."""
+    """Formulas prepared once for all units of a covenant; they extend the calculation *common*, if one is given."""
 
     def __init__(self, roots: Iterable[Node], common: Calculation | None = None) -> None:
         self.roots = tuple(roots)
@@ -116,7 +116,7 @@ class Formulas:
                 self.switches.append((place, name, role, key))
 
     def _start(self, evidence: UnitEvidence) -> Sequence[Pair | None]:
-        """Return the numbers that are the same for all units that take part alike."""
+        """Return the values with which a calculation starts: constants, and the unit's exemptions and dates."""
         start = self.starts.get(evidence.participation)
         if start is None:
             start = list(self.calculation.start)
@@ -129,7 +129,7 @@ class Formulas:
     def compute(
         self, evidence: UnitEvidence, *, without_figures: bool = False
     ) -> tuple[list[Pair | None], dict[str, Interval]]:
-        """Return the number of every node, None where it is open, and what narrows the open symbols."""
+        """Evaluate every node for one unit, as None where a figure is missing; also return known ranges of missing values."""
         numbers = list(self._start(evidence))
         figures = {} if without_figures else evidence.figures
         has_gaps = False
@@ -200,7 +200,7 @@ class Evaluation:
 def values_of(
     roots: tuple[Node, ...], calculation: Calculation, known: Mapping[str, Interval]
 ) -> dict[Node, Interval]:
-    """Return the value of each of *roots*, or its range; *calculation* is theirs."""
+    """Return the value or range of each formula in *roots*, from their *calculation* and the *known* variables."""
     numbers = list(calculation.start)
     for place, name in calculation.symbols:
         if name in known and (exact := known[name].exact) is not None:

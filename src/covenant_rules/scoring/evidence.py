@@ -114,12 +114,12 @@ class BlocEvidence:
 
 @once_per_value
 def evidence_of(bloc: Bloc, stage: str, /) -> BlocEvidence:
-    """Return the evidence of *bloc* at *stage*, the same for all who ask."""
+    """Return the figures of all units of *bloc* at *stage*; the result is cached."""
     return BlocEvidence(bloc, stage)
 
 
 class UnitEvidence:
-    """Everything from which the symbols of one unit take their values.
+    """All inputs to one unit's score: its figures, targets, exemptions and linked results.
 
     Attributes:
         shared: the covenant of all units that chose its indicators; *targets* are its own numbers for that.
@@ -157,12 +157,12 @@ class UnitEvidence:
 
     @cached_property
     def covenant(self) -> Covenant:
-        """The covenant as the unit signed it, for words and advice; it is made anew for a unit's own numbers."""
+        """The covenant with the unit's own slots filled, for accounts and advice."""
         return fill(self.bloc.covenant, self.registration)
 
     @cached_property
     def facts(self) -> Mapping[str, Interval]:
-        """What the engine itself knows of the unit; a range where a registration that is awaited can change it."""
+        """The unit's built-in figures, such as `registration.unfilled`; ranges while a registration is awaited."""
         worked = len(self.participation.worked) if self.shared.periods else 0
         values = {**facts(self.bloc.covenant, self.registration), PERIODS_WORKED: Fraction(worked)}
         ranges = {name: Interval.point(value) for name, value in values.items()}
@@ -186,7 +186,7 @@ class UnitEvidence:
 
     @property
     def idle(self) -> tuple[str, ...]:
-        """The marks of the periods that do not count for the unit; no measure has an end like theirs."""
+        """The periods that do not count for the unit, as endings of names such as `@t3`."""
         return self.participation.idle
 
     @cached_property
@@ -222,7 +222,7 @@ class UnitEvidence:
         )
 
     def treatments(self, line: Line, period: str | None) -> set[Unknown]:
-        """Return what the missing and the rejected evidence of *line* in *period* calls for."""
+        """Return the `when_missing` and `when_invalid` choices that take effect for *line* in *period*; empty if none does."""
         treatments = set()
         for measure in line.measures:
             name = at_period(measure, period)
@@ -268,7 +268,7 @@ class UnitEvidence:
         return of_all(value_of(measure, self) if self.is_compared(measure) else None)
 
     def of_symbol(self, role: Role | None, key: tuple[str, ...]) -> Interval | None:
-        """Return what is known of a symbol, or None where it may be all that its quantity allows."""
+        """Return the unit's value or range for one variable of the formula, or None if it is missing."""
         switch = _SWITCHES.get(role)
         if switch is not None:
             name, _, period = key[0].partition("@")
@@ -347,7 +347,10 @@ def _middle(ends: Sequence[End]) -> End:
 
 
 def _ranks(turned: Callable[[Interval], Interval], values: list[Interval]) -> Ranks:
-    """Return what gives one of *values* its rank: one more than there are greater ones, once they are *turned*."""
+    """Return a function that ranks a value among *values*: 1 plus the number of better ones.
+
+    *turned* leaves a value as it is where higher is better, and negates it where lower is.
+    """
     ends = [turned(one) for one in values]
     lows = sorted(one.low for one in ends if one.low is not None)
     highs = sorted(one.high for one in ends if one.high is not None)
@@ -384,7 +387,7 @@ MERGES, AGGREGATES = tuple(_MERGE), tuple(_AGGREGATE)
 
 
 def aggregate_with(aggregate: str, own: Interval, others: Iterable[Interval]) -> Interval:
-    """Return an aggregate for a unit that has the value *own*, and takes part beside the *others*."""
+    """Return an aggregate of the bloc, such as the mean or a unit's rank, from its *own* value and those of the *others*."""
     of_all = _AGGREGATE[aggregate]([own, *others])
     return of_all if isinstance(of_all, Interval) else of_all(own)
 
@@ -400,7 +403,7 @@ def known_values(
 
 
 def value_of(measure: str, evidence: UnitEvidence) -> Interval:
-    """Return what a unit has of a measure, reported or computed; what is missing may be all that it allows."""
+    """Return a unit's reported or computed figure; a missing one is the whole range that its measure allows."""
     covenant, (name, _, period) = evidence.bloc.covenant, measure.partition("@")
     if name not in covenant.computed:
         declared = covenant.measures.get(name)
@@ -423,9 +426,9 @@ def _computed(
 
 
 def reported_sources(covenant: Covenant) -> Iterator[Source]:
-    """Yield every source that rests on reports alone, in each period under the names of its measures there.
+    """Yield the lines' figures that depend only on the unit's own report, once for each period.
 
-    The excess of a part over its whole is one too, where a report is refused for it.
+    It also yields part minus whole, limited to 0, for each `part_of` that the covenant enforces.
     """
     for line, period in product(covenant.lines, covenant.period_ids):
         for source in line.sources.values():

@@ -38,7 +38,7 @@ def why_unclassified(compiled: Compiled, evidence: UnitEvidence) -> Text | None:
 
 
 def required_gaps(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]:
-    """Return the lines and slots for want of which a unit that takes part is not classified."""
+    """Return the ids of the lines and slots whose missing figures or registration leave a unit not classified."""
     participation = evidence.participation
     if participation.lacks_post or not (participation.counting or undone("nothing-to-assess")):
         return ()
@@ -59,7 +59,7 @@ def required_gaps(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]
 
 
 def slots_that_may_veto(evidence: UnitEvidence) -> list[str]:
-    """Return the slots whose filling is awaited and may bring a veto."""
+    """Return the slots that the unit has yet to fill, and in which it could still register a veto line."""
     return [
         criterion.id
         for criterion in evidence.participation.unfilled_slots

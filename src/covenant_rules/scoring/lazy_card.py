@@ -161,7 +161,7 @@ _SET_AT_ONCE = tuple(fields_dict(Scorecard).keys() - _DETAILS.keys())
 
 @define(eq=False)
 class _ComputedDetails:
-    """The parts of a card whose *numbers* a shortcut has computed; any other is that of the ordinary card."""
+    """The lazy fields of a scorecard: total and contents come from *numbers*, and all others from calling *score*."""
 
     numbers: Sequence[Pair | None]
     applies: Mapping[str, bool]
@@ -221,7 +221,7 @@ def with_totals(
 
 @lru_cache(MAX_SHARED_POINTS)
 def _plainly_earned(points: Pair, bonus: Pair, penalty: Pair, applies: bool = True) -> Earned:  # noqa: FBT001, FBT002
-    """Return known points of a node that nobody stated; cards share them."""
+    """Return the `Earned` for exact, computed points; it is cached, since many scorecards have the same."""
     return Earned(point(points), point(bonus), point(penalty), applies=applies)
 
 

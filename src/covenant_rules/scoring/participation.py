@@ -20,12 +20,12 @@ from covenant_rules.text.semantics import undone
 
 
 def is_marked(marks: Container[str], name: str, period: str | None) -> bool:
-    """Return whether *marks* name something for the whole year or for *period*."""
+    """Say whether *marks*, the keys of special rows, hold `name` or `name@period`."""
     return name in marks or (period is not None and f"{name}@{period}" in marks)
 
 
 def post_exemptions(covenant: Covenant, registration: Registration) -> frozenset[str]:
-    """Return the marks `NODE@PERIOD` of what belongs only to posts that the unit does not hold then."""
+    """Return the contents and criteria that belong to other posts than the person's, as `ID@PERIOD`."""
     return _post_exemptions(covenant, tuple(registration.posts.items()))
 
 
@@ -44,7 +44,7 @@ def _post_exemptions(
 
 @frozen(eq=False)
 class Participation:
-    """What follows from the dates, posts and marks of a unit; units that are alike in them share it.
+    """The periods and criteria that count for a unit, given its dates, posts, exemptions and stated points.
 
     Attributes:
         covenant: the shared covenant, whose lines lack the numbers and titles in which units differ.
@@ -59,7 +59,7 @@ class Participation:
     stated: frozenset[str]
 
     def in_force(self, valid: Dates) -> bool:
-        """Return whether what is valid on some days counts for the unit."""
+        """Say whether the days *valid* overlap both the covenant's year and the days on which the unit existed."""
         return valid.meets(self.covenant.year) and valid.meets(self.active)
 
     @cached_property
@@ -69,7 +69,7 @@ class Participation:
 
     @cached_property
     def in_force_by_name(self) -> Mapping[str, bool]:
-        """Whether each line, by its id, and each period, by its mark, is in force."""
+        """Whether the dates of each line (by id) and of each period (as `@t3`) count for the unit."""
         lines = {line.id: self.in_force(line.valid) for line in self.covenant.lines}
         return lines | {
             period.mark: self.in_force(period.valid) for period in self.covenant.periods
@@ -131,7 +131,7 @@ class Participation:
 
     @cached_property
     def idle(self) -> tuple[str, ...]:
-        """The marks of the periods that do not count."""
+        """The periods that do not count for the unit, as endings of names such as `@t3`."""
         periods = self.covenant.periods
         return tuple(period.mark for period in periods if period.id not in self.counting)
 
@@ -170,7 +170,7 @@ class Participation:
 
     @cached_property
     def unfilled_slots(self) -> tuple[Criterion, ...]:
-        """The open slots, and those under stated or agreed points: such points lift no veto."""
+        """The unfilled slots that apply, even under stated or agreed points, since those lift no veto."""
         slots = {
             criterion.id: criterion
             for period in self.counting
@@ -197,7 +197,7 @@ class Participation:
 
     @cached_property
     def lacks_post(self) -> bool:
-        """Whether in some period the criteria of several posts would be blended."""
+        """Whether a person's post is unknown in some period, so that criteria of several posts would apply at once."""
         posts = [set(nodes) for nodes in self.covenant.posts.values()]
         if not posts:
             return False
@@ -210,7 +210,7 @@ class Participation:
 
     @cached_property
     def overridden(self) -> Mapping[str, list[str | None]]:
-        """By criterion, the periods in which its content is exempt or stated, unless those are all that count."""
+        """By criterion, the periods in which its content is exempt or has stated points, if that is only part of the year."""
         if undone("criteria-follow-their-content"):
             return {}
         given = self.exempt | self.stated
@@ -265,7 +265,7 @@ def _shared(
 def participation_of(
     covenant: Covenant, registration: Registration, report: Report
 ) -> Participation:
-    """Return what a unit takes part in; *covenant* is its `shared_covenant`."""
+    """Return the periods and criteria that count for a unit; *covenant* is its `shared_covenant`."""
     exempt = frozenset(report.not_applicable)
     if registration.posts:
         exempt |= post_exemptions(covenant, registration)

@@ -20,7 +20,7 @@ from covenant_rules.text.semantics import undone
 
 
 def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Parts:
-    """Return the parts whose every number is *change* of that number of all *parts*."""
+    """Apply *change* across *parts*: to their awards, then to their bonuses, penalties and points."""
     columns = zip(*(p.numbers for p in parts), strict=True)
     award, bonus, penalty, points = (change(*numbers) for numbers in columns)
     rounded = None
@@ -37,13 +37,13 @@ STAYS = (None, NotApplicable.FULL, NotApplicable.ZERO)
 
 
 def chosen(condition: Node, then: Parts, otherwise: Parts) -> Parts:
-    """Return *then* where *condition* holds, else *otherwise*; whether it applies is as in *then*."""
+    """Return formulas that give *then* where *condition* holds, and else *otherwise*; `applies` is that of *then*."""
     return _each(partial(tree.when, condition), then, otherwise, applies=then.applies)
 
 
 @frozen
 class Child:
-    """A criterion in its content, or a content in its sheet, as its parent sees it."""
+    """A criterion or content with what is needed to combine it with its siblings; *treatment* is its `not_applicable`."""
 
     parts: Parts
     standard: Fraction
@@ -52,17 +52,17 @@ class Child:
 
     @property
     def gone(self) -> Node:
-        """One where the child does not apply, else zero."""
+        """A formula that is 1 if the unit is exempt from it, and else 0."""
         return tree.subtract(ONE, self.parts.applies)
 
     @property
     def counts(self) -> Node:
-        """One where the child has a say in a mean or a choice: one that leaves the sheet has none."""
+        """A formula that is 1 if it takes part in a `mean` or `best_of`, and 0 if an exemption removed it."""
         return self.parts.applies if self.leaves else ONE
 
     @property
     def leaves(self) -> bool:
-        """Whether its standard points leave the sheet when it does not apply."""
+        """Whether an exemption removes its standard points, as `drop` does and `full` or `zero` do not."""
         return self.treatment not in STAYS
 
 
@@ -74,7 +74,7 @@ def mean(values: Sequence[Node], weights: Sequence[Node]) -> Node:
 
 
 def mean_of(parts: Sequence[Parts], weights: Sequence[Node]) -> Parts:
-    """Return the weighted mean of each of the numbers."""
+    """Return the weighted means of the awards, bonuses, penalties and points of *parts*."""
     applies = tree.any_of(*(p.applies for p in parts))
     return _each(lambda *numbers: mean(numbers, weights), *parts, applies=applies)
 
@@ -109,7 +109,7 @@ def _weighted_mean(values: Iterable[Node], weights: Sequence[Node]) -> Node:
 
 
 def combined(children: Sequence[Child], combine: Combine) -> Parts:
-    """Return the parts of a parent from those of its children."""
+    """Return the sum, weighted mean or best of the criteria of a content, or of the contents of a covenant."""
     parts = [child.parts for child in children]
     if combine is Combine.SUM:
         return _each(tree.add, *parts)
@@ -128,7 +128,10 @@ def combined(children: Sequence[Child], combine: Combine) -> Parts:
 
 @frozen
 class Gone:
-    """Standard points that leave the sheet where *absent* is one; *scales* where others make up for it."""
+    """The standard points that an exemption removes.
+
+    The formula *absent* is 1 for an exempt unit. With *scales* the remaining points are scaled up to replace them.
+    """
 
     standard: Fraction
     absent: Node
@@ -136,7 +139,10 @@ class Gone:
 
 
 def scaling(standards: Iterable[Fraction], gone: Sequence[Gone]) -> Node:
-    """Return by how much what remains is scaled up: (all - dropped) / (all - dropped - removed)."""
+    """Return the factor that scales points up after exemptions: 100 / 80 where 20 of 100 points are rescaled.
+
+    Dropped points leave both numbers.
+    """
     if not any(part.scales for part in gone):
         return ONE
     standard = tree.add(*map(tree.amount, standards))
@@ -155,7 +161,7 @@ def scaled(parts: Parts, factor: Node) -> Parts:
 
 
 def made_up(parts: Parts, factor: Node) -> Parts:
-    """Return *parts* with awards scaled up for standard points that left; bonus and penalty have no standard."""
+    """Return *parts* with the points of scoring lines multiplied by an exemption's *factor*; bonus and penalty stay."""
     if undone("rescale-keeps-bonus"):
         return scaled(parts, factor)
     award = tree.multiply(factor, parts.award)
@@ -167,5 +173,5 @@ def made_up(parts: Parts, factor: Node) -> Parts:
 
 
 def limited(parts: Parts, limits: Limits) -> Parts:
-    """Return *parts* within all *limits*."""
+    """Return *parts* after all caps of *limits*."""
     return [("", parts), *limit_steps(parts, limits)][-1][1]

@@ -1,4 +1,4 @@
-"""The points that a bloc, a content or a criterion can have, before or beside what is reported."""
+"""The lowest and highest points that are possible in a covenant, a content or a criterion."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def reach(bloc: Bloc) -> Interval:
 
 
 def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[str, Interval]:
-    """Return the range of every symbol for a unit that has yet to report, and so has forfeited nothing yet."""
+    """Return the range of every variable for a unit that has yet to report, without applying `when_missing: zero`."""
     known = known_values(compiled.covenant, compiled.symbols, evidence)
     for name, value in known.items():
         if role_of(name)[0] is Role.ABSENT:
@@ -81,7 +81,7 @@ def _range_of_total(total: Node, units: Sequence[Mapping[str, Interval]]) -> Int
 def compiled_for(
     bloc: Bloc, registration: Registration, report: Report, stated: frozenset[str]
 ) -> tuple[Compiled, dict[str, Interval]]:
-    """Return the formula of one unit's covenant, and what is known of all symbols of its steps."""
+    """Return the formula of one unit's covenant, and the value or range of each variable that its account needs."""
     compiled = compile_covenant(fill(bloc.covenant, registration), stated)
     evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
     every = dict.fromkeys((*compiled.symbols, *step_symbols(compiled.formula)))
@@ -89,12 +89,12 @@ def compiled_for(
 
 
 def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
-    """Return the points that a unit's evidence allows for a node, `NODE` or `NODE@PERIOD`."""
+    """Return the points, or their range, that a unit's figures give a content or criterion, `ID` or `ID@PERIOD`."""
     return Evaluation(_derived_points(evidence.shared, node_key), evidence).values()[0]
 
 
 def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
-    """Return the points that a node can have whatever the unit reports, nothing and its standard among them."""
+    """Return the possible points of a content or criterion under any figures, widened to include 0 and its standard."""
     formulas = _derived_points(evidence.shared, node_key)
     numbers, _ = formulas.compute(evidence, without_figures=True)
     (limits,) = formulas.open_ranges.at(formulas.calculation.results, numbers, {})

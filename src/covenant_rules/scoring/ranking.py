@@ -188,7 +188,7 @@ def _possible_positions(
 def _key_bounds(
     total: Interval, tie_breakers: Sequence[Fraction | int | None]
 ) -> tuple[KeyBound, KeyBound]:
-    """Return the worst and the best key of a unit; a tie-breaker that is not known may be anything."""
+    """Return a unit's worst and best possible sort key, of total and tie-breakers; an unknown one may be anything."""
     low = tuple(-inf if number is None else number for number in (total.low, *tie_breakers))
     high = tuple(inf if number is None else number for number in (total.high, *tie_breakers))
     return low, high
@@ -211,7 +211,7 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
-    """Return for each unit how many different finished keys, or finished totals, lie above its best key."""
+    """Return for each unit how many dense ranks are surely taken by better units whose results are complete."""
     if undone("finished-totals-take-places"):
         return [0] * len(bounds)
     keys = sorted({low for low, high in bounds if low == high})

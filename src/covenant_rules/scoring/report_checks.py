@@ -98,7 +98,7 @@ def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:
 
 @once_per_value
 def _whole_limits(covenant: Covenant) -> dict[str, tuple[int | None, int | None, Quantity]]:
-    """Return whole numbers within the limits of each measure, since they are quick to compare with."""
+    """Return the limits of each measure rounded inwards to integers, which are quick to compare with."""
     limits = {}
     for name, measure in covenant.measures.items():
         allowed = measure.quantity.range

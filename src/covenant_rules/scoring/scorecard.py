@@ -124,7 +124,7 @@ class Scorecard(_LazyDetails):
 
     @property
     def is_classified(self) -> bool:
-        """Whether the covenant lets the unit be classified, whatever evidence it lacks."""
+        """Whether the unit may have a total, rank and class; a pending unit may."""
         return self.status is not Status.NOT_CLASSIFIED
 
     @property
@@ -165,7 +165,7 @@ class Scorecard(_LazyDetails):
 
     @property
     def status_reason(self) -> Text | None:
-        """`because` for people: criteria are named by title, not by id.
+        """Why the unit is not ranked or not classified, with criteria named by title.
 
         >>> import covenant_rules as cr
         >>> card = cr.score(cr.load("specs/tien-giang/moi-truong/mau"))["huyen-c"].card

@@ -45,7 +45,7 @@ class PeriodFormula:
 
 @frozen(eq=False)
 class Standards:
-    """The standards of the parts of a covenant whose *stated* nodes have given points."""
+    """The formulas of the standard points that remain after exemptions; those parts in *stated* have stated points."""
 
     covenant: Covenant
     stated: frozenset[str]
@@ -53,7 +53,7 @@ class Standards:
 
     @cached_property
     def parents(self) -> Mapping[str, str]:
-        """The part around each content and criterion."""
+        """The content of each criterion, and `TOTAL` for each content, by id."""
         parents = {}
         for content in self.covenant.contents:
             parents[content.id] = TOTAL
@@ -80,7 +80,7 @@ class Standards:
         return tree.any_of(*in_periods)
 
     def portion(self, part: str) -> Node:
-        """Return the fraction of its standard that a part's points are measured against; zero where none is left."""
+        """Return the formula for the fraction of a part's standard points that remains after exemptions."""
         portions = [self._portion(part, period) for period in self.periods]
         node = self._nodes.get(part)
         if isinstance(node, Criterion):
@@ -147,7 +147,7 @@ class Standards:
     def _of_children(
         self, part: str, nodes: Sequence[Content | Criterion], combine: Combine, period: str | None
     ) -> Node:
-        """Return the portion of a part that consists of *nodes*."""
+        """Return the fraction of standard points that remains of a content or the total, from those of its *nodes*."""
         formula = self.periods[period]
         portions = [self._portion(node.id, period) for node in nodes]
         if all(portion == ONE for portion in portions):
@@ -166,5 +166,5 @@ class Standards:
 
 
 def _at_standard(node: Content | Criterion) -> Child:
-    """Return a node that applies and has just its standard points."""
+    """Return a content or criterion as if it applied and earned exactly its standard points."""
     return Child(Parts(tree.amount(node.points)), node.points, node.weight, node.not_applicable)

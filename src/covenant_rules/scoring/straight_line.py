@@ -1,4 +1,4 @@
-"""Formulas compiled for the units that take part alike, have all their figures, and have no penalty waived."""
+"""Formulas compiled to one Python function, for units with complete figures and no waiver."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from covenant_rules.scoring.evidence import ON, UnitEvidence
 
 
 class StraightLine:
-    """The numbers of formulas for units whose participation is that of *example*.
+    """Formulas as one fast Python function, for units with the same exemptions and dates as *example*.
 
     Raises:
         BeyondError: only the exact fold can compute them.
@@ -50,7 +50,7 @@ class StraightLine:
         self._function = compile_formulas(roots, [*measures, *targets, *others], constants)
 
     def numbers(self, evidence: UnitEvidence) -> list[Pair] | None:
-        """Return the number of each formula, or None where the unit is no such unit."""
+        """Return the value of each formula, or None if the unit lacks a figure or target, or has a waiver."""
         if self._can_be_waived and evidence.report.waivers:
             return None
         if not all(map(evidence.of_measure, self._awaited)):

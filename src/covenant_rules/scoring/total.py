@@ -30,7 +30,7 @@ class _Total(Fraction):
 
 
 def formattable(total: Fraction | None) -> Fraction | None:
-    """Return *total* as a fraction that takes a format.
+    """Return *total* as a fraction that accepts a format such as `.2f`, also on Python 3.11.
 
     >>> f"{formattable(Fraction(1785, 2)):.2f}"
     '892.50'

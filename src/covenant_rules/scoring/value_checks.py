@@ -63,7 +63,7 @@ class _NamedChecks:
 
 @once_per_value
 def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
-    """Return what is to be checked in every period; a value that several lines use is checked once."""
+    """Return the checks of computed figures, steps and marks in every period, and the formulas of the checked values."""
     periods = covenant.period_ids
     sources: dict[Source, _NamedChecks] = {}
     for criterion in covenant.criteria:
@@ -156,7 +156,7 @@ def _checks_of_parts(covenant: Covenant) -> Sequence[ValueCheck]:
 
 
 def _conditions(source: Source, range_code: str) -> Iterator[tuple[str, Node, Quantity]]:
-    """Yield the values within *source* that can be impossible, each with the values that it may take."""
+    """Yield the checks of one figure, each as a diagnostic's code, a formula and its allowed values."""
     quantity = source.quantity
     if isinstance(source.node, Symbol):  # its own cell was held against its limits
         if quantity.step is not None:

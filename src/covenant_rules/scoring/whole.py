@@ -1,7 +1,7 @@
-"""A whole covenant as one formula: sums, caps, gates and rescaling in the words of the algebra.
+"""A whole covenant as one formula, with its sums, caps, conditions and rescaling.
 
-Every node of the sheet carries three numbers upward: what was awarded, the bonus and the penalty,
-each after its own caps, so that a cap further up still knows what it limits.
+Each criterion and content passes its award, bonus and penalty upward separately, each after its own caps,
+so that a cap of a higher level still knows what it limits.
 """
 
 from __future__ import annotations
@@ -95,7 +95,7 @@ class Whole:
 
 @frozen
 class Step:
-    """The running points of a line or node after one step of its way; of a cap also what it *limited*."""
+    """The formula of some points after one step, such as a cap or rounding; *limited* is the amount that a cap limits."""
 
     kind: str
     points: Node
@@ -115,11 +115,9 @@ def whole(
 ) -> Whole:
     """Return *covenant* as one formula.
 
-    For the contents and criteria in *stated* a report gives the points themselves. What a scenario
-    weighs otherwise is multiplied by its factor, after its own caps and before those above it.
-    What is *silent*, as `LINE@PERIOD` or `node:CRITERION@PERIOD`, gives nothing: an account leaves out what does
-    not count anyway.
-    With *usual_slots* an unfilled slot keeps to its standard points and stated limits, as lints assume.
+    The contents and criteria in *stated* take stated points. A scenario's *factors* multiply contents and criteria,
+    after their own caps. The lines (`LINE@PERIOD`) and criteria (`node:ID@PERIOD`) in *silent* give 0.
+    With *usual_slots* an unfilled slot stays within its standard points and stated limits, as lints assume.
     """
     periods = [period for period in covenant.periods if period.weight]
     period_ids: Sequence[str | None] = [period.id for period in periods] or [None]
@@ -181,7 +179,7 @@ def _tie(breaker: TieBreaker, parts: Mapping[str, Parts], standards: Standards) 
 
 
 def total_of(points: Node, covenant: Covenant) -> Node:
-    """Return the total that the *points* of a whole covenant give."""
+    """Return the formula *points*, rounded if the covenant rounds its total."""
     rounding = covenant.rounding
     if not rounds_total(rounding):
         return points
@@ -254,7 +252,7 @@ def _yearly_steps(
 
 
 def _mean_steps(found: Sequence[Sequence[Step]], weights: Sequence[Node]) -> tuple[Step, ...]:
-    """Return the steps of all periods as one way: they are the same steps in every period."""
+    """Return the weighted mean of each step over the periods, which all have the same steps."""
     return tuple(
         Step(same[0].kind, mean([step.points for step in same], weights), same[0].limited)
         for same in zip(*found, strict=True)
@@ -350,7 +348,7 @@ class _Builder:
         return self._settled(content, parts, ONE)
 
     def criterion(self, criterion: Criterion) -> Parts:
-        """Return the parts of one criterion; as it was signed, it is built once for all covenants that hold it."""
+        """Return the formulas of one criterion, from a cache unless stated points or a scenario change them."""
         if self.stated or self.factors or self.silent or not criterion.items:
             return self.build_criterion(criterion)
         piece = _piece(criterion, self.rounding, self.period)
@@ -401,7 +399,7 @@ class _Builder:
         return tree.subtract(tree.add(*gains), tree.add(*losses))
 
     def _settled(self, node: Content | Criterion, parts: Parts, in_force: Node) -> Parts:
-        """Apply stated points and the treatment of a node that does not apply; keep the result."""
+        """Apply stated points, an exemption and a scenario's factor to a content or criterion, and store the result."""
         key = ("node", node.id)
         in_this_period = at_period(node.id, self.period)
         if node.id in self.stated:
@@ -447,10 +445,9 @@ class _Builder:
         return evolve(parts, award=rounded(parts.award), points=points, rounded=sides)
 
     def _near(self, award: Node, before: Node) -> Node:
-        """Return a rounded *award* held to less than a step from where it was *before*.
+        """Return the rounded *award*, clamped to within one rounding step of the range that it had *before*.
 
-        The hold never bites. Without it a cap further up would see the award move as far as an open
-        bonus or penalty does, and the least and greatest totals would lie far beyond what can be.
+        The clamp changes no value. It only keeps the computed range of the total narrow while figures are missing.
         """
         if undone("rounded-ranges-narrower"):
             return award
@@ -475,7 +472,7 @@ class _Builder:
         return self.lines[item.id]
 
     def _gated(self, line: Line, met: Node, criterion: Criterion) -> Node:
-        """Return the points of a bonus, penalty or veto after its gate; *met* is what `full` looks at."""
+        """Return the points of a bonus, penalty or veto, or 0 if its `only_if` fails; `only_if: full` tests the points *met*."""
         value = tree.when(self._gate(line, met, criterion), self._line(line), ZERO)
         if line.only_if is not None:
             self._note(("line", line.id), "gate", value)
@@ -494,7 +491,7 @@ class _Builder:
         return tree.at_least(value, tree.amount(sibling.points))
 
     def _line(self, line: Line) -> Node:
-        """Return the points of a line before its gate, each step of its way noted."""
+        """Return the points of a line before its `only_if`, and store each step for the account."""
         key = ("line", line.id)
         self.steps[key] = ()
         in_this_period = at_period(line.id, self.period)
@@ -523,7 +520,7 @@ class _Builder:
         return value
 
     def _on(self, item: Item) -> Node:
-        """Return the condition that a line is in force for the unit; a group is with any of its lines."""
+        """Return the condition that a line's dates count for the unit; for a group, those of any of its lines."""
         if isinstance(item, Group):
             return tree.any_of(*(self._on(member) for member in item.members))
         return ONE if item.valid == ALWAYS else switch(Role.IN_FORCE, item.id)
@@ -538,7 +535,7 @@ def _piece(criterion: Criterion, rounding: Rounding, period: str | None) -> _Bui
 
 
 def _unfilled(criterion: Criterion, *, usual: bool) -> Parts:
-    """Return what a slot may still give: anything that its limits allow, or nothing.
+    """Return the formulas of an unfilled slot: 0 under `unfilled: zero`, and else variables within its limits.
 
     Unless the slot is bounded a filling may have any rule, so only a floor and a ceiling bound what it awards.
     """
@@ -575,5 +572,5 @@ def open_symbols(found: Whole) -> tuple[Symbol, ...]:
 
 
 def step_symbols(found: Whole) -> tuple[Symbol, ...]:
-    """Return every symbol of the steps, those that a cap or a weight of zero leaves without effect too."""
+    """Return every variable that the steps of an account use, even one that cannot affect the total."""
     return symbols(*(step.points for way in found.steps.values() for step in way))
