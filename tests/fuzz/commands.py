@@ -69,7 +69,7 @@ def faults(year: Year, folder: Path, ends: Counter[str]) -> Iterator[str]:
             patches.enter_context(patch.object(module, "inspect", lambda read, *_, **__: once(read)))
         wrong, _, said = run(check_command, folder)
         ends.update(set(re.findall(r"error\[(\w+)\]", said)) or ["scored"])
-        patches.enter_context(patch.object(lints, "check_sheet", lambda *_: None))  # `check` has told them
+        patches.enter_context(patch.object(lints, "check_covenant", lambda *_: None))  # `check` has told them
         yield from _scored(folder, wrong)
 
 

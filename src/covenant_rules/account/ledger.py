@@ -24,7 +24,7 @@ from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.subtotals import criteria_of, subtotals
-from covenant_rules.scoring.whole import SHEET, Step, whole
+from covenant_rules.scoring.whole import OVERALL, Step, whole
 from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
 from covenant_rules.text.language import Language, Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
@@ -296,14 +296,14 @@ def _called(line: Line, criterion: Criterion) -> Text:
 class _Writer:
     """Writes the entries of one unit from the steps of its formula."""
 
-    def __init__(self, sheet: _Steps, evidence: UnitEvidence) -> None:
-        self.sheet, self.covenant, self.steps = sheet, sheet.covenant, sheet.ways
+    def __init__(self, prepared: _Steps, evidence: UnitEvidence) -> None:
+        self.prepared, self.covenant, self.steps = prepared, prepared.covenant, prepared.ways
         self.registration, self.report = evidence.registration, evidence.report
         self.evidence = evidence
         self.idle = evidence.idle
         self.exempt = evidence.participation.exempt_throughout
-        self.known = known_values(sheet.covenant, sheet.symbols, evidence)
-        self.values = values_of(sheet.roots, sheet.calculation, self.known)
+        self.known = known_values(prepared.covenant, prepared.symbols, evidence)
+        self.values = values_of(prepared.roots, prepared.calculation, self.known)
 
     def nodes(self, card: Scorecard) -> Iterator[Account]:
         """Yield contents and their criteria with their points."""
@@ -330,7 +330,7 @@ class _Writer:
     def entries(self) -> Iterator[Entry]:
         """Yield all entries in the order of the sheet."""
         found = [entry for c in self.covenant.contents for entry in self._content(c)]
-        yield from self._settled((), found, self.steps[SHEET])
+        yield from self._settled((), found, self.steps[OVERALL])
 
     def _content(self, content: Content) -> Iterator[Entry]:
         inner = [entry for c in content.criteria for entry in self._criterion(content, c)]
@@ -381,19 +381,21 @@ class _Writer:
             yield self._step(here, kind, values[-1])
             return
         facts = tuple(self._facts(line))
-        entry = Entry(line.id, here, str(line.effect), values[0], self.sheet.titles[line.id], facts)
-        order = self.sheet.orders[line.id]
+        entry = Entry(
+            line.id, here, str(line.effect), values[0], self.prepared.titles[line.id], facts
+        )
+        order = self.prepared.orders[line.id]
         known = tuple(self.known[node.name].exact for node in order if isinstance(node, Symbol))
         if None not in known:
             # The arithmetic is a quarter of the work of an account, and is printed only on request.
-            defer(entry, "steps", partial(self.sheet.worked, line.id, known))
+            defer(entry, "steps", partial(self.prepared.worked, line.id, known))
         yield entry
         for step, change in _changes(way, values):
             if change is not NOTHING or (step.kind == "waived" and line.id in self.report.waivers):
                 yield self._step(here, step.kind, change)
 
     def _facts(self, line: Line) -> Iterator[Figure]:
-        for symbol, role, fact in self.sheet.facts[line.id]:
+        for symbol, role, fact in self.prepared.facts[line.id]:
             if fact.name.endswith(self.idle):
                 continue  # of a period that does not count
             if self.evidence.is_excused(symbol.name, fact.name.partition("@")[2] or None):
@@ -406,7 +408,7 @@ class _Writer:
             elif role is Role.TARGET:
                 _, (of, setting) = role_of(fact.name)
                 place = self.registration.places.get((of, setting))
-            value = self.sheet.value_text(self.known[fact.name], symbol)
+            value = self.prepared.value_text(self.known[fact.name], symbol)
             yield Figure(fact.name, fact.title, value, place, fact.target)
 
     def _step(self, of: tuple[str, ...], kind: str, points: Interval) -> Entry:

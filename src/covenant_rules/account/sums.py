@@ -18,7 +18,7 @@ from covenant_rules.model.terms import Rounding
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Evaluation, Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.whole import SHEET
+from covenant_rules.scoring.whole import OVERALL
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.memo import once_per_value
 
@@ -96,7 +96,7 @@ def adjustment(card: Scorecard) -> Fraction:
 
 def steps_of(evidence: UnitEvidence, content: Content | None) -> dict[str, Interval]:
     """Return what each step of a content, or of the whole covenant, changes; cheaper than a ledger."""
-    key = SHEET if content is None else ("node", content.id)
+    key = OVERALL if content is None else ("node", content.id)
     kinds, formulas = _running_points(evidence.covenant, evidence.participation.stated, key)
     values = Evaluation(formulas, evidence).values()
     return dict(zip(kinds[1:], (after - before for before, after in pairwise(values)), strict=True))

@@ -149,7 +149,9 @@ class _CriterionSearch:
 
     @cached_property
     def _points(self) -> Formulas:
-        return Formulas(sheet.nodes[self._criterion.id].points for sheet in self._periods.values())
+        return Formulas(
+            formula.nodes[self._criterion.id].points for formula in self._periods.values()
+        )
 
     @cached_property
     def _measures(self) -> set[str]:

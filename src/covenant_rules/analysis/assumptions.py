@@ -286,19 +286,19 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
         elif evolve(one, values=()) in seen:
             yield number, "of", diagnostic("E842", title=one.title)
         else:
-            sheets = list(distinct.values()) if one.unit is None else [signed[one.unit]]
+            covenants = list(distinct.values()) if one.unit is None else [signed[one.unit]]
             for name, told in islice(
-                chain(_faults(one, sheets), _threshold_faults(one, sheets, assumptions)), 1
+                chain(_faults(one, covenants), _threshold_faults(one, covenants, assumptions)), 1
             ):
                 yield number, name, told
         seen.add(evolve(one, values=()))
 
 
-def _faults(one: Assumption, sheets: Sequence[Covenant]) -> Iterator[tuple[str, Diagnostic]]:
+def _faults(one: Assumption, covenants: Sequence[Covenant]) -> Iterator[tuple[str, Diagnostic]]:
     """Yield what is wrong with an assumption on *sheets*; only the first of it is meant to be read."""
     known: dict[str, dict[str, Quantity]] = defaultdict(dict)
-    for sheet in sheets:
-        for where, name, limits in _numbers(one.kind, sheet):
+    for covenant in covenants:
+        for where, name, limits in _numbers(one.kind, covenant):
             # Each line and unit that has the number must be able to take its values.
             if name not in known[where] or not one.range.within(limits.range):
                 known[where][name] = limits
@@ -319,7 +319,7 @@ def _faults(one: Assumption, sheets: Sequence[Covenant]) -> Iterator[tuple[str, 
         except NumberError as error:
             yield "values", error.diagnostics[0]
     if one.kind in (Assumed.SETTING, Assumed.BAND):
-        for line in next(filter(None, (_lines_meant(one, sheet) for sheet in sheets))):
+        for line in next(filter(None, (_lines_meant(one, covenant) for covenant in covenants))):
             yield from _line_faults(evolve(one, where=line.id), line)
 
 
@@ -329,13 +329,13 @@ def _lines_meant(assumption: Assumption, covenant: Covenant) -> list[Line]:
     return [line for line in covenant.lines if line.id in ids]
 
 
-def _numbers(kind: Assumed, sheet: Covenant) -> Iterator[tuple[str, str, Quantity]]:
+def _numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
     """Yield the numbers that can be assumed otherwise: where they are, their names and their limits."""
-    nodes = sheet.nodes.values()
+    nodes = covenant.nodes.values()
     match kind:
         case Assumed.EVIDENCE:
-            for name, measure in sheet.measures.items():
-                for period in sheet.period_ids:
+            for name, measure in covenant.measures.items():
+                for period in covenant.period_ids:
                     yield at_period(name, period), "", measure.quantity
         case Assumed.CAP:
             for node in nodes:
@@ -347,7 +347,7 @@ def _numbers(kind: Assumed, sheet: Covenant) -> Iterator[tuple[str, str, Quantit
             own = (node for node in nodes if isinstance(node, Content) or node.items)
             yield from ((node.id, "", _any_of(Interval(Fraction(0), None))) for node in own)
         case _:
-            yield from _of_lines(kind, sheet)
+            yield from _of_lines(kind, covenant)
 
 
 def _of_lines(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:

@@ -57,7 +57,7 @@ class Difference(AddedFields):
     values: tuple[object, object] = field(default=(None, None), eq=False, repr=False)
 
 
-SheetChange = tuple[Difference, ...]
+CovenantChange = tuple[Difference, ...]
 """Differences that no covenant in between can tell apart, such as two rows of one table."""
 
 # What a field is about; else it is what its class is about.
@@ -100,11 +100,11 @@ _SILENT = {
 }  # no points in them
 
 
-def changes(old: Bloc, new: Bloc) -> list[SheetChange]:
+def changes(old: Bloc, new: Bloc) -> list[CovenantChange]:
     """Return what leads from *old* to *new*, in the order of the sheet; *old* is `prepared`."""
-    found: list[SheetChange] = []
+    found: list[CovenantChange] = []
 
-    def listed(change: SheetChange) -> bool:
+    def listed(change: CovenantChange) -> bool:
         found.append(change)
         return False
 
@@ -126,7 +126,7 @@ class _Walk:
     *new_rules* notes the same of the rules of slots.
     """
 
-    accepts: Callable[[SheetChange], bool]
+    accepts: Callable[[CovenantChange], bool]
     restated: dict[str, bool] = field(factory=dict)
     new_rules: dict[str, bool] = field(factory=dict)
 
@@ -141,13 +141,13 @@ class _Walk:
         if reports == old.reports or not self.accepts((Difference("", "evidence", told),)):
             reports = old.reports
         measures = {**old.covenant.measures, **new.covenant.measures}
-        sheet = self.part(old.covenant, evolve(new.covenant, measures=measures), "")
-        before, now, after = map(_slot_rules, (old.covenant, sheet, new.covenant))
+        covenant = self.part(old.covenant, evolve(new.covenant, measures=measures), "")
+        before, now, after = map(_slot_rules, (old.covenant, covenant, new.covenant))
         for slot in before.keys() & after.keys():
             if before[slot] != after[slot]:
                 self.new_rules[slot] = now.get(slot) == after[slot]
         registrations = self.members(old, new, "registrations")
-        return evolve(old, covenant=sheet, reports=reports, registrations=registrations)
+        return evolve(old, covenant=covenant, reports=reports, registrations=registrations)
 
     def part(self, old: Any, new: Any, where: str, unit: str = "", criterion: str = "") -> Any:
         """Return a part between two editions: first its own numbers, then its members.
@@ -394,8 +394,8 @@ def prepared(old: Bloc, new: Bloc) -> Bloc:
             signed, slots={**signed.slots, **slots}, targets={**targets, **signed.targets}
         )
 
-    sheet = evolve(old.covenant, measures={**new.covenant.measures, **old.covenant.measures})
-    return evolve(old, covenant=sheet, registrations=tuple(map(own, old.registrations)))
+    covenant = evolve(old.covenant, measures={**new.covenant.measures, **old.covenant.measures})
+    return evolve(old, covenant=covenant, registrations=tuple(map(own, old.registrations)))
 
 
 def _reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
@@ -427,18 +427,18 @@ def _reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
     return reports + tuple(report for report in before.values() if report.unit not in gone)
 
 
-def is_whole(sheet: Covenant) -> bool:
+def is_whole(covenant: Covenant) -> bool:
     """Say whether a sheet has nothing twice, nothing empty, and names nothing that is gone."""
-    ids = [content.id for content in sheet.contents] + [c.id for c in sheet.criteria]
-    lines = [line.id for line in sheet.lines]
+    ids = [content.id for content in covenant.contents] + [c.id for c in covenant.criteria]
+    lines = [line.id for line in covenant.lines]
     gates = all(
         line.only_if in (None, "full", *(other.id for other in criterion.lines))
-        for criterion in sheet.criteria
+        for criterion in covenant.criteria
         for line in criterion.lines
     )
-    full = all(content.criteria for content in sheet.contents) and all(
-        criterion.items or criterion.slot for criterion in sheet.criteria
+    full = all(content.criteria for content in covenant.contents) and all(
+        criterion.items or criterion.slot for criterion in covenant.criteria
     )
-    named = {breaker.node for breaker in sheet.ranking.tie_breakers} - {None}
+    named = {breaker.node for breaker in covenant.ranking.tie_breakers} - {None}
     unique = len({*ids}) == len(ids) and len({*lines}) == len(lines)
     return bool(ids) and unique and gates and full and named <= {*ids}

@@ -30,7 +30,7 @@ from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.model.caps import CAPS
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.whole import SHEET, Step
+from covenant_rules.scoring.whole import OVERALL, Step
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.memo import once_per_value
 
@@ -166,7 +166,7 @@ def bench_of(bloc: Bloc, stage: str, unit: str, *, with_ties: bool = False) -> B
 def _frame_of(covenant: Covenant, stated: frozenset[str], with_ties: bool) -> Frame:  # noqa: FBT001  (a key of the cache)
     compiled = compile_covenant(covenant, stated)
     formula = compiled.formula
-    roots = [formula.sheet.points, formula.total, *(formula.ties if with_ties else ())]
+    roots = [formula.overall.points, formula.total, *(formula.ties if with_ties else ())]
     steps = [step.points for way in formula.steps.values() for step in way]
     return Frame(compiled, list(covenant.lines), roots, steps)
 
@@ -297,7 +297,7 @@ def _what_stops(lever: Lever) -> tuple[str, str]:
         for content, criterion, line in lines:
             # A cap further out binds before an inner one is reached.
             outermost = None
-            for way in (("line", line.id), ("node", criterion.id), ("node", content.id), SHEET):
+            for way in (("line", line.id), ("node", criterion.id), ("node", content.id), OVERALL):
                 sign = -1 if way[0] == "line" and line.effect is Effect.PENALTY else 1
                 places = [bench.frame.places[step.points] for step in steps[way]]
                 changes = [sign * change for change in _changes(places, bench.numbers, moved)]

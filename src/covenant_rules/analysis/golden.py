@@ -121,7 +121,7 @@ class Trial:
         compiled, found = compiled_for(bloc, registration, report, frozenset())
         formula, classes = compiled.formula, tree.add()
         if bloc.awards is not None:
-            total = formula.total if bloc.awards.rounded else formula.sheet.points
+            total = formula.total if bloc.awards.rounded else formula.overall.points
             rows = [Row((one.points,), Fraction(n)) for n, one in enumerate(bloc.awards.classes)]
             classes = Apply(Op.TABLE, (total,), Table(("total",), tuple(rows), Fraction(-1)))
         places = [(word("golden.class"), classes), (word("ledger.sheet"), formula.total)]

@@ -17,8 +17,8 @@ from math import ceil
 from attrs import evolve, field, frozen
 
 from covenant_rules.analysis.editions import (
+    CovenantChange,
     Difference,
-    SheetChange,
     changed,
     changes,
     is_whole,
@@ -65,7 +65,7 @@ class Move:
 class Attribution:
     """One change, and what it moved, by unit."""
 
-    change: SheetChange
+    change: CovenantChange
     moves: Mapping[str, Move] = field(hash=False)
 
 
@@ -156,7 +156,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     lines = max(sum(1 for _ in bloc.covenant.lines) for bloc in (old, new))
     work = lines * max(len(old.registrations), len(new.registrations), 1)
     together = max(1, ceil(len(found) * work / MOST_WORK))
-    waiting: SheetChange = ()
+    waiting: CovenantChange = ()
     for number, change in enumerate(found, start=1):
         waiting += change
         scored = _scored(changed(start, new, number), chosen) if number % together == 0 else None
@@ -167,7 +167,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     return Impact(first, last, tuple(steps))
 
 
-def _other(moves: Mapping[str, Move], change: SheetChange = ()) -> Iterator[Attribution]:
+def _other(moves: Mapping[str, Move], change: CovenantChange = ()) -> Iterator[Attribution]:
     """Yield what no named change moved, so that nothing is ever left out."""
     if change or not all(move.is_nothing for move in moves.values()):
         name = word("changes.other_changes")
@@ -196,8 +196,8 @@ def _difference(old: Fraction | None, new: Fraction | None) -> Fraction | None:
 
 def _scored(bloc: Bloc, stage: str) -> Standings | None:
     """Return the standings of a bloc in between, or None where its parts do not belong together."""
-    sheets = [fill(bloc.covenant, r) for r in bloc.registrations]
-    if not all(map(is_whole, (bloc.covenant, *sheets))):
+    covenants = [fill(bloc.covenant, r) for r in bloc.registrations]
+    if not all(map(is_whole, (bloc.covenant, *covenants))):
         return None
     try:
         return score(bloc, stage=stage)

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from covenant_rules.scoring.scorecard import Earned, Scorecard
     from covenant_rules.text.language import Text
 
-CONTENT, CRITERION, SHEET = "content", "criterion", "sheet"
+CONTENT, CRITERION, OVERALL = "content", "criterion", "sheet"
 
 
 @frozen
@@ -88,13 +88,13 @@ class Peers:
     def reasons(self, unit: str) -> Reasons:
         """Return where *unit* lost its points."""
         card = self.cards[unit]
-        sheet, total = card.filled, card.unrounded.exact
+        covenant, total = card.filled, card.unrounded.exact
         if total is None:
             return Reasons(unit, card.stage, ())
-        standard = sum((content.points for content in sheet.contents), Fraction(0))
-        found = [reason for content in sheet.contents for reason in self._content(content, card)]
+        standard = sum((content.points for content in covenant.contents), Fraction(0))
+        found = [reason for content in covenant.contents for reason in self._content(content, card)]
         lost = standard - total - _sum(found)
-        found.append(Reason("", SHEET, sheet.title, standard, total, lost))
+        found.append(Reason("", OVERALL, covenant.title, standard, total, lost))
         return Reasons(unit, card.stage, tuple(found))
 
     def _content(self, content: Content, card: Scorecard) -> list[Reason]:

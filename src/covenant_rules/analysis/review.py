@@ -264,7 +264,7 @@ def _unit(
     signed: Registration, cards: Sequence[Scorecard], reports: Sequence[Mapping[str, Report]]
 ) -> UnitReview:
     """Return the review of one unit from its cards and the reports of the bloc, one for each view."""
-    sheet = cards[0].filled
+    covenant = cards[0].filled
     reporters = (signed.unit, *signed.merged_from)
     told = [
         card if any(unit in of_view for unit in reporters) else None
@@ -273,22 +273,22 @@ def _unit(
     steps = []
     for ends in pairwise(reports):
         pairs = ([of.get(unit, Report(unit, "")) for of in ends] for unit in reporters)
-        steps.append(tuple(one for pair in pairs for one in entry_changes(sheet, *pair)))
+        steps.append(tuple(one for pair in pairs for one in entry_changes(covenant, *pair)))
     return UnitReview(
         signed.unit,
         signed.title,
         tuple(None if card is None else card.status for card in told),
         tuple(() if card is None else card.vetoes for card in told),
-        tuple(_rows(sheet, told)),
+        tuple(_rows(covenant, told)),
         tuple(steps),
     )
 
 
-def _rows(sheet: Covenant, cards: Sequence[Scorecard | None]) -> Iterator[NodeReview]:
+def _rows(covenant: Covenant, cards: Sequence[Scorecard | None]) -> Iterator[NodeReview]:
     silent = (None, Status.NOT_CLASSIFIED)
     totals = (None if c is None or c.status in silent else c.total for c in cards)
-    yield NodeReview(TOTAL, "", sheet.title, tuple(totals))
-    for content in sheet.contents:
+    yield NodeReview(TOTAL, "", covenant.title, tuple(totals))
+    for content in covenant.contents:
         found = tuple(None if c is None else c.contents[content.id].points for c in cards)
         yield NodeReview(CONTENT, content.id, content.title, found)
         # Where the points of a content are stated, its criteria count nothing.

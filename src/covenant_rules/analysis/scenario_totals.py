@@ -218,10 +218,10 @@ class ScenarioTotals:
             given[target] = symbol_of(number, self._assumptions[number])
         formula = whole(symbolic(covenant, given), stated, factors(covenant, self._given))
         ranking = covenant.ranking
-        compared = formula.total if ranking.rounded else formula.sheet.points
+        compared = formula.total if ranking.rounded else formula.overall.points
         if ranking.decimals is not None:
             compared = tree.rounded(compared, ranking.decimals, covenant.rounding.mode)
-        return (formula.sheet.points, formula.total, compared, *formula.ties)
+        return (formula.overall.points, formula.total, compared, *formula.ties)
 
     def _moved(self, registration: Registration) -> Iterator[str]:
         """Yield the measures, lines and roles whose symbols may differ between scenarios for one unit."""

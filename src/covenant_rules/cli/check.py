@@ -45,21 +45,21 @@ def check_command(
         text for people, json for programs.
     """
     language, registry = language_of(lang), installed_rules()
-    sheets: list[Path] = []
+    covenant_files: list[Path] = []
     audits: list[Path] = []
     for path in paths or (Path(),):
         figures = [path] if path.name == AUDIT else named_under(path, AUDIT)
         audits += figures
-        for sheet in bloc_years(path):
+        for covenant_file in bloc_years(path):
             # Printed figures need no covenant beside them.
-            if sheet not in figures and (sheet.exists() or not figures):
-                sheets.append(sheet)  # noqa: PERF401
+            if covenant_file not in figures and (covenant_file.exists() or not figures):
+                covenant_files.append(covenant_file)  # noqa: PERF401
     problems: list[Diagnostic] = []
     bloc = None
-    for sheet in tracked(sheets, "covenants"):
-        loaded = inspect(Files.of(sheet), registry)
+    for covenant_file in tracked(covenant_files, "covenants"):
+        loaded = inspect(Files.of(covenant_file), registry)
         problems += all_diagnostics(loaded)
-        if len(sheets) == 1 and not loaded.errors:
+        if len(covenant_files) == 1 and not loaded.errors:
             bloc = loaded.bloc
     found = in_file_order(problems)
     if audits:
@@ -67,7 +67,7 @@ def check_command(
     if prove:
         from covenant_rules.cli.prove import show_with_proofs  # noqa: PLC0415  (it imports a solver)
 
-        return show_with_proofs(sheets, found, registry, language, format)
+        return show_with_proofs(covenant_files, found, registry, language, format)
     if format == "json":
         from covenant_rules.output.data.standings import diagnostics_json  # noqa: PLC0415  (used here alone)
 

@@ -31,17 +31,17 @@ def golden_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
     """
     check_place(out)
     with opened(Files.of(path).without_reports, language=language_of(lang)) as bloc:
-        sheet, cases = bloc.covenant, []
+        covenant, cases = bloc.covenant, []
         # A case states all its figures, so none may come from another year.
         unlinked = evolve(bloc, links=evolve(bloc.links, figures={}))
         for case, about in golden_cases(unlinked):
             evidence: dict[str, dict[str, str]] = {}
             for report in case.reports:
-                kinds = {k: sheet.measures[k.partition("@")[0]].quantity for k in report.values}
+                kinds = {k: covenant.measures[k.partition("@")[0]].quantity for k in report.values}
                 evidence[report.unit] = {k: spelt(v, kinds[k]) for k, v in report.values.items()}
             answers = score(case).to_dict()["units"]
             cases.append({"about": plain(about), "evidence": evidence, "units": answers})
-    document = {"covenant": sheet.id, "edition": sheet.edition, "cases": cases}
+    document = {"covenant": covenant.id, "edition": covenant.edition, "cases": cases}
     write_whole(out, json_document(document).encode())
     sys.stderr.write(say("commands.written_2", language_of(lang), out) + "\n")
     return CLEAN

@@ -161,17 +161,17 @@ def _refusal(covenant: Covenant, name: str) -> Diagnostic:
     return diagnostic(UNKNOWN_MEASURE, measure=name[:80], suggestion=None)  # only folders know it
 
 
-def vocabulary(sheets: Sequence[Covenant], *, registered: bool) -> Vocabulary:
+def vocabulary(covenants: Sequence[Covenant], *, registered: bool) -> Vocabulary:
     """Return the names that a table may use of some forms of a sheet, their slots filled.
 
     Args:
         sheets: the forms.
         registered: whether registrations are given; if not, the table may say what they would.
     """
-    known = {word.name: word for sheet in sheets for word in _words(sheet)}
+    known = {word.name: word for covenant in covenants for word in _words(covenant)}
     if not registered:
         known |= {name: Word(Kind.FACT, name, fact.quantity) for name, fact in FACTS.items()}
-    return Vocabulary(known, sheets[0])
+    return Vocabulary(known, covenants[0])
 
 
 def has_unlike_targets(words: Mapping[str, Word], own: Sequence[Vocabulary]) -> bool:
@@ -184,47 +184,47 @@ def has_unlike_targets(words: Mapping[str, Word], own: Sequence[Vocabulary]) -> 
     return False
 
 
-def _words(sheet: Covenant) -> Iterator[Word]:
+def _words(covenant: Covenant) -> Iterator[Word]:
     """Yield what a table may say of one form of a sheet."""
     yield Word(Kind.RANKED, Kind.RANKED, SWITCH)
     undecided = {
-        name for line in sheet.lines if line.when_invalid is None for name in line.measures
+        name for line in covenant.lines if line.when_invalid is None for name in line.measures
     }
-    for period in sheet.period_ids:
-        for name, measure in sheet.measures.items():
+    for period in covenant.period_ids:
+        for name, measure in covenant.measures.items():
             yield Word(Kind.MEASURE, at_period(name, period), measure.quantity, measure.title.vi)
             if name not in undecided:
                 yield Word(Kind.INVALID, at_period(name, period), SWITCH)
-    for one in sheet.periods:
+    for one in covenant.periods:
         if one.valid != ALWAYS:
             yield Word(Kind.NOT_APPLICABLE, one.mark, SWITCH)
-    for period in dict.fromkeys([None, *sheet.period_ids]):
-        yield from _marks(sheet, period)
-    yield from _targets(sheet)
+    for period in dict.fromkeys([None, *covenant.period_ids]):
+        yield from _marks(covenant, period)
+    yield from _targets(covenant)
 
 
-def _targets(sheet: Covenant) -> Iterator[Word]:
-    for line in sheet.lines:
+def _targets(covenant: Covenant) -> Iterator[Word]:
+    for line in covenant.lines:
         for symbol in symbols(line.formula):
             role, key = role_of(symbol.name)
             if role is Role.TARGET:
                 free = evolve(symbol.quantity, decimals=None, step=None)
                 setting = Setting(line.rule, key[1], line.bound)
-                unit = setting_unit(setting, symbol.quantity, line.sources, sheet)
+                unit = setting_unit(setting, symbol.quantity, line.sources, covenant)
                 title = (unit.title or "") if unit.quantity.unit in AMOUNTS else ""
-                for name in setting_names(sheet)[line.id, key[1]]:
+                for name in setting_names(covenant)[line.id, key[1]]:
                     yield Word(Kind.TARGET, ".".join(name), free, title, unit=unit)
 
 
-def _marks(sheet: Covenant, period: str | None) -> Iterator[Word]:
+def _marks(covenant: Covenant, period: str | None) -> Iterator[Word]:
     """Yield what a table may say of nodes, jurors and lines, for one period or for the year."""
-    for name, node in sheet.nodes.items():
+    for name, node in covenant.nodes.items():
         yield Word(Kind.STATED, at_period(name, period), STATED_POINTS, standard=node.points)
         if node.not_applicable is not None:
             yield Word(Kind.NOT_APPLICABLE, at_period(name, period), SWITCH)
-    for name in sheet.jurors:
+    for name in covenant.jurors:
         yield Word(Kind.NOT_APPLICABLE, at_period(name, period), SWITCH)
-    for line in sheet.lines:
+    for line in covenant.lines:
         if line.effect in (Effect.PENALTY, Effect.VETO):
             yield Word(Kind.WAIVER, at_period(line.id, period), SWITCH)
 

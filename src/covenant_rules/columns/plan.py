@@ -422,13 +422,13 @@ def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
         stated: the contents and criteria whose points are given (symbols `points:<id>`).
     """
     formula = compile_covenant(covenant, stated).formula
-    sheet = formula.sheet
+    overall = formula.overall
     results = {
         "total": formula.total,
-        "exact": sheet.points,
-        "settled": sheet.points,
-        "bonus": sheet.bonus,
-        "penalty": sheet.penalty,
+        "exact": overall.points,
+        "settled": overall.points,
+        "bonus": overall.bonus,
+        "penalty": overall.penalty,
     }
     results |= {f"tie:{number}": node for number, node in enumerate(formula.ties)}
     for name, parts in formula.nodes.items():

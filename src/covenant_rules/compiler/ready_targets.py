@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from covenant_rules import model
 from covenant_rules.compiled.targets import targets_of
-from covenant_rules.compiler.covenant.builder import sheet
+from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.compiler.lone_criterion import on_usual_terms
@@ -34,7 +34,7 @@ def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | 
     )
     shape = on_usual_terms(ready.title, [model.Content("_", ready.title, 1, [criterion])], {}, {})
     scope = LineScope(registry, Problems(Places(ready.id, ())), when_missing=shape.when_missing)
-    covenant = sheet(shape, scope)
+    covenant = build_covenant(shape, scope)
     if covenant is None:
         return None
     targets = (target for line in covenant.lines for target in targets_of(line))

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Registration, signed_again
-from covenant_rules.compiler.covenant.builder import sheet
+from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.covenant.measures import declare, declare_tasks
 from covenant_rules.compiler.covenant.registrations import registrations
@@ -211,7 +211,7 @@ def read_covenant(
     )
     declare_tasks(shape.tasks or {}, scope)
     declare(shape.measures, scope)
-    covenant = sheet(shape, scope)
+    covenant = build_covenant(shape, scope)
     return None if covenant is None else (evolve(covenant, digest=_digest(document.text)), scope)
 
 

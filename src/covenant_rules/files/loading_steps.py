@@ -139,7 +139,7 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
         problems = Problems(definition.places)
         lints.check_slips(bloc.covenant, problems)
         if advises:
-            lints.check_sheet(bloc.covenant, loading.registry, problems)
+            lints.check_covenant(bloc.covenant, loading.registry, problems)
         known[advises] = tuple(problems.found)
     loading.found += known[advises]
     return bloc

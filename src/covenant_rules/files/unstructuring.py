@@ -58,7 +58,7 @@ def unstructure(value: object) -> object:
             "or get its definition back with `model.read(model.Covenant, bloc)`"
         )
     if not attrs.has(type(value)):
-        raise TypeError(f"no sheet can hold {type(value).__name__}: {value!r}"[:200])
+        raise TypeError(f"no covenant can hold {type(value).__name__}: {value!r}"[:200])
     return _written_fields(value)
 
 

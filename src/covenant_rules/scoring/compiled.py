@@ -51,13 +51,13 @@ class Compiled:
         sections = {
             "standing": [
                 formula.total,
-                formula.sheet.points,
+                formula.overall.points,
                 *formula.ties,
                 *formula.vetoes.values(),
             ],
             "terms": self._terms(),
-            "bonus": [formula.sheet.bonus],
-            "penalty": [formula.sheet.penalty],
+            "bonus": [formula.overall.bonus],
+            "penalty": [formula.overall.penalty],
         }
         for section, ids in self.node_ids.items():
             sections[section] = _numbers_of(formula, ids)
@@ -86,7 +86,7 @@ class Compiled:
             for period in self.formula.periods
         )
         formula = whole(self.covenant, self.stated, silent=bonuses)
-        return Formulas([formula.total, formula.sheet.points])
+        return Formulas([formula.total, formula.overall.points])
 
     def _terms(self) -> list[tree.Node]:
         """Return the total of every period, quarter and half-year, rounded as that of the year is."""

@@ -83,7 +83,7 @@ class Whole:
     """
 
     total: Node
-    sheet: Parts
+    overall: Parts
     nodes: Mapping[str, Parts]
     lines: Mapping[str, Node]
     vetoes: Mapping[str, Node]
@@ -102,7 +102,7 @@ class Step:
     limited: Node | None = None
 
 
-SHEET = ("sheet", "")
+OVERALL = ("sheet", "")
 
 
 def whole(
@@ -126,21 +126,21 @@ def whole(
         _Builder(covenant.rounding, period, stated, factors, silent, usual_slots)
         for period in period_ids
     ]
-    sheets = [builder.sheet(covenant) for builder in built]
+    of_periods = [builder.overall(covenant) for builder in built]
     counts = [_counts(covenant, period) for period in periods] or [ONE]
     weights = _weights(periods, counts)
-    sheet = mean_of(sheets, weights)
-    total = total_of(sheet.points, covenant)
+    overall = mean_of(of_periods, weights)
+    total = total_of(overall.points, covenant)
     steps = _yearly_steps(built, weights)
     if rounds_total(covenant.rounding):
-        steps[SHEET] = (*steps[SHEET], Step("rounding", total))
+        steps[OVERALL] = (*steps[OVERALL], Step("rounding", total))
     nodes, lines = _yearly_means(covenant, built, counts, weights)
     by_period = {
         builder.period: PeriodFormula(parts.points, weight, builder.nodes, count, builder.scalings)
-        for builder, parts, weight, count in zip(built, sheets, weights, counts, strict=True)
+        for builder, parts, weight, count in zip(built, of_periods, weights, counts, strict=True)
     }
     standards = Standards(covenant, stated, by_period)
-    parts_by_id = {TOTAL: sheet, **nodes}
+    parts_by_id = {TOTAL: overall, **nodes}
     ties = [_tie(breaker, parts_by_id, standards) for breaker in covenant.ranking.tie_breakers]
     if undone("idle-periods-veto-nobody"):
         counts = [ONE] * len(built)
@@ -152,7 +152,7 @@ def whole(
     }
     return Whole(
         total,
-        sheet,
+        overall,
         FrozenDict(nodes),
         FrozenDict(lines),
         FrozenDict(vetoes),
@@ -289,21 +289,21 @@ class _Builder:
             parts = after
         return parts
 
-    def sheet(self, covenant: Covenant) -> Parts:
+    def overall(self, covenant: Covenant) -> Parts:
         """Return the parts of the whole sheet."""
         children = [
             Child(self.content(c), c.points, c.weight, c.not_applicable) for c in covenant.contents
         ]
-        self._note(SHEET, "parts", tree.add(*(child.parts.points for child in children)))
+        self._note(OVERALL, "parts", tree.add(*(child.parts.points for child in children)))
         parts = combined(children, covenant.combine)
-        self._note(SHEET, "combine", parts.points)
+        self._note(OVERALL, "combine", parts.points)
         if covenant.combine is Combine.SUM:
-            self.scalings[TOTAL] = self._sheet_factor(covenant, children)
+            self.scalings[TOTAL] = self._overall_factor(covenant, children)
             parts = made_up(parts, self.scalings[TOTAL])
-            self._note(SHEET, "rescale", parts.points)
-        return self._limited(SHEET, parts, covenant.limits)
+            self._note(OVERALL, "rescale", parts.points)
+        return self._limited(OVERALL, parts, covenant.limits)
 
-    def _sheet_factor(self, covenant: Covenant, contents: Sequence[Child]) -> Node:
+    def _overall_factor(self, covenant: Covenant, contents: Sequence[Child]) -> Node:
         """Return by how much the sheet is scaled up for the contents and criteria removed from it."""
         scales = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
         gone = [Gone(c.standard, c.gone, c.treatment in scales) for c in contents if c.leaves]
@@ -567,7 +567,7 @@ def open_symbols(found: Whole) -> tuple[Symbol, ...]:
         *found.lines.values(),
         *found.vetoes.values(),
         *found.ties,
-        *(node for parts in (found.sheet, *found.nodes.values()) for node in parts.numbers),
+        *(node for parts in (found.overall, *found.nodes.values()) for node in parts.numbers),
     )
 
 

@@ -34,7 +34,7 @@ def disagreements(call: Call) -> Iterator[str]:
     if written is None:
         return
     if not validator.is_valid(written) and not _loads(call, written):
-        yield f"{call.rule.id} with {written}: no sheet can write it"
+        yield f"{call.rule.id} with {written}: no covenant can write it"
         return
     for given in (written, *_near_misses(call, written)):
         accepted, loaded = validator.is_valid(given), _loads(call, given)

@@ -63,7 +63,7 @@ def _keeps(reports: Reports, asked: Answer, limit: Fraction) -> Answer:
     sign = DOWN if asked.question is Question.AT_LEAST else UP
     node = reports.formula.total
     if asked.question is Question.WITHOUT_BONUS:
-        node = total_of(reports.formula.sheet.sides.with_penalty, reports.party.covenant)
+        node = total_of(reports.formula.overall.sides.with_penalty, reports.party.covenant)
 
     figures = reports.extremes.passing(reports.fixed(node), limit, sign)
     if isinstance(figures, NoFigures):

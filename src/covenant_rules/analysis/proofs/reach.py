@@ -63,7 +63,7 @@ def class_answers(spaces: Sequence[Reports], policy: Policy) -> Iterator[Answer]
     """Yield for each class whether its points can be earned, in the first of *spaces* or in a wider one."""
     for rule in policy.classes:
         for reports in spaces:
-            node = reports.formula.total if policy.rounded else reports.formula.sheet.points
+            node = reports.formula.total if policy.rounded else reports.formula.overall.points
             asked = Answer(question=Question.CLASS, subject=rule.id)
             answer = _reaches(reports, asked, node, rule.points)
             if answer.verdict is Verdict.PROVED:

@@ -72,7 +72,7 @@ class Reports:
 
         self._declare_figures()
         numbers = (number for parts in self._criteria() for number in parts.numbers)
-        self._fix(self.formula.total, self.formula.sheet.sides.with_penalty, *numbers)
+        self._fix(self.formula.total, self.formula.overall.sides.with_penalty, *numbers)
         conditions = [*self._checks(), *self._assessed(), *self._bounds_of_aggregates()]
         limits = ranges(conditions)
         # What is true or false whatever is reported says nothing about reports.

@@ -26,7 +26,7 @@ _MOST = Text(vi="mức cao nhất của bảng điểm", en="the most that the s
 _LEAST = Text(vi="mức thấp nhất của bảng điểm", en="the least that the sheet allows")
 _OPEN = Text(vi="điểm của các phần khác", en="the points of the other parts")
 _REST = Text(vi="điểm nội dung {}", en="points of content {}")
-_NO_SHEET = Text(
+_NO_COVENANT = Text(
     vi="số điểm, hoặc mức mà bảng điểm cho phép", en="the points, or what a sheet allows"
 )
 
@@ -71,7 +71,7 @@ def judge_points(said: Points, reach: Reach) -> Finding:
     range_ = ranges.get(said.node or "")
     claimed = said.maximum or said.points
     if range_ is None or range_.low is None or range_.high is None or claimed is None:
-        return not_checkable([Term(_NO_SHEET, None)])
+        return not_checkable([Term(_NO_COVENANT, None)])
     claimed = claimed.certain
     if said.maximum is not None:
         return compare(claimed, range_.high, Values.point(range_.high), _MOST)

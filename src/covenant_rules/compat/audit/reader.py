@@ -137,7 +137,7 @@ def read_audit(path: Path, registry: Registry) -> Audited:
     shape = structure(document, AuditShape, problems)
     if shape is None:
         return Audited(path, Text.same(""), "", diagnostics=in_file_order(found))
-    bloc = _sheet(path, shape, registry, found)
+    bloc = _named_bloc(path, shape, registry, found)
     figures = _figures(shape, bloc, problems)
     judged: tuple[Judged, ...] = ()
     if not found:
@@ -145,7 +145,7 @@ def read_audit(path: Path, registry: Registry) -> Audited:
     return Audited(path, shape.title, shape.source, judged, in_file_order(found))
 
 
-def _sheet(
+def _named_bloc(
     path: Path, shape: AuditShape, registry: Registry, found: list[Diagnostic]
 ) -> Bloc | None:
     if shape.sheet is None:

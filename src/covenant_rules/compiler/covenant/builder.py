@@ -38,7 +38,7 @@ OF_A_FILLING = ("with", "from", "round_to", "combine", "when_missing", "when_inv
 SCALED = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
 
 
-def sheet(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
+def build_covenant(shape: shapes.Covenant, scope: LineScope) -> Covenant | None:
     """Return the covenant that *shape* writes.
 
     What is wrong is added to the problems of *scope*, and what could be resolved is returned, so that the

@@ -58,7 +58,7 @@ from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evidence import BlocEvidence, evidence_of
 from covenant_rules.scoring.parts import grouped
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.scoring.whole import SHEET, Whole, whole
+from covenant_rules.scoring.whole import OVERALL, Whole, whole
 from covenant_rules.text.language import Text, exact_text, word
 from covenant_rules.text.stages import latest_first
 
@@ -346,7 +346,7 @@ def lint_points(covenant: Covenant, problems: Problems) -> None:
     formula = whole(covenant, usual_slots=True)
     nodes = [node for parts in formula.nodes.values() for node in (parts.award, parts.points)]
     lines = [*formula.lines.values(), *formula.vetoes.values()]
-    found = tight_ranges([*lines, *nodes, formula.sheet.points], known)
+    found = tight_ranges([*lines, *nodes, formula.overall.points], known)
     _reach(covenant, formula, found, problems)
     _never_counts(covenant, formula, found, problems)
     _idle_caps(covenant, formula, known, problems)
@@ -394,7 +394,7 @@ def _never_counts(covenant: Covenant, formula: Whole, found: Ranges, problems: P
     values = {**formula.lines, **formula.vetoes}
     totals = {node: parts.points for node, parts in formula.nodes.items()}
     for content, criterion in ((c, one) for c in covenant.contents for one in c.criteria):
-        around = (totals[criterion.id], totals[content.id], formula.sheet.points)
+        around = (totals[criterion.id], totals[content.id], formula.overall.points)
         fixed = any(found[total].exact is not None for total in around)
         limits = [node.limits for node in (criterion, content, covenant)]
         shut = {name for one in limits for name, cap in one if cap == 0}  # as effects are named
@@ -427,7 +427,7 @@ def _idle_caps(covenant: Covenant, formula: Whole, known: Known, problems: Probl
                     shown = word("files.at_most").filled(exact_text(high))
                     problems.add("W308", at, node=item.id, limit="at_most", cap=cap, reached=shown)
     nodes = [(one, places.nodes[one.id], ("node", one.id)) for one in covenant.nodes.values()]
-    for node, path, key in ((covenant, (), SHEET), *nodes):
+    for node, path, key in ((covenant, (), OVERALL), *nodes):
         below = node.criteria if isinstance(node, Covenant | Content) else (node,)
         if any(one.slot and None in (one.limits.bonus, one.limits.penalty) for one in below):
             continue  # what a unit fills it with may give or take more
@@ -466,7 +466,7 @@ def check_slips(covenant: Covenant, problems: Problems) -> None:
         lint(covenant, problems)
 
 
-def check_sheet(covenant: Covenant, registry: Registry, problems: Problems) -> None:
+def check_covenant(covenant: Covenant, registry: Registry, problems: Problems) -> None:
     """Add advice on a covenant, none of which affects results."""
     ended(covenant, registry, problems)
     for lint in (sourceless, judged, lint_points, check_total_step):

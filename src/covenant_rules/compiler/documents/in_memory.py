@@ -160,7 +160,7 @@ class _Events:
         elif self._default is not None:
             self.add(self._default(value), depth)
         else:
-            raise TypeError(f"no sheet can hold {type(value).__name__}: {value!r}"[:200])
+            raise TypeError(f"no covenant can hold {type(value).__name__}: {value!r}"[:200])
 
     def _add_node(self, event: yaml.Event) -> None:
         self._count += 1

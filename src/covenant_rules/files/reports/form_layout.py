@@ -333,7 +333,7 @@ def answers(report: Report) -> dict[str, tuple[Fraction | str | None, str]]:
 class _Unit:
     """The rows of one unit, page by page; a measure is asked for where it first occurs."""
 
-    sheet: Covenant
+    covenant: Covenant
     unit: str
     registration: Registration
     language: Language
@@ -346,7 +346,7 @@ class _Unit:
 
     def content(self, place: int) -> list[Row]:
         """Return the rows of one content."""
-        content = self.sheet.contents[place]
+        content = self.covenant.contents[place]
         rows = [self._heading(content.id), self._node(content, Kind.CONTENT)]
         for headings, criterion in content.outline():
             rows += [self._node(heading, Kind.SECTION) for heading in headings]
@@ -391,13 +391,13 @@ class _Unit:
             key = f"{SAYS}{criterion.id}:unfilled"
             yield self._row(key, Kind.REMARK, "", word("papers.unfilled"))
         for measure in dict.fromkeys(
-            m for line in criterion.lines for m in _measures(line, self.sheet)
+            m for line in criterion.lines for m in _measures(line, self.covenant)
         ):
-            if measure in self.sheet.measures:
+            if measure in self.covenant.measures:
                 lines = [line for line in criterion.lines if alone[line.id] == measure]
                 how_here = "\n".join(line_texts[line.id] for line in lines if line.id in line_texts)
                 how_above = say("papers.how_above", self.language, criterion.id)
-                for period in self.sheet.period_ids:
+                for period in self.covenant.period_ids:
                     key, targets = at_period(measure, period), self._targets(lines)
                     row = self._measure(key, criterion.id, targets, how_here or how_above)
                     yield evolve(row, shared=not how_here)
@@ -408,7 +408,7 @@ class _Unit:
         targets = {key: value for key, value in self.registration.targets.items() if key[0] in ids}
         alike = (id(criterion), *targets.items())
         if alike not in self.rule_texts:
-            method = Method(criterion, self.sheet, self.language, targets)
+            method = Method(criterion, self.covenant, self.language, targets)
             alone = [
                 line for line in criterion.lines if _only(line) and stands_alone(line, criterion)
             ]
@@ -417,7 +417,7 @@ class _Unit:
         return self.rule_texts[alike]
 
     def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
-        title, quantity = self._title(key), self.sheet.measures[key.partition("@")[0]].quantity
+        title, quantity = self._title(key), self.covenant.measures[key.partition("@")[0]].quantity
         if key in self.linked:
             said = word("links.not_asked").filled(title, self.linked[key].origin).in_(self.language)
             return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
@@ -430,9 +430,9 @@ class _Unit:
     def _title(self, key: str) -> str:
         """Return the title of a measure, with that of its period."""
         bare, _, period = key.partition("@")
-        measure = self.sheet.measures.get(bare)
+        measure = self.covenant.measures.get(bare)
         title = key if measure is None else measure.title.in_(self.language)
-        named: dict[str, str] = {p.id: p.title.in_(self.language) for p in self.sheet.periods}
+        named: dict[str, str] = {p.id: p.title.in_(self.language) for p in self.covenant.periods}
         return f"{title}, {named.get(period, period)}" if period else title
 
     def _targets(self, lines: Iterable[Line]) -> str:
@@ -467,7 +467,7 @@ class _Unit:
         last_year = [self._other(key) for key in self._unscored_baselines()]
         known = {row.key for rows in (deciding, last_year, *sections.values()) for row in rows}
         known |= self.asked.keys()
-        known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.sheet.criteria}
+        known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.covenant.criteria}
         for key in self.more:
             if key not in known:
                 sections[kind_of(key)].append(evolve(self._other(key), extra=True))
@@ -486,12 +486,12 @@ class _Unit:
     def _unscored_baselines(self) -> list[str]:
         """Return last year's figures that only papers need, for the figures that this unit reports."""
         given = {*self.asked, *self.deciding, *self.linked}
-        baselines = baselines_of(self.sheet)
+        baselines = baselines_of(self.covenant)
         return [key for name, key in baselines.items() if name in self.asked and key not in given]
 
     def _names(self, kind: Kind) -> list[str]:
         """Return the nodes, lines or measures of which the last page asks for *kind*."""
-        nodes, lines = self.sheet.nodes, list(self.sheet.lines)
+        nodes, lines = self.covenant.nodes, list(self.covenant.lines)
         match kind:
             case Kind.NOT_APPLICABLE:
                 return [name for name, node in nodes.items() if node.not_applicable is not None]
@@ -507,13 +507,13 @@ class _Unit:
     def _other(self, key: str) -> Row:
         kind = kind_of(key)
         name = key if kind is Kind.MEASURE else key.partition(":")[2]
-        period = next((part for part in self.sheet.periods if name.endswith(part.mark)), None)
+        period = next((part for part in self.covenant.periods if name.endswith(part.mark)), None)
         if period and kind in (Kind.NOT_APPLICABLE, Kind.WAIVER, Kind.POINTS):
             row = self._other(key.removesuffix(period.mark))
             title = ", ".join(filter(None, (row.title, period.title.in_(self.language))))
             return evolve(row, key=key, texts=(row.number, title, *row.texts[2:]))
-        node = self.sheet.nodes.get(name)
-        lines = {line.id: line for line in self.sheet.lines} if kind is Kind.WAIVER else {}
+        node = self.covenant.nodes.get(name)
+        lines = {line.id: line for line in self.covenant.lines} if kind is Kind.WAIVER else {}
         if kind in (Kind.POINTS, Kind.NOT_APPLICABLE) and node is not None:
             unit = STATED_POINTS if kind is Kind.POINTS else None
             return self._row(key, kind, *self._node(node, kind).texts, quantity=unit)
@@ -521,12 +521,12 @@ class _Unit:
             title, rule = lines[name].title.in_(self.language), lines[name].rule.title
             # Two penalties of one criterion may differ in nothing but what they count.
             counted = "; ".join(
-                self._title(m) for m in lines[name].measures if m in self.sheet.measures
+                self._title(m) for m in lines[name].measures if m in self.covenant.measures
             )
             return self._row(
                 key, kind, name, f"{title} ({rule.in_(self.language)})", "", "", counted
             )
-        measure = self.sheet.measures.get(name.partition("@")[0])
+        measure = self.covenant.measures.get(name.partition("@")[0])
         quantity = None if measure is None or kind in CHOICES else measure.quantity
         return self._row(key, kind, "", self._title(name), quantity=quantity)
 

@@ -125,7 +125,7 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     compiled = compile_covenant(example.shared, frozenset())
     formulas, sections = compiled.points
     formula = compiled.formula
-    numbers = [formula.total, formula.sheet.points, *formulas.roots[sections["contents"]]]
+    numbers = [formula.total, formula.overall.points, *formulas.roots[sections["contents"]]]
     conditions = failure_conditions(example.shared).values()
     roots = _of_arguments_alone([*numbers, *conditions], example)
     if roots is None:

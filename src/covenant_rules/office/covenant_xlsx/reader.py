@@ -328,12 +328,14 @@ class _Reader:
 
     def documents(self, shown: str) -> Mapping[str, Document]:
         """Return what was read as the files that say the same."""
-        sheet = self._referred()
-        name, units, policy = sheet.get("covenant"), sheet.pop("units", None), sheet.pop(AWARDS)
-        parts: dict[str, tuple[PathKey, dict[str, Any]]] = {"covenant.yaml": ((), sheet)}
+        covenant = self._referred()
+        name = covenant.get("covenant")
+        units = covenant.pop("units", None)
+        policy = covenant.pop(AWARDS)
+        parts: dict[str, tuple[PathKey, dict[str, Any]]] = {"covenant.yaml": ((), covenant)}
         if units:
             parts["registrations.yaml"] = ((), {"covenant": name, "units": units})
-        if links := sheet.pop(LINKS, None):
+        if links := covenant.pop(LINKS, None):
             parts["links.yaml"] = ((LINKS,), links)
         if {*policy} & {*RESULTS, "facts"}:
             parts["awards.yaml"] = ((AWARDS,), {"covenant": name, **policy})

@@ -349,10 +349,10 @@ class _GeneralTerms:
         """Return whose standard points the remaining parts are scaled up to, or "" if none ever are."""
         of_criteria = {criterion.not_applicable for criterion in self.covenant.criteria}
         of_contents = {content.not_applicable for content in self.covenant.contents}
-        has_sheet = NotApplicable.RESCALE_SHEET in of_criteria | of_contents
+        rescales_total = NotApplicable.RESCALE_SHEET in of_criteria | of_contents
         if NotApplicable.RESCALE in of_criteria:
-            return self.say("rescaled_both" if has_sheet else "rescaled_content")
-        if has_sheet or NotApplicable.RESCALE in of_contents:
+            return self.say("rescaled_both" if rescales_total else "rescaled_content")
+        if rescales_total or NotApplicable.RESCALE in of_contents:
             return self.say("rescaled_sheet")
         return ""
 

@@ -120,8 +120,8 @@ def _comparison(year: Year, previous: Standings) -> Markup:
     language = year.language
     covenant = year.standings.covenant
     scales = {
-        sheet.scale or sum(content.points for content in sheet.contents)
-        for sheet in (covenant, previous.covenant)
+        compared.scale or sum(content.points for content in compared.contents)
+        for compared in (covenant, previous.covenant)
     }
     former = former_ids(year.standings, previous)
     rows = []

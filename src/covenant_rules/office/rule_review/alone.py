@@ -10,7 +10,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, role_of
-from covenant_rules.compiler.covenant.builder import sheet
+from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.covenant.measures import declare
 from covenant_rules.compiler.documents.in_memory import written
@@ -128,7 +128,7 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
             return None
         scope = LineScope(Registry.of(), problems, when_missing=shape.when_missing)
         declare(shape.measures, scope)
-        covenant = sheet(shape, scope)
+        covenant = build_covenant(shape, scope)
     except CovenantError:
         return None
     if any(problem.severity is Severity.ERROR for problem in problems.found):

@@ -25,32 +25,32 @@ class Missing:
 
 def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
     """Yield what is missing of the unit of *card*, in the order of the sheet."""
-    sheet = card.filled
+    covenant = card.filled
     rejected = reports[card.unit].invalid if card.unit in reports else {}
     for name in card.missing:
         role, key = role_of(name)
         if role is Role.TARGET:
-            where = [c.id for c in sheet.criteria if key[0] in {line.id for line in c.lines}]
+            where = [c.id for c in covenant.criteria if key[0] in {line.id for line in c.lines}]
             title, why = (
-                word("page.target_of").filled(line_titles(sheet, key[:1])),
+                word("page.target_of").filled(line_titles(covenant, key[:1])),
                 word("page.no_target"),
             )
         elif role is Role.SLOT:
             title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
         elif role is Role.BLOC:
-            measure = measure_title(sheet, key[1])
+            measure = measure_title(covenant, key[1])
             title = word("sentences.of_units").filled(word(f"ledger.{key[0]}"), measure)
             why, where = word("page.others"), []
         else:
             title, why = (
-                measure_title(sheet, name),
+                measure_title(covenant, name),
                 word(f"page.{'undated' if name in FACTS else 'absent'}"),
             )
             if name in rejected:
                 why = word("page.rejected").filled(rejected[name])
             lines = {
-                c.id: [m for line in c.lines for m in measures_of(line, sheet)]
-                for c in sheet.criteria
+                c.id: [m for line in c.lines for m in measures_of(line, covenant)]
+                for c in covenant.criteria
             }
             where = [criterion for criterion, needed in lines.items() if name in needed]
         yield Missing(title, tuple(where), why)
