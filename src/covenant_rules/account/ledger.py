@@ -237,7 +237,7 @@ def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
 
 
 class _Steps:
-    """The steps of a sheet as formulas, in the order in which they are worked out for a unit."""
+    """The steps of a covenant as formulas, in the order in which they are worked out for a unit."""
 
     def __init__(self, covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> None:
         self.covenant = covenant
@@ -328,7 +328,7 @@ class _Writer:
         return ", ".join(filter(None, (node.source, self.covenant.source, self.covenant.edition)))
 
     def entries(self) -> Iterator[Entry]:
-        """Yield all entries in the order of the sheet."""
+        """Yield all entries in the order of the covenant."""
         found = [entry for c in self.covenant.contents for entry in self._content(c)]
         yield from self._settled((), found, self.steps[OVERALL])
 
@@ -412,7 +412,7 @@ class _Writer:
             yield Figure(fact.name, fact.title, value, place, fact.target)
 
     def _step(self, of: tuple[str, ...], kind: str, points: Interval) -> Entry:
-        """Return the entry of what a step did to the points of a line, of a node, or of the sheet."""
+        """Return the entry of what a step did to the points of a line, of a node, or of the covenant."""
         name = of[-1] if of else ""
         return Entry(f"{name}:{kind}", of, kind, points, self._said(kind, name))
 

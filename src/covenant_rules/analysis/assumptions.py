@@ -1,6 +1,6 @@
-"""Assumptions: numbers of a sheet, a registration or a report that scenarios change.
+"""Assumptions: numbers of a covenant, a registration or a report that scenarios change.
 
-What a scenario changes of a sheet stands in its formula as a symbol, all else as a number. So a sheet is
+What a scenario changes of a covenant stands in its formula as a symbol, all else as a number. So a covenant is
 read once for all scenarios, and each of them is a handful of values.
 """
 
@@ -142,14 +142,14 @@ def steps(low: Exact | float, high: Exact | float, step: Exact | float = 1) -> t
     return tuple(first + number * width for number in range(count))
 
 
-# The sheet with a symbol for each number that scenarios change
+# The covenant with a symbol for each number that scenarios change
 
 Named = Mapping[Assumption, Symbol]
 _FIELDS = {Assumed.STANDARD: "points", Assumed.WEIGHT: "weight"}
 
 
 def named(assumptions: Sequence[Assumption]) -> dict[Assumption, Symbol]:
-    """Return the symbol of every assumption on the sheet; no measure can have its name."""
+    """Return the symbol of every assumption on the covenant; no measure can have its name."""
     return {
         one: symbol_of(number, one)
         for number, one in enumerate(assumptions)
@@ -224,7 +224,7 @@ def factors(covenant: Covenant, given: Named) -> dict[str, Node]:
 
 
 def _line(line: Line, given: Named, standard_points: Symbol | None = None) -> Line:
-    """Return a line with its symbols; its formula is bound anew, as it was when the sheet was read."""
+    """Return a line with its symbols; its formula is bound anew, as it was when the covenant was read."""
     own = {one: symbol for one, symbol in given.items() if one.where == line.id}
     if not own and standard_points is None:
         return line
@@ -295,7 +295,7 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
 
 
 def _faults(one: Assumption, covenants: Sequence[Covenant]) -> Iterator[tuple[str, Diagnostic]]:
-    """Yield what is wrong with an assumption on *sheets*; only the first of it is meant to be read."""
+    """Yield what is wrong with an assumption on *covenants*; only the first of it is meant to be read."""
     known: dict[str, dict[str, Quantity]] = defaultdict(dict)
     for covenant in covenants:
         for where, name, limits in _numbers(one.kind, covenant):

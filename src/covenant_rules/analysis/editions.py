@@ -1,7 +1,7 @@
 """Two editions of a bloc-year as named changes, found by walking over their frozen values side by side.
 
 The same walk carries changes out: it builds the bloc that has the first so many of them, so that each can be
-given what it moves. Its order is that of the sheet: of every part first its own numbers, then its members.
+given what it moves. Its order is that of the covenant: of every part first its own numbers, then its members.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ class Difference(AddedFields):
     """One difference between two editions.
 
     Attributes:
-        where: the id of the content, criterion or line; with a unit `UNIT:ID`; empty for the sheet.
+        where: the id of the content, criterion or line; with a unit `UNIT:ID`; empty for the covenant.
         about: what kind of thing differs, such as `cap`; its words are `changes.about_…`.
         name: what exactly differs there.
         old, new: both values; None where an edition has none.
@@ -101,7 +101,7 @@ _SILENT = {
 
 
 def changes(old: Bloc, new: Bloc) -> list[CovenantChange]:
-    """Return what leads from *old* to *new*, in the order of the sheet; *old* is `prepared`."""
+    """Return what leads from *old* to *new*, in the order of the covenant; *old* is `prepared`."""
     found: list[CovenantChange] = []
 
     def listed(change: CovenantChange) -> bool:
@@ -156,7 +156,7 @@ class _Walk:
             old: the part in the old edition.
             new: the part in the new one.
             where: its id.
-            unit: who registered it, with a colon; empty for what stands in the sheet.
+            unit: who registered it, with a colon; empty for what stands in the covenant.
             criterion: the criterion that it is, or stands in.
         """
         if isinstance(old, Computed):
@@ -182,7 +182,7 @@ class _Walk:
                     self.restated[where] = found[name] == ends[1]
         if kind is Line and self.formula(old, new, where, criterion, signed=bool(unit)):
             found |= {name: getattr(new, name) for name in _FORMULA}
-        if kind in (Line, Criterion):  # no sheet was ever loaded with what stands between two
+        if kind in (Line, Criterion):  # no covenant was ever loaded with what stands between two
             found["made_of"] = ()
         return evolve(old, **found)
 
@@ -260,7 +260,7 @@ def _keyed(members: Any) -> Mapping[Any, Any]:
     return {one.unit if isinstance(one, Registration) else one.id: one for one in members}
 
 
-# In the words of the sheet
+# In the words of the covenant
 
 
 def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Text | None:  # noqa: C901, PLR0912  (one case for each kind)
@@ -340,7 +340,7 @@ def _formula(where: str, old: Line, new: Line, *, signed: bool) -> list[Differen
 
 
 def _number(setting: object) -> Text | None:
-    """Return a number that a sheet fixes, as its quantity is read."""
+    """Return a number that a covenant fixes, as its quantity is read."""
     if not isinstance(setting, Constant):
         return None
     return setting.quantity.text(setting.value)
@@ -380,7 +380,7 @@ def _rows(table: object, line: Line) -> dict[Text, Text]:
 
 
 def prepared(old: Bloc, new: Bloc) -> Bloc:
-    """Return *old* with what only parts of the new sheet will ask for; nothing of it scores there yet."""
+    """Return *old* with what only parts of the new covenant will ask for; nothing of it scores there yet."""
     later = {r.unit: r for r in new.registrations}
     known = {criterion.id for criterion in old.covenant.criteria}
 
@@ -399,9 +399,9 @@ def prepared(old: Bloc, new: Bloc) -> Bloc:
 
 
 def _reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
-    """Return the reports of the new edition, with the old figures for which its sheet has no place.
+    """Return the reports of the new edition, with the old figures for which its covenant has no place.
 
-    So the old sheet can still be scored with them, and they are news of figures alone.
+    So the old covenant can still be scored with them, and they are news of figures alone.
     """
     if {report.text for report in old.reports} == {report.text for report in new.reports}:
         return old.reports
@@ -428,7 +428,7 @@ def _reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
 
 
 def is_whole(covenant: Covenant) -> bool:
-    """Say whether a sheet has nothing twice, nothing empty, and names nothing that is gone."""
+    """Say whether a covenant has nothing twice, nothing empty, and names nothing that is gone."""
     ids = [content.id for content in covenant.contents] + [c.id for c in covenant.criteria]
     lines = [line.id for line in covenant.lines]
     gates = all(

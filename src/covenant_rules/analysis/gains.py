@@ -73,7 +73,7 @@ class Gain:
     """The nearest change found of one measure that fulfils a wish, and what it gains exactly.
 
     Attributes:
-        exact: by how much the total before rounding rises; *printed*: the total as the sheet rounds it.
+        exact: by how much the total before rounding rises; *printed*: the total as the covenant rounds it.
         is_smallest: whether it is known that no smaller change of the measure would do.
     """
 

@@ -36,7 +36,7 @@ MOST_CHANGES = 3
 
 @frozen
 class Goal:
-    """A rank or better, a total as the sheet rounds it, or a class or better; one of the three."""
+    """A rank or better, a total as the covenant rounds it, or a class or better; one of the three."""
 
     rank: int | None = None
     total: Fraction | None = None

@@ -1,4 +1,4 @@
-"""Golden cases: reports by which other software finds out whether it scores a sheet exactly.
+"""Golden cases: reports by which other software finds out whether it scores a covenant exactly.
 
 One measure at a time is moved from end to end, and neighbouring figures are looked for between which the formula turns:
 a band ends, a cap bites, a rounding goes up, a class is reached. What they are worth `score` says.
@@ -35,7 +35,7 @@ Turn = tuple[Node, Node]  # where points begin to be counted otherwise: a value 
 
 
 def golden_cases(bloc: Bloc) -> Iterator[tuple[Bloc, Mapping[str, Text]]]:
-    """Yield a sheet with reports at its turns, and what they are about; then with more and more equals."""
+    """Yield a covenant with reports at its turns, and what they are about; then with more and more equals."""
     units = bloc.registrations or tuple(Registration(one, Text.same(one)) for one in "abc")
     bloc = evolve(bloc, registrations=units, reports=())
     trials = [Trial.of(bloc, one) for one in units]
@@ -95,7 +95,7 @@ class Trial:
     """One unit whose figures are tried.
 
     Attributes:
-        turns: every turn of its sheet, with the innermost place that has it; *own* are those to be shown.
+        turns: every turn of its covenant, with the innermost place that has it; *own* are those to be shown.
         answers: what is asked of other software: the total, every line, and the class by points.
         known: the symbols of which the value is known; *least* has the least value of all.
         sources: what a report is held to.
@@ -143,7 +143,7 @@ class Trial:
     def rows(self) -> Iterator[tuple[Report, Text]]:
         """Yield reports beside each turn, and on it where doubles fail; last those for few and for most points."""
         told, slipped, ends, figures = dict[Turn, object](), set[Turn](), [], self.least
-        for sign, end in ((1, "best"), (-1, "worst")):  # up in the order of the sheet, and back
+        for sign, end in ((1, "best"), (-1, "worst")):  # up in the order of the covenant, and back
             for name, quantity in [*self.measures.items()][::sign]:
                 span = [limit or ZERO.value for limit in (quantity.range.low, quantity.range.high)]
                 for turn, side, after in self._across(figures, name, span):

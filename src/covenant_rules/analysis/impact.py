@@ -1,6 +1,6 @@
 """Impact: what changed between two editions of a bloc-year, and whom each change moved by how much.
 
-The changes are carried out one by one, in the order of the sheet, and everything is scored anew
+The changes are carried out one by one, in the order of the covenant, and everything is scored anew
 after each. What a change moves is the difference that it makes in this order; so the moves sum to
 the whole difference by construction, and where changes act on each other the order decides which
 of them is given their joint effect. Where that would mean to score more than `MOST_WORK` lines, some
@@ -160,7 +160,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     for number, change in enumerate(found, start=1):
         waiting += change
         scored = _scored(changed(start, new, number), chosen) if number % together == 0 else None
-        if scored is not None:  # else the next change is needed for a sheet that can be scored
+        if scored is not None:  # else the next change is needed for a covenant that can be scored
             steps.append(Attribution(waiting, _moves(current, scored)))
             current, waiting = scored, ()
     steps += _other(_moves(current, last), waiting)

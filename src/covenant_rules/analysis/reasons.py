@@ -1,7 +1,7 @@
 """Reason codes: where a unit's points were lost, against the standard and against the bloc's best.
 
 The costs against the standard add up: over all reasons of a unit they are the standard points of the
-sheet less its total before rounding.
+covenant less its total before rounding.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ CONTENT, CRITERION, OVERALL = "content", "criterion", "sheet"
 
 @frozen
 class Reason:
-    """What one criterion cost; or a content or the sheet, beside its parts: by its own caps and scaling.
+    """What one criterion cost; or a content or the covenant, beside its parts: by its own caps and scaling.
 
     Attributes:
         kind: `criterion`, `content` or `sheet`. A content whose points are stated, or that does not
@@ -50,7 +50,7 @@ class Reason:
 
 @frozen
 class Reasons:
-    """All reasons of one unit, in the order of the sheet; empty while evidence is missing."""
+    """All reasons of one unit, in the order of the covenant; empty while evidence is missing."""
 
     unit: str
     stage: str

@@ -1,6 +1,6 @@
 """Review: the stages of a bloc-year side by side, what moved between them, and by which evidence.
 
-Two files of reports of one stage are compared in the same way: both are views of one sheet.
+Two files of reports of one stage are compared in the same way: both are views of one covenant.
 """
 
 from __future__ import annotations
@@ -65,7 +65,7 @@ class EntryChange:
 
 @frozen
 class NodeReview:
-    """The points of one node, or of the whole sheet, in every view; those of a penalty are below zero.
+    """The points of one node, or of the whole covenant, in every view; those of a penalty are below zero.
 
     *owner* is who answers for the criterion.
     """
@@ -93,7 +93,7 @@ class UnitReview:
 
     Attributes:
         statuses: how far its result stands; None where it has no report.
-        rows: the total as the sheet rounds it, then contents, criteria and lines.
+        rows: the total as the covenant rounds it, then contents, criteria and lines.
         steps: what changed in its reports from each view to the next.
     """
 
@@ -212,7 +212,7 @@ def review_behind(bloc: Bloc, stage: str) -> Review:
 
 
 def review_against(bloc: Bloc, earlier: Bloc, stage: str | None = None) -> Review:
-    """Return one stage of *bloc* beside the same stage of *earlier*, the same sheet with other reports.
+    """Return one stage of *bloc* beside the same stage of *earlier*, the same covenant with other reports.
 
     Raises:
         ReportError: one of them has no such stage, or which one is meant is not clear.
@@ -309,7 +309,7 @@ def entry_changes(covenant: Covenant, earlier: Report, later: Report) -> Iterato
     """Yield every entry whose value differs, in the order in which the reports name them.
 
     Args:
-        covenant: the sheet as the unit signed it.
+        covenant: the covenant as the unit signed it.
         earlier: the report before.
         later: the report after it, whose notes are given.
     """

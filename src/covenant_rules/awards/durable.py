@@ -66,7 +66,7 @@ class Chain:
             raise InferenceError(told)
 
     def kept(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
-        """Return for each unit or person a number that is at least 0 if *asked* may hold, or without *holds* may fail."""
+        """Return a number for each unit or person: at least 0 if *asked* may hold, or without *holds* may fail."""
         key = (asked, award, people, holds)
         if key not in self._columns:
             self._columns[key] = self._infer(asked, award, people=people, holds=holds)

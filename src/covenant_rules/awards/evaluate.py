@@ -215,7 +215,7 @@ DECIDED = Marked("decided", (ANY,))
 
 
 def considered(policy: Policy, rule: ClassRule) -> Condition:
-    """Return the condition for being a candidate for a class: by points, by a decision, or by moving down from above."""
+    """Return the condition for candidates of a class: by points, by a decision, or by moving down from above."""
     above = policy.classes[: policy.classes.index(rule)]
     taken = (Measured("points", one.points) for one in above)
     free = Not(AnyOf((Marked("unclassified", (ANY,)), VETOED, *taken)))

@@ -37,7 +37,7 @@ class Fact:
 
     Attributes:
         what: the sort of fact, such as `points`, `rank`, `registered` or `violation`.
-        name: what it is about: a content, an award, a kind of violation; empty for the whole sheet.
+        name: what it is about: a content, an award, a kind of violation; empty for the whole covenant.
         value: the number, an interval while it is open; 1 and 0 stand for yes and no.
         phrase: what it says.
         source: the document that states it.
@@ -123,7 +123,7 @@ class Facts:
         return tuple(fact for fact in self.on_record(who, what) if fact.name == rule.id)
 
     def column(self, asked: Measured, award: str) -> Mapping[str, Interval]:
-        """Return the number that the condition *asked* tests, by unit; ranks are counted after withdrawals from *award*."""
+        """Return the number that the condition *asked* tests, by unit; ranks follow withdrawals from *award*."""
         return self.numbers.column(asked.what, _name_of(asked, award))
 
     def measured(self, asked: Measured, award: str, who: str) -> tuple[Fact, ...]:
@@ -155,7 +155,7 @@ def _name_of(asked: Measured, award: str) -> str:
 
 
 def _of_card(card: Scorecard) -> Iterator[Fact]:
-    """Yield whether a unit is classified, and the vetoes of the sheet that strike it or still may."""
+    """Yield whether a unit is classified, and the vetoes of the covenant that strike it or still may."""
     if not card.is_classified:
         says: Part = card.because or phrase("not_classified")
         yield Fact(card.unit, "barred", ALL, YES, says)

@@ -37,7 +37,10 @@ from covenant_rules.text.semantics import undone
 
 @frozen
 class Numbers:
-    """The numbers that conditions test. *what* is a kind, such as `points`; *name* a content, criterion, measure or award."""
+    """The numbers that conditions test, for all units.
+
+    *what* is a kind, such as `points`, and *name* a content, criterion, measure or award.
+    """
 
     policy: Policy
     standings: Standings

@@ -260,7 +260,7 @@ class ShareFound:
 def check_shares(
     policy: Policy, verdicts: Sequence[Verdict]
 ) -> tuple[tuple[Verdict, ...], tuple[ShareFound, ...]]:
-    """Check each required share of non-leaders; return the verdicts, with leaders refused under `cut`, and the shares."""
+    """Check the required shares of non-leaders; return the verdicts, after any cut of leaders, and the shares."""
     kept, found = tuple(verdicts), []
     leaders: set[str] = {person.person for person in policy.year.people if person.leader}
     for rule in policy.shares:
@@ -289,7 +289,7 @@ def _share(rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]) -> S
 def _giving_way(
     rule: ShareRule, verdicts: Sequence[Verdict], leaders: set[str]
 ) -> dict[str, State]:
-    """Return the leaders who lose their award, or still may, so that enough are non-leaders; the last listed lose first."""
+    """Return the leaders who lose their award, or may, so that enough are non-leaders; the last lose first."""
     given = [verdict.who for verdict in _awarded(rule, verdicts, State.GIVEN)]
     undecided = {verdict.who for verdict in _awarded(rule, verdicts, State.OPEN)}
     fewest = len(set(given) - leaders)

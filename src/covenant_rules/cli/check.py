@@ -1,4 +1,4 @@
-"""`covenant-rules check`: what is wrong with a sheet."""
+"""`covenant-rules check`: what is wrong with a covenant."""
 
 from __future__ import annotations
 

@@ -167,7 +167,7 @@ def _check_notes(*, notes: bool, is_paper: bool) -> None:
 
 
 def _check_node(bloc: Bloc, name: str | None) -> None:
-    """Refuse the id of a content or criterion that the sheet does not have (E515)."""
+    """Refuse the id of a content or criterion that the covenant does not have (E515)."""
     nodes = bloc.covenant.nodes
     if name is not None and name not in nodes and not criteria_of(bloc.covenant, name):
         near = did_you_mean(name, nodes)

@@ -1,4 +1,4 @@
-"""`covenant-rules rules`: which rules a sheet may name, and what each of them takes and does."""
+"""`covenant-rules rules`: which rules a covenant may name, and what each of them takes and does."""
 
 from __future__ import annotations
 

@@ -144,7 +144,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     bloc = ready(loaded, language)
     standings = score(bloc, stage=stage, period=period)
     if write is not None and loaded.places is not None and period is None:
-        # Files tell what results say of the sheet.
+        # Files tell what results say of the covenant.
         warnings = (*bloc.warnings, *check_results(bloc, loaded.places))
         standings = evolve(standings, bloc=evolve(bloc, warnings=warnings))
     seen.check()

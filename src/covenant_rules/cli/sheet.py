@@ -1,4 +1,4 @@
-"""`covenant-rules sheet`: the sheet as a workbook, and back."""
+"""`covenant-rules sheet`: the covenant as a workbook, and back."""
 
 from __future__ import annotations
 

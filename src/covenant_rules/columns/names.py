@@ -1,6 +1,6 @@
 """What the columns of a table are called, and what each name stands for.
 
-A measure has its id (`measure@period` where the sheet has periods). What a report or a registration
+A measure has its id (`measure@period` where the covenant has periods). What a report or a registration
 says beside measures has the same words as there: `points:ID`, `waiver:LINE`, `not_applicable:ID`,
 `invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
 """
@@ -162,10 +162,10 @@ def _refusal(covenant: Covenant, name: str) -> Diagnostic:
 
 
 def vocabulary(covenants: Sequence[Covenant], *, registered: bool) -> Vocabulary:
-    """Return the names that a table may use of some forms of a sheet, their slots filled.
+    """Return the names that a table may use of some forms of a covenant, their slots filled.
 
     Args:
-        sheets: the forms.
+        covenants: the forms.
         registered: whether registrations are given; if not, the table may say what they would.
     """
     known = {word.name: word for covenant in covenants for word in _words(covenant)}
@@ -185,7 +185,7 @@ def has_unlike_targets(words: Mapping[str, Word], own: Sequence[Vocabulary]) -> 
 
 
 def _words(covenant: Covenant) -> Iterator[Word]:
-    """Yield what a table may say of one form of a sheet."""
+    """Yield what a table may say of one form of a covenant."""
     yield Word(Kind.RANKED, Kind.RANKED, SWITCH)
     undecided = {
         name for line in covenant.lines if line.when_invalid is None for name in line.measures

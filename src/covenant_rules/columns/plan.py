@@ -410,15 +410,15 @@ def _fold(
 
 @once_per_value
 def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
-    """Return every result of a sheet, its slots filled.
+    """Return every result of a covenant, its slots filled.
 
-    They are `total` (as the sheet rounds it), `exact` (before rounding), `settled` (the same, for a run that
-    wants it only if it is settled), `bonus` and `penalty` of the sheet; `tie:<n>`, what the n-th tie-breaker
+    They are `total` (as the covenant rounds it), `exact` (before rounding), `settled` (the same, for a run that
+    wants it only if it is settled), `bonus` and `penalty` of the covenant; `tie:<n>`, what the n-th tie-breaker
     compares; `points:<id>`, `bonus:<id>`, `penalty:<id>` of a content or criterion;
     `line:<id>`; `veto:<id>`, 1 where the veto strikes.
 
     Args:
-        covenant: the sheet.
+        covenant: the covenant.
         stated: the contents and criteria whose points are given (symbols `points:<id>`).
     """
     formula = compile_covenant(covenant, stated).formula

@@ -48,7 +48,7 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
         table: for each unit its `GROUP`, whether it is `RANKED`, and exact numbers: `LOW` and `HIGH` for
             the ends between which its total lies, null where one is open, and `TIE` with a number for
             each tie-breaker, null where it is not known.
-        ranking: how the sheet ranks.
+        ranking: how the covenant ranks.
     """
     ranked = table[RANKED].to_numpy()
     places = np.zeros((len(RANKS), len(table)), np.int32)  # 0 is no place

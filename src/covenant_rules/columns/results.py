@@ -1,4 +1,4 @@
-"""Exact results in columns of polars: decimals where the sheet can give nothing else, text elsewhere.
+"""Exact results in columns of polars: decimals where the covenant can give nothing else, text elsewhere.
 
 A result that is always a decimal, whatever the evidence, is a column of decimals with that many places.
 One that may be a fraction is a column of text, each number written as everywhere in this package: `9.5`

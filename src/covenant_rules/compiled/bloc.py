@@ -163,7 +163,7 @@ class Filling(DeferredField):
 
 
 def with_arguments(shared: Filling, arguments: Targets, title: Text | None) -> Filling:
-    """Return one unit's filling, made of a *shared* one and the unit's targets. Its own lines are built on first use."""
+    """Return a unit's filling, made of a *shared* one and its targets. Its own lines are built on first use."""
     filling = Filling((), title, shared.combine, shared.ready)
     object.__setattr__(filling, "_shared", shared)
     object.__setattr__(filling, "arguments", FrozenDict(arguments))
@@ -215,7 +215,7 @@ class Registration(AddedFields):
 
 
 def fill(covenant: Covenant, registration: Registration) -> Covenant:
-    """Return the sheet as one unit signed it: its slots filled with what it registered."""
+    """Return the covenant as one unit signed it: its slots filled with what it registered."""
     if not registration.slots:
         return covenant
     return _filled(covenant, frozenset(registration.slots.items()))
@@ -234,7 +234,7 @@ def shared_covenant(covenant: Covenant, registration: Registration) -> Covenant:
 
 
 def signed_again(earlier: Covenant, digest: str) -> Covenant:
-    """Return a copy of *earlier* with a new *digest*, for another bloc with the same text; both share their formulas."""
+    """Return *earlier* with a new *digest*, for another bloc with the same text; both share their formulas."""
     covenant = evolve(earlier, digest=digest)
     covenant._memo[signed_again] = _first_equal(earlier)  # noqa: SLF001
     return covenant
@@ -267,7 +267,7 @@ def _shared_filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) ->
 
 @once_per_value
 def _filled(covenant: Covenant, slots: frozenset[tuple[str, Filling]]) -> Covenant:
-    """Return the sheet with *slots* filled; units that filled them alike share it, and so its formula."""
+    """Return the covenant with *slots* filled; units that filled them alike share it, and so its formula."""
     fillings = dict(slots)
 
     def filled(criterion: Criterion) -> Criterion:
@@ -303,7 +303,7 @@ def _filled_slot(covenant: Covenant, slot_id: str, filling: Filling) -> Criterio
     )
 
 
-# Facts of a registration that a sheet may use as measures, by the id under which it names them.
+# Facts of a registration that a covenant may use as measures, by the id under which it names them.
 DAYS_LATE = "registration.days_late"
 UNFILLED = "registration.unfilled"
 BELOW_FLOOR = "registration.below_floor"
@@ -384,7 +384,7 @@ def existed(valid: Dates, covenant: Covenant, registration: Registration) -> boo
 
 
 def facts(covenant: Covenant, registration: Registration) -> Mapping[str, Fraction]:
-    """Return a unit's built-in figures, such as its unfilled slots and, if dates are known, the days it registered late."""
+    """Return a unit's built-in figures, such as its unfilled slots and, if known, the days it registered late."""
     slots = [criterion for criterion in covenant.criteria if criterion.slot is not None]
     below = sum(_below_floor(registration, criterion) for criterion in slots)
     found = {
@@ -399,7 +399,7 @@ def facts(covenant: Covenant, registration: Registration) -> Mapping[str, Fracti
 
 
 def _below_floor(registration: Registration, criterion: Criterion) -> int:
-    """Return how many targets of one slot were registered below the floor that the sheet names."""
+    """Return how many targets of one slot were registered below the floor that the covenant names."""
     filling = registration.slots.get(criterion.id)
     if filling is None or criterion.slot is None or not criterion.slot.floors:
         return 0
@@ -458,7 +458,7 @@ class Bloc(AddedFields):
     links: Links = field(factory=Links, kw_only=True)
 
     def __repr__(self) -> str:
-        """Return the sheet, the number of units, and which stages have reports."""
+        """Return the covenant, the number of units, and which stages have reports."""
         units, stages = len(self.registrations), ", ".join(self.stages) or None
         return f"Bloc({self.covenant.id!r}, {self.covenant.edition!r}, {units} units, reports: {stages})"
 

@@ -134,7 +134,7 @@ class Source(AddedFields):
 
 
 def _check_made(name: str, made_of: tuple[object, ...], *now: object) -> None:
-    """Raise SpecError if the fields *now* differ from those that a formula was compiled from, as after `attrs.evolve`."""
+    """Raise SpecError if the fields *now* are not those that a formula was compiled from, as after `evolve`."""
     if made_of and made_of != now:
         raise SpecError(diagnostic("E551", name=name))
 
@@ -146,13 +146,13 @@ class Line(AddedFields):
     Attributes:
         formula: the points of the line; its symbols are measures, targets and bloc aggregates.
         points: the standard points that its rule received.
-        round_to: the step to which its points are rounded, in place of the sheet's rounding of lines.
+        round_to: the step to which its points are rounded, in place of the covenant's rounding of lines.
         at_most: the cap of this line alone.
         only_if: `full`, or the sibling line that must be fully met.
         sources: where the evidence comes from, by parameter of the rule.
-        settings: the numbers that the sheet or the registration fixed, by parameter.
+        settings: the numbers that the covenant or the registration fixed, by parameter.
         bound: all that its rule was bound with, by parameter: numbers, words, tables, its points.
-        made_of: what the formula was made of when the sheet was loaded.
+        made_of: what the formula was made of when the covenant was loaded.
         work: where these amounts are all 0, the line counts no excess over its target.
         is_of_indicator: whether the lines of its criterion were made of an indicator.
     """
@@ -214,7 +214,7 @@ Item = Line | Group
 
 @frozen
 class Computed(AddedFields):
-    """A measure that nobody reports: the sheet computes it from others.
+    """A measure that nobody reports: the covenant computes it from others.
 
     Where a rule does so, its *application* has the evidence and the settings, as the line of a criterion would.
     """

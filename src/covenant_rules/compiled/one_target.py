@@ -28,7 +28,7 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
 
 
 def by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value]:
-    """Return the *given* settings by (line, setting); one that is given for a criterion goes to each line that shares it."""
+    """Return the *given* settings by (line, setting); that of a criterion goes to each line that shares it."""
     values = {}
     for key, names in setting_names(covenant).items() if given else ():
         name = next((name for name in names if name in given), None)
@@ -38,7 +38,7 @@ def by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value
 
 
 def _other_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
-    """Return the other ids under which this *setting* may be given: the criterion's, and those of lines that share it."""
+    """Return the other ids under which *setting* may be given: the criterion's, and those of lines sharing it."""
     having = [other for other in criterion.lines if setting in other.bound]
     registered = [other for other in having if setting not in other.settings]
     alike = [

@@ -51,14 +51,14 @@ class Use:
 
 @frozen(eq=False)
 class Target:
-    """A target: the *setting* of a *line* with which a figure is compared, fixed by the covenant or registered by a unit."""
+    """A target: the *setting* of a *line* with which a figure is compared, whether fixed or registered."""
 
     line: Line
     setting: str
     use: Use
 
     def value(self, registered: Mapping[tuple[str, str], Fraction]) -> Fraction | None:
-        """Return the target of a unit with these *registered* numbers; None if it has none, or the target is a figure."""
+        """Return the target of a unit with these *registered* numbers; None if it is missing, or is a figure."""
         return setting_value(self.line, self.setting, registered)
 
     @property

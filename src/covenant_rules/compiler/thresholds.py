@@ -16,7 +16,7 @@ from covenant_rules.text.language import Text
 
 MOST_RELATED = 5
 FAR = 12  # times: what is this far below all others is nearer to them as a fraction
-MOSTLY = Fraction(7, 10)  # a sheet hardly asks for so much of one per cent, and no more
+MOSTLY = Fraction(7, 10)  # a covenant hardly asks for so much of one per cent, and no more
 WHOLE = Fraction(100)
 
 Share = tuple[Fraction, str, Span]  # a per cent, whose it is, and where it stands

@@ -199,7 +199,7 @@ def _compile_definition(
 def read_covenant(
     document: Document, registry: Registry, problems: Problems
 ) -> tuple[Covenant, LineScope] | None:
-    """Return the sheet that *document* writes, with the names that it declares; None where its shape is wrong."""
+    """Return the covenant that *document* writes, with the names that it declares; None where its shape is wrong."""
     shape = structure(document, shapes.Covenant, problems)
     if shape is None:
         return None
@@ -221,7 +221,7 @@ def _registrations(
     found: list[Diagnostic],
     texts: dict[str, str],
 ) -> tuple[tuple[Registration, ...], Document | None]:
-    """Return the registrations in a file and its document; without a sheet only the shape is looked at."""
+    """Return the registrations in a file and its document; without a covenant only the shape is looked at."""
     document = read_document(REGISTRATIONS, path, found, texts)
     if document is None:
         return (), None
@@ -262,6 +262,6 @@ def _with_later_measures(covenant: Covenant, scope: LineScope, digest: str) -> C
 
 
 def _digest(*texts: str) -> str:
-    """Return the hash of a sheet and of its registrations."""
+    """Return the hash of a covenant and of its registrations."""
     joined = "\0".join(texts)
     return f"sha256:{sha256(joined.encode()).hexdigest()}"

@@ -292,7 +292,7 @@ def _rules(registry: Registry, language: Language) -> dict[str, Schema]:
     own: Schema = {"type": "string", "pattern": f"^({editions})@[0-9]+$"}
     return {
         "rule": {"anyOf": [*known, *former, own]},
-        "measure_id": {"anyOf": [*measures, SCALAR]},  # a sheet may declare its own
+        "measure_id": {"anyOf": [*measures, SCALAR]},  # a covenant may declare its own
         "source": _SOURCE,
         "tie_breaker": _TIE_BREAKER,
         **{f"with.{rule.id}": settings_object(rule, language) for rule in rules},

@@ -55,7 +55,7 @@ class Files:
         registrations: Path | Given | None = None,
         reports: Path | Given | None = None,
     ) -> Files:
-        """Return the files of the folder *path*, or beside the sheet *path*; others may be named."""
+        """Return the files of the folder *path*, or beside the covenant *path*; others may be named."""
         if isinstance(path, Given):
             return cls(path, registrations, reports)
         folder = path if path.is_dir() else path.parent

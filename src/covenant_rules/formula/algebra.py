@@ -35,7 +35,7 @@ Number = Fraction
 
 
 class TableSetting:
-    """Stands for a table that a sheet will give, while a rule is read."""
+    """Stands for a table that a covenant will give, while a rule is read."""
 
     def __init__(self, name: str) -> None:
         self.name = name

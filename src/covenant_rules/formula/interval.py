@@ -1,7 +1,7 @@
 """Closed intervals of exact numbers, open-ended where an end is None.
 
 The range fold computes with them: proofs of limits, scores while evidence is missing,
-and the reach of a whole sheet are the same arithmetic.
+and the reach of a whole covenant are the same arithmetic.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """The range fold: ranges of the symbols give the range of a formula.
 
 With the quantities as ranges it proves limits and total division; with the reports known so far it
-gives the score while evidence is missing; over a whole sheet it gives the reachable maximum.
+gives the score while evidence is missing; over a whole covenant it gives the reachable maximum.
 """
 
 from __future__ import annotations

@@ -117,7 +117,7 @@ class ParameterKind(StrEnum):
     """What a parameter of a rule takes."""
 
     EVIDENCE = "evidence"
-    EVERY_EVIDENCE = "every_evidence"  # *counters: as many as the sheet names
+    EVERY_EVIDENCE = "every_evidence"  # *counters: as many as the covenant names
     NUMBER = "number"
     TABLE = "table"
     CHOICE = "choice"
@@ -134,7 +134,7 @@ class Parameter:
         within: the settings that limit the evidence.
         table: the shape of a table setting.
         choices: the words of a choice setting.
-        default: the choice where the sheet names none; None where it must.
+        default: the choice where the covenant names none; None where it must.
     """
 
     name: str
@@ -419,7 +419,7 @@ def number_of_result(value: object, quantity: Quantity | None) -> object:
 
 
 def _without_tables(formula: Node) -> Node:
-    """Return *formula* with the name of a sheet's table in place of what is asked of it."""
+    """Return *formula* with the name of a covenant's table in place of what is asked of it."""
 
     def change(node: Node) -> Node:
         if isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str):
@@ -534,7 +534,7 @@ def _parameter(parameter: inspect.Parameter, hints: Mapping[str, Any], place: Sp
         return Parameter(parameter.name, ParameterKind.CHOICE, choices=words, default=default)
     if (
         parameter.default is not inspect.Parameter.empty
-    ):  # only a word may have one: a sheet says numbers
+    ):  # only a word may have one: a covenant says numbers
         raise RuleError(diagnostic("P132", place, parameter=parameter.name))
     found = _marks(annotation)
     if "table" in found and kind is ParameterKind.NUMBER:

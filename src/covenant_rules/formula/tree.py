@@ -371,7 +371,7 @@ def constant(value: int | Fraction) -> Constant:
 
 
 def amount(value: int | Fraction | Node) -> Node:
-    """Return a number of a sheet as a node; where a scenario varies the number it is one already."""
+    """Return a number of a covenant as a node; where a scenario varies the number it is one already."""
     return constant(value) if isinstance(value, int | Fraction) else value
 
 

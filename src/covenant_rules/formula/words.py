@@ -72,7 +72,7 @@ def steps_of(root: Node, values: Mapping[str, Fraction], language: Language) -> 
         elif isinstance(last.node, Apply) and not _changes_nothing(last):
             steps.append(Working(_worked(last, language), last.value))
     if last is not None and (not steps or steps[-1].value != last.value):
-        # Nothing was computed: the result is a number of the sheet, or one that was looked up.
+        # Nothing was computed: the result is a number of the covenant, or one that was looked up.
         steps.append(Working(last.said(language), last.value, given=True))
     return tuple(steps)
 

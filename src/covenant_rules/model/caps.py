@@ -71,7 +71,7 @@ class Limits:
 
     *bonus* and *penalty* limit the sums of bonuses and penalties, *net_low* and *net_high* their
     difference, *floor* and *ceiling* the points of the node. A name with an underscore is written as
-    two keys in a sheet: `net: {low: …}`.
+    two keys in a covenant: `net: {low: …}`.
     """
 
     bonus: Fraction | None = None
@@ -103,7 +103,7 @@ class Cap:
         apply: the numbers of a node after the cap; what it takes comes off the part that caused it.
         limited: the number that it limits.
         lowest: whether it is a least value, not a greatest.
-        allowed: the values that a sheet may give it.
+        allowed: the values that a covenant may give it.
         promised: whether units read it as what they may earn, so that one out of reach misleads.
         sides: the rounded sides of a node after the cap, where it changes them.
     """
@@ -220,7 +220,7 @@ def limit_steps(parts: Parts, limits: Limits) -> Iterator[tuple[str, Parts]]:
         yield name, parts
 
 
-# What may decide between equal totals, of the sheet or of one of its nodes; more of it is better. So may a
+# What may decide between equal totals, of the covenant or of one of its nodes; more of it is better. So may a
 # measure, whose `OF_MEASURES` is better.
 OF_MEASURES = ("highest", "lowest")
 TIE_BREAKERS: Mapping[str, Callable[[Parts], Node]] = FrozenDict(

@@ -70,7 +70,7 @@ class Marked:
 
 @frozen
 class Held(AddedFields):
-    """A condition that a unit or person had an award in *every* one of the last *years*, or at least so many *times*."""
+    """A condition that somebody had an award in *every* one of the last *years*, or at least so many *times*."""
 
     award: str
     years: int

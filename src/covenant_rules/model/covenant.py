@@ -67,7 +67,7 @@ if TYPE_CHECKING:
 else:
     Free = NewType("Free", object)  # the same under a name that cattrs can see
 
-# Types with a mark: an editor is told what it means, and a sheet is held to it when it is resolved.
+# Types with a mark: an editor is told what it means, and a covenant is held to it when it is resolved.
 T = TypeVar("T")
 Some = Annotated[Items[T], "not empty"]
 Amount = Annotated[Fraction, "not below zero"]

@@ -57,7 +57,7 @@ class NotApplicable(StrEnum):
     ZERO = "zero"  # nothing is given
     DROP = "drop"  # removed, and the maximum shrinks
     RESCALE = "rescale"  # removed, and its siblings are scaled up to the standard of their parent
-    RESCALE_SHEET = "rescale_sheet"  # removed, and the whole sheet is scaled up
+    RESCALE_SHEET = "rescale_sheet"  # removed, and the whole covenant is scaled up
 
 
 def to_not_applicable(

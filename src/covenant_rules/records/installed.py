@@ -73,7 +73,7 @@ def missing_rules(
     """Yield what is missing for a *record* that holds no formulas; gather the rules that are there in *rules*."""
     plugins: Mapping[str, str] = record.parts["plugins"]
     named: Mapping[str, str] = record.parts["rules"]
-    # A package that is only named is not loaded: the sheet asks for what it needs.
+    # A package that is only named is not loaded: the covenant asks for what it needs.
     missing = {name.partition(".")[0] for name in named}
     missing = {sector for sector in missing if registry.sector(sector) is None}
     for sector in sorted(missing):

@@ -1,6 +1,6 @@
 """Decision records: canonical JSON, a hash for every part, a chain from one record to the next.
 
-Pure: nothing here knows of sheets or rules; `replay` makes records and recomputes them. A file that
+Pure: nothing here knows of covenants or rules; `replay` makes records and recomputes them. A file that
 was written by somebody else is bounded in size and depth, and says what is wrong with it.
 """
 

@@ -1,6 +1,6 @@
-"""The `core` sector: the rules with which most sheets are written, without any Python.
+"""The `core` sector: the rules with which most covenants are written, without any Python.
 
-Each names the rule form (R1 to R33) that it serves; a sheet gives the settings under `with:` and
+Each names the rule form (R1 to R33) that it serves; a covenant gives the settings under `with:` and
 the evidence under `from:`.
 """
 
@@ -42,7 +42,7 @@ Level = Annotated[Number, Quantity("level", low=0)]
 Value = Annotated[Number, Quantity("points", low=0, decimals=None)]
 AnyPoints = Annotated[Number, Quantity("points", decimals=None)]
 Share = Annotated[Number, Quantity("percent", low=0, high=100, decimals=None)]
-# The least that a divisor may be: a sheet that divides by less is refused, never guessed at.
+# The least that a divisor may be: a covenant that divides by less is refused, never guessed at.
 LEAST = Quantity("any", low="0.000001", decimals=None)
 Divisor = Annotated[Number, LEAST]
 LikeActual = Annotated[Number, Like("actual")]

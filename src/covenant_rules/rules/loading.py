@@ -62,7 +62,7 @@ class Plugin(AddedFields):
     """A plugin that supplies one sector.
 
     Its package is imported, and its rules are read and proved, when the outcome is first asked for: a
-    sheet pays only for the sectors that it names. What a *quiet* plugin prints goes to stderr.
+    covenant pays only for the sectors that it names. What a *quiet* plugin prints goes to stderr.
     """
 
     sector: str

@@ -290,7 +290,7 @@ def shared_name(ready: Ready, setting: str) -> str:
 
 
 def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = None) -> bool:
-    """Say whether *ready* must be scored from its indicator, since its own lines cannot take these settings or *points*."""
+    """Say whether *ready* is scored from its indicator, as its own lines cannot take these settings or *points*."""
     indicator = indicator_of(ready)
     if indicator is None:
         return False

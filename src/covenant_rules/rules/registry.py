@@ -177,7 +177,7 @@ class Registry:
         raise UnknownRuleError(diagnostic("E370", kind=what, name=name, suggestion=near))
 
     def __getitem__(self, name: str) -> Rule:
-        """Return the rule that a sheet calls *name*: `sector.rule`, or `sector.rule@edition`.
+        """Return the rule that a covenant calls *name*: `sector.rule`, or `sector.rule@edition`.
 
         An id under which a rule was known formerly finds it too.
 

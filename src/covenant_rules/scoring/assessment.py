@@ -74,7 +74,7 @@ class Assessment:
 
 
 def assess(card: Scorecard, evidence: UnitEvidence, part: str) -> Assessment | None:
-    """Return a unit's points and standard points in a content, criterion or the total; None if an exemption removed it."""
+    """Return a unit's points and standard points in a content, criterion or the total; None if it was removed."""
     standard = standards_of(evidence)[part]
     if not standard.portion:
         return None
@@ -110,7 +110,7 @@ def _standards_by_participation(_covenant: Covenant) -> dict[Participation, Mapp
 
 @once_per_value
 def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, list[str], Formulas]:
-    """Return the `Standards`, the ids of all parts, and three formulas for each: `declared`, `portion` and `applies`."""
+    """Return the `Standards`, the ids of all parts, and the formulas `declared`, `portion` and `applies` of each."""
     standards = compile_covenant(covenant, stated).formula.standards
     parts = [TOTAL, *standards.parents]
     roots = []

@@ -129,7 +129,7 @@ class Formulas:
     def compute(
         self, evidence: UnitEvidence, *, without_figures: bool = False
     ) -> tuple[list[Pair | None], dict[str, Interval]]:
-        """Evaluate every node for one unit, as None where a figure is missing; also return known ranges of missing values."""
+        """Return one unit's value of every node, None where a figure is missing, and known ranges of those."""
         numbers = list(self._start(evidence))
         figures = {} if without_figures else evidence.figures
         has_gaps = False

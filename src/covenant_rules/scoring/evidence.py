@@ -222,7 +222,7 @@ class UnitEvidence:
         )
 
     def treatments(self, line: Line, period: str | None) -> set[Unknown]:
-        """Return the `when_missing` and `when_invalid` choices that take effect for *line* in *period*; empty if none does."""
+        """Return the choices of `when_missing` and `when_invalid` that take effect for *line* in *period*."""
         treatments = set()
         for measure in line.measures:
             name = at_period(measure, period)
@@ -387,7 +387,7 @@ MERGES, AGGREGATES = tuple(_MERGE), tuple(_AGGREGATE)
 
 
 def aggregate_with(aggregate: str, own: Interval, others: Iterable[Interval]) -> Interval:
-    """Return an aggregate of the bloc, such as the mean or a unit's rank, from its *own* value and those of the *others*."""
+    """Return an aggregate of the bloc, such as the mean or a rank, from a unit's *own* value and the *others*."""
     of_all = _AGGREGATE[aggregate]([own, *others])
     return of_all if isinstance(of_all, Interval) else of_all(own)
 

@@ -210,7 +210,7 @@ class Participation:
 
     @cached_property
     def overridden(self) -> Mapping[str, list[str | None]]:
-        """By criterion, the periods in which its content is exempt or has stated points, if that is only part of the year."""
+        """By criterion, the periods in which its content is exempt or has stated points, unless that is all year."""
         if undone("criteria-follow-their-content"):
             return {}
         given = self.exempt | self.stated

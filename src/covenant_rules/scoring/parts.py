@@ -32,7 +32,7 @@ def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Pa
 
 
 NOTHING = Parts(ZERO)
-# Whose standard points stay in the sheet when a node does not apply.
+# Whose standard points stay in the covenant when a node does not apply.
 STAYS = (None, NotApplicable.FULL, NotApplicable.ZERO)
 
 
@@ -43,7 +43,7 @@ def chosen(condition: Node, then: Parts, otherwise: Parts) -> Parts:
 
 @frozen
 class Child:
-    """A criterion or content with what is needed to combine it with its siblings; *treatment* is its `not_applicable`."""
+    """A criterion or content, ready to be combined with its siblings; *treatment* is its `not_applicable`."""
 
     parts: Parts
     standard: Fraction

@@ -26,7 +26,7 @@ class Status(StrEnum):
 
     FINAL = "final"
     PENDING = "pending"  # evidence is missing: the result is an interval
-    NOT_CLASSIFIED = "not_classified"  # the sheet says so of a unit without certain evidence
+    NOT_CLASSIFIED = "not_classified"  # the covenant says so of a unit without certain evidence
     EXCLUDED = "excluded"  # scored, but not ranked with the others
 
 

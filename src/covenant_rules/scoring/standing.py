@@ -66,7 +66,7 @@ class Position:
 
 @frozen
 class Receipt(DeferredField):
-    """What a result was computed from: engine, sheet, reports, and the fingerprint of every rule."""
+    """What a result was computed from: engine, covenant, reports, and the fingerprint of every rule."""
 
     engine: str
     covenant: str

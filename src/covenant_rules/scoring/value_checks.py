@@ -63,7 +63,7 @@ class _NamedChecks:
 
 @once_per_value
 def checks_of(covenant: Covenant) -> tuple[Sequence[ValueCheck], Formulas]:
-    """Return the checks of computed figures, steps and marks in every period, and the formulas of the checked values."""
+    """Return the checks of computed figures, steps and marks in every period, and the formulas of their values."""
     periods = covenant.period_ids
     sources: dict[Source, _NamedChecks] = {}
     for criterion in covenant.criteria:

@@ -69,13 +69,13 @@ class Whole:
     """The formula of a covenant, with its inner nodes by the id of what they stand for.
 
     Attributes:
-        total: the points of the sheet, rounded as it says.
+        total: the points of the covenant, rounded as it says.
         nodes: for each content and criterion its parts.
-        sheet: the parts of the whole sheet, before rounding at the total.
+        overall: the parts of the whole covenant, before rounding at the total.
         lines: the points of each line, after its own cap.
         vetoes: for each veto line, a number that is above zero where it strikes.
-        ties: what decides between equal totals, in the order of the sheet; more is better.
-        steps: for each line, content and criterion, and under `SHEET` for the sheet, how its points
+        ties: what decides between equal totals, in the order of the covenant; more is better.
+        steps: for each line, content and criterion, and under `OVERALL` for the covenant, how its points
             came about: a running value after every step. Differences of neighbours are what a
             ledger enters, so a ledger sums by construction.
         periods: the formula of each period; under None where the year is scored as one.
@@ -95,7 +95,7 @@ class Whole:
 
 @frozen
 class Step:
-    """The formula of some points after one step, such as a cap or rounding; *limited* is the amount that a cap limits."""
+    """The formula of some points after one step, such as a cap or rounding; *limited* is what a cap limits."""
 
     kind: str
     points: Node
@@ -290,7 +290,7 @@ class _Builder:
         return parts
 
     def overall(self, covenant: Covenant) -> Parts:
-        """Return the parts of the whole sheet."""
+        """Return the parts of the whole covenant."""
         children = [
             Child(self.content(c), c.points, c.weight, c.not_applicable) for c in covenant.contents
         ]
@@ -304,7 +304,7 @@ class _Builder:
         return self._limited(OVERALL, parts, covenant.limits)
 
     def _overall_factor(self, covenant: Covenant, contents: Sequence[Child]) -> Node:
-        """Return by how much the sheet is scaled up for the contents and criteria removed from it."""
+        """Return by how much the covenant is scaled up for the contents and criteria removed from it."""
         scales = (NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET)
         gone = [Gone(c.standard, c.gone, c.treatment in scales) for c in contents if c.leaves]
         for content, around in zip(covenant.contents, contents, strict=True):
@@ -472,7 +472,7 @@ class _Builder:
         return self.lines[item.id]
 
     def _gated(self, line: Line, met: Node, criterion: Criterion) -> Node:
-        """Return the points of a bonus, penalty or veto, or 0 if its `only_if` fails; `only_if: full` tests the points *met*."""
+        """Return the points of a bonus, penalty or veto, or 0 if its `only_if` fails; `full` tests *met*."""
         value = tree.when(self._gate(line, met, criterion), self._line(line), ZERO)
         if line.only_if is not None:
             self._note(("line", line.id), "gate", value)

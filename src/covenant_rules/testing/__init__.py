@@ -1,4 +1,4 @@
-"""What tests of sheets, rules and plugins stand on; the only package that needs Hypothesis."""
+"""What tests of covenants, rules and plugins stand on; the only package that needs Hypothesis."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Cases: worked examples of rules in YAML, read by the loader of sheets and run by pytest.
+"""Cases: worked examples of rules in YAML, read by the loader of covenants and run by pytest.
 
 docs/plugins.md shows a file of cases.
 

@@ -179,7 +179,7 @@ def _setting(tape: Tape, name: str, quantity: Quantity) -> Fraction:
 
 
 def quantity_of(rule: Rule, name: str) -> Quantity:
-    """Return the values of evidence, or of a setting, as a sheet has them: named levels, days of some year."""
+    """Return the values of evidence, or of a setting, as a covenant has them: named levels, days of some year."""
     known = {parameter.name: parameter for parameter in rule.parameters}
     parameter = known.get(name, rule.evidence[0]) if rule.evidence else known[name]
     quantity = parameter.quantity

@@ -44,7 +44,7 @@ def disagreements(call: Call) -> Iterator[str]:
 
 
 def _written(call: Call) -> Settings | None:
-    """Return the settings as a sheet writes them; None where one has no such form."""
+    """Return the settings as a covenant writes them; None where one has no such form."""
     found = {p.name: _setting(call, p) for p in call.rule.settings}
     return None if None in found.values() else found
 
@@ -86,7 +86,7 @@ def _table(table: Table, shape: Shape, columns: Sequence[Quantity]) -> object:
 def _near_misses(call: Call, written: Mapping[str, Any]) -> Iterator[Settings]:
     levels = {p.name for p in call.rule.settings if not p.quantity.names} & {
         name for name in written if quantity_of(call.rule, name).names
-    }  # which the sheet names, so that no schema knows them
+    }  # which the covenant names, so that no schema knows them
     yield dict(written) | {"no_such_setting": 1}
     for name, value in written.items():
         yield {other: kept for other, kept in written.items() if other != name}

@@ -88,7 +88,7 @@ class Product:
 
 @frozen
 class Points:
-    """Points that were given, against what the sheet lets be reached.
+    """Points that were given, against what the covenant lets be reached.
 
     Attributes:
         unit: whose points; without it, those that any unit could reach.

@@ -1,4 +1,4 @@
-"""The audit: printed figures held against arithmetic, and against what the sheet lets be reached."""
+"""The audit: printed figures held against arithmetic, and against what the covenant lets be reached."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def counts(judged: Iterable[Judged]) -> Mapping[Verdict, int]:
 
 
 def audit(figures: Iterable[Figure], reach: Reach | None = None) -> tuple[Judged, ...]:
-    """Return every figure with its verdict; *reach* is what the sheet allows, where one is named."""
+    """Return every figure with its verdict; *reach* is what the covenant allows, where one is named."""
     return tuple(Judged(one, judge(one.statement, reach or Reach())) for one in figures)
 
 

@@ -1,4 +1,4 @@
-"""What a sheet lets units reach, by the range fold, and printed points held against it."""
+"""What a covenant lets units reach, by the range fold, and printed points held against it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _NO_COVENANT = Text(
 
 @frozen
 class Reach:
-    """What a sheet allows: `units` with what was reported, `blank` with nothing reported.
+    """What a covenant allows: `units` with what was reported, `blank` with nothing reported.
 
     Both are by content or criterion; the total stands under the empty name.
     """
@@ -44,7 +44,7 @@ class Reach:
 
     @classmethod
     def of(cls, bloc: Bloc, stage: str) -> Reach:
-        """Return what the sheet of *bloc* allows at *stage*, by the range fold."""
+        """Return what the covenant of *bloc* allows at *stage*, by the range fold."""
         reported = _ranges(bloc, stage)
         blank = _ranges(evolve(bloc, reports=()), stage)
         nodes = {node for ranges in blank.values() for node in ranges}

@@ -118,7 +118,7 @@ class Audited:
 
 
 def audit_files(path: Path) -> Iterator[Path]:
-    """Yield every `audit.yaml` under *path*: the file itself, that beside a sheet, or of folders inside."""
+    """Yield every `audit.yaml` under *path*: the file itself, that beside a covenant, or of folders inside."""
     if not path.is_dir():
         yield path if path.name != COVENANT else path.parent / AUDIT
         return

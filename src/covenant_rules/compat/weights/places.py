@@ -3,7 +3,7 @@
 **Method.** Within the limits each total is a linear function of the weights (`linear` proves it: no cap
 bends there), or a linear function over a sum of weights that is the same for all units. So unit v is ahead
 of unit u exactly where a linear function D_v of the weights is above zero. The weights form a
-polytope W (a box, cut by one equation where the maximum of the sheet is to stay). To let as few units as
+polytope W (a box, cut by one equation where the maximum of the covenant is to stay). To let as few units as
 possible be ahead of u is to satisfy as many of the conditions D_v <= 0 as possible together. Suppose the best
 weights satisfy those of the set S. The points of W that satisfy S form a polytope too; it is not empty, so
 it has a vertex, and there no unit of S is ahead either. So it is enough to ask, set by set, whether a
@@ -51,7 +51,7 @@ class WeightLimits:
 
     Attributes:
         limits: by content or criterion, the least and the greatest factor on its points (its weight,
-            where its parent takes a mean); 1 is the sheet as it stands.
+            where its parent takes a mean); 1 is the covenant as it stands.
         same_maximum: whether the factors must leave the sum of the standard points as it is.
     """
 
@@ -92,7 +92,7 @@ def reachable_places(
     """Return for every ranked unit the best and the worst place that weights within *limits* give it.
 
     Raises:
-        SpecError: limits that are none, nodes that the sheet does not have or that stand in one
+        SpecError: limits that are none, nodes that the covenant does not have or that stand in one
             another, no weights that keep the maximum, or units whose evidence is not complete.
         ReportError: the stage has no reports, or is not clear.
     """

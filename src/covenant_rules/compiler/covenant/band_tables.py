@@ -1,4 +1,4 @@
-"""`table:`, `levels:` and `rows:`: tables as sheets write them, proved to cover their columns."""
+"""`table:`, `levels:` and `rows:`: tables as covenants write them, proved to cover their columns."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`covenant.yaml`: the shape of a sheet becomes a `Covenant`, or every reason why it cannot."""
+"""`covenant.yaml`: the shape of a covenant becomes a `Covenant`, or every reason why it cannot."""
 
 from __future__ import annotations
 
@@ -363,6 +363,6 @@ def _tie_breaker(
             if what in TIE_BREAKERS and name in nodes:
                 return TieBreaker(what, name)
     elif not isinstance(given, list) and given.text in TIE_BREAKERS and given.text != "points":
-        return TieBreaker(given.text)  # the points of the whole sheet are what is equal
+        return TieBreaker(given.text)  # the points of the whole covenant are what is equal
     scope.problems.add("E254", path)
     return None

@@ -73,7 +73,7 @@ class LineScope:
 
     Attributes:
         measures: declared measures by id.
-        computed: those that the sheet computes from them.
+        computed: those that the covenant computes from them.
         ratios: the ratios read so far.
         jurors: those that are marks of jurors, with the unit that gives each.
         criteria: the criteria read so far, as they are written.

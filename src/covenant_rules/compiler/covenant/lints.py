@@ -1,6 +1,6 @@
-"""Lints: what a sheet that loads cannot mean, each with a code, a proof or a witness, and a remedy.
+"""Lints: what a covenant that loads cannot mean, each with a code, a proof or a witness, and a remedy.
 
-They read what the sheet says, which points its formula can reach, and what its results say of it.
+They read what the covenant says, which points its formula can reach, and what its results say of it.
 """
 
 from __future__ import annotations
@@ -89,7 +89,7 @@ def check_measures(covenant: Covenant, used: set[str], problems: Problems) -> No
             problems.add("W301", ("measures", name), key=True, measure=name)
 
 
-# What a sheet should say of itself
+# What a covenant should say of itself
 
 
 def sourceless(covenant: Covenant, problems: Problems) -> None:
@@ -135,7 +135,7 @@ def mixed_percent(covenant: Covenant, problems: Problems) -> None:
 def judged(covenant: Covenant, problems: Problems) -> None:
     """Tell for each content how much of it is judged rather than measured, when over half is.
 
-    A sheet of one content has nothing to compare it with, and a content of one criterion no share.
+    A covenant of one content has nothing to compare it with, and a content of one criterion no share.
     Nor is it news where people enter all standard points.
     """
     if {line.rule.id for line in covenant.lines if line.effect is Effect.AWARD} == {"core.graded"}:
@@ -338,8 +338,8 @@ USUAL = {Role.APPLIES: 1, Role.IN_FORCE: 1, Role.WAIVED: 0, Role.ABSENT: 0}
 
 
 def lint_points(covenant: Covenant, problems: Problems) -> None:
-    """Add what is odd about the points that a sheet without error can give."""
-    # Periods, which repeat a sheet, and rounding of sums would only blur ranges.
+    """Add what is odd about the points that a covenant without error can give."""
+    # Periods, which repeat a covenant, and rounding of sums would only blur ranges.
     at = covenant.rounding.at if covenant.rounding.at is Stage.LINE else Stage.TOTAL
     covenant = evolve(covenant, periods=(), rounding=evolve(covenant.rounding, at=at))
     known = {switch(Role.APPLIES, node).name: Interval.of(1, 1) for node in covenant.nodes}

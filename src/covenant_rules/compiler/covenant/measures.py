@@ -1,4 +1,4 @@
-"""Evidence as a sheet writes it: the measures that units report (`measures:`), and where lines take them (`from:`).
+"""Evidence as a covenant writes it: the measures that units report (`measures:`), and where lines take them (`from:`).
 
 A source is a measure, or is computed from measures: a weighted sum (R11, R26), a ratio in per cent,
 a mean, or an aggregate over all units of the bloc. Rules stay row-wise and pure.

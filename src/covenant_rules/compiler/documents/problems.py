@@ -52,7 +52,7 @@ _ABOUT_PARAMETERS = ("E241", "E242", "E245", "E246")
 
 @frozen
 class Places:
-    """Where each value and each key of a file stands; of a sheet also its nodes, and its lines and groups, by id.
+    """Where each value and each key of a file stands; of a covenant also its nodes, and its lines and groups, by id.
 
     What never was a file has no lines that its reader knows: *in_paths* says to tell the path to a value instead. A
     workbook has *cells*, and *heads* above them where a file has keys. What a sector's ready definition adds is
@@ -290,7 +290,7 @@ class Problems:
 
 
 LARGEST = 1_000_000_000  # bytes that some reader takes
-LARGEST_FILE = 2_000_000  # of a sheet
+LARGEST_FILE = 2_000_000  # of a covenant
 LARGEST_REGISTRATIONS = 40_000_000  # 3,321 units with 100 targets take 15 MB
 
 

@@ -2,7 +2,7 @@
 
 The file is read event by event, never loaded: scalars keep their raw text, so a number is exact
 and an id such as `1.10` stays what it is; nothing is constructed, aliased, merged or tagged. A
-scalar becomes a number, a date or a word only where the shape of the sheet says so.
+scalar becomes a number, a date or a word only where the shape of the covenant says so.
 """
 
 from __future__ import annotations

@@ -376,7 +376,7 @@ class _Checks:
 
     @property
     def struck(self) -> Mapping[str, None]:
-        """The vetoes of the sheet, and of what fills its slots."""
+        """The vetoes of the covenant, and of what fills its slots."""
         units = self.bloc.registrations
         slots = dict.fromkeys(one.shared for unit in units for one in unit.slots.values())
         lines = [*self.bloc.covenant.lines, *(line for filling in slots for line in filling.lines)]
@@ -689,7 +689,7 @@ def _check_fractions(policy: Policy, problems: Problems) -> None:
 
 
 def lint_limits(bloc: Bloc, problems: Problems) -> None:
-    """Warn of limits of points that the sheet gives to nobody: a class or an award nobody can get."""
+    """Warn of limits of points that the covenant gives to nobody: a class or an award nobody can get."""
     policy = bloc.awards
     if policy is None or not bloc.registrations:
         return

@@ -159,7 +159,7 @@ def _values(
 
 
 def _is_struck(atom: Atom) -> bool:
-    """Say whether a condition is that a veto of the sheet strikes, as it does none of the units tried."""
+    """Say whether a condition is that a veto of the covenant strikes, as it does none of the units tried."""
     return isinstance(atom, Marked) and atom.what == "struck"
 
 

@@ -1,4 +1,4 @@
-"""The rows of a form: everything that the sheet asks of a unit, each with the id that a report gives it.
+"""The rows of a form: everything that the covenant asks of a unit, each with the id that a report gives it.
 
 Writing and reading share them. A row is known by its unit and its key, which is what a report has in its
 column `measure`; the key of a row that only says something begins with `#`.
@@ -103,7 +103,7 @@ class Row:
         kind: what it asks for, such as `measure`, or that it is the heading of a `content` or `criterion`.
         texts: what is printed on it, in the order of the columns.
         quantity: which values it takes; None where any text is taken, or one word is chosen.
-        extra: whether the sheet does not ask for it, but a report already has it.
+        extra: whether the covenant does not ask for it, but a report already has it.
         shared: whether it counts together with others, so that its criterion says what they are worth.
     """
 
@@ -222,7 +222,7 @@ def pages(
     """Return the pages of a form for *units*: one for each content, and one for the seldom cases.
 
     Args:
-        bloc: the sheet with its registrations.
+        bloc: the covenant with its registrations.
         units: registered units, or units that were merged into one of them.
         language: in which the rows speak.
         more: by unit, further keys that have to find a row, such as those that a report already has.

@@ -183,7 +183,7 @@ def check_self_scores(bloc: Bloc, locate: Callable[[str, str, str], Span]) -> It
 
 
 def _agree(own: Fraction, found: Interval, rounding: Rounding) -> bool:
-    """Say whether a self-score is among the points that the evidence gives, or these as the sheet rounds."""
+    """Say whether a self-score is among the points that the evidence gives, or these as the covenant rounds."""
     low, high = (
         None if end is None else round_exact(end, rounding.decimals, rounding.mode)
         for end in (found.low, found.high)

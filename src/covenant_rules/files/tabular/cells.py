@@ -19,7 +19,7 @@ STATED, WAIVER, NOT_APPLICABLE, INVALID = "points", "waiver", "not_applicable", 
 SELF_SCORE = (
     "self_score"  # the points that a unit gives itself: held against its evidence, never counted
 )
-AGREED = "agreed"  # points that a meeting agreed on, whatever the sheet gives
+AGREED = "agreed"  # points that a meeting agreed on, whatever the covenant gives
 MARKS = (STATED, AGREED, WAIVER, NOT_APPLICABLE, INVALID, SELF_SCORE)
 LONG = (UNIT, MEASURE, VALUE)
 OPTIONAL = (STAGE, NOTE, BLOC)

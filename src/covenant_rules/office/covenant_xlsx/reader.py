@@ -185,13 +185,13 @@ def _heads(part: str) -> Mapping[str, Text]:
 def read_bloc_workbook(
     data: bytes, shown: str, warnings: list[Diagnostic]
 ) -> Mapping[str, Document]:
-    """Return the sheet, the units and the awards of a workbook, by the names of the files that say the same.
+    """Return the covenant, the units and the awards of a workbook, by the names of the files that say the same.
 
     The text of that YAML goes with each; its places are the cells. Units and awards that nobody wrote are left out.
 
     Raises:
         SpecError: a cell cannot be taken, or a row stands where it belongs to nothing.
-        ReportError: it is no workbook, or holds no sheet.
+        ReportError: it is no workbook, or holds no covenant.
     """
     return _read(data, shown, warnings).documents(shown)
 
@@ -458,7 +458,7 @@ class _Reader:
                 groups_of(policy).setdefault(keys[0], [])
 
     def read(self, grid: Grid) -> Iterator[str]:
-        """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the sheet."""
+        """Read a worksheet; yield the key that tells what it holds, nothing for one that is no part of the covenant."""
         readers: dict[str, Callable[[Iterator[_Row]], None]] = {
             KIND: self._criteria, UNIT: self._measures, MERGED: self._units, SORT: self._policy, KEY: self._head,
             ROW_KIND: self._links, slots.BELOW: self.slot_rules.extend, slots.INDICATOR: self.slot_targets.extend,

@@ -73,7 +73,7 @@ _FIELDS = ("version", "covenant", "edition", "digest", "stage", "language")
 
 @frozen
 class Passport:
-    """What a form says of itself; *digest* is the hash of the sheet and the registrations behind it."""
+    """What a form says of itself; *digest* is the hash of the covenant and the registrations behind it."""
 
     covenant: str
     edition: str

@@ -62,7 +62,7 @@ SETTINGS = (
     "awards.compare", "awards.vetoed", "awards.withdrawal", "awards.disqualification", "awards.facts.violations",
     "awards.facts.decided", "corrects", "themed",
 )  # fmt: skip
-"""What the sheet and the awards say as a whole; each has a row, also where nothing is written yet."""
+"""What the covenant and the awards say as a whole; each has a row, also where nothing is written yet."""
 REMARK, NOTE = (
     "remark",
     "note",
@@ -329,7 +329,7 @@ class _Book(Book):
         self.indicators = [name for name, one in self.ready.items() if indicator_of(one)]
 
     def meaning(self, key: str) -> str:
-        """Return what a key of the sheet means."""
+        """Return what a key of the covenant means."""
         if (name := f"settings.{key}") in words("worksheets"):
             return say(f"worksheets.{name}", self.language)
         *_, around, last = ("sheet", *key.replace(".facts.", ".year.").split("."))

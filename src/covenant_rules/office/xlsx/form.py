@@ -78,7 +78,7 @@ def form(
     """Return the form for one unit, or for all units of the bloc, as an xlsx workbook.
 
     Args:
-        bloc: the sheet with its registrations.
+        bloc: the covenant with its registrations.
         unit: the unit that fills it in; None for a workbook with every unit.
         stage: the stage of which it will be the report.
         language: in which it speaks.

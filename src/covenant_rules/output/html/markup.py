@@ -85,7 +85,7 @@ def environment(standings: Standings) -> Environment:
     scale = (Fraction(low), max(Fraction(high), Fraction(1)))  # all bars have one
 
     def shown(points: Interval | Fraction) -> Markup:
-        """Return points at the decimals of the sheet."""
+        """Return points at the decimals of the covenant."""
         range_ = points if isinstance(points, Interval) else Interval.point(points)
         return both(Text.each(lambda at: format_points(printed_points(range_, rounding), at)))
 

@@ -24,7 +24,7 @@ class Missing:
 
 
 def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
-    """Yield what is missing of the unit of *card*, in the order of the sheet."""
+    """Yield what is missing of the unit of *card*, in the order of the covenant."""
     covenant = card.filled
     rejected = reports[card.unit].invalid if card.unit in reports else {}
     for name in card.missing:

@@ -1,4 +1,4 @@
-"""What tables, pages and papers say of results alike: points at the decimals of the sheet, and notes."""
+"""What tables, pages and papers say of results alike: points at the decimals of the covenant, and notes."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ MAX_NOTED = 60  # units that each get a note of the same kind
 
 
 def node_names(covenant: Covenant, nodes: Iterable[str]) -> Text:
-    """Return what a reader calls nodes of the sheet: `nội dung 3, tiêu chí 4.1`."""
+    """Return what a reader calls nodes of the covenant: `nội dung 3, tiêu chí 4.1`."""
     contents = {content.id for content in covenant.contents}
     named = []
     for node in nodes:
@@ -51,7 +51,7 @@ def interval_text(interval: Interval, rounding: Rounding, language: Language) ->
 
 
 def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
-    """Return the total of a unit with all decimals of the sheet, as results are printed."""
+    """Return the total of a unit with all decimals of the covenant, as results are printed."""
     if card.status is Status.NOT_CLASSIFIED:
         return "—"
     return interval_text(card.total, rounding, language)
