@@ -158,7 +158,7 @@ def bounds_of(line, rounding):
 def award_of(card, bloc):
     """Return a unit's points before bonuses and penalties, which a scorecard does not show."""
     evidence = evidence_of(bloc, "final").of(card.unit)
-    formulas = Formulas([whole(card.filled, evidence.participation.stated).sheet.award])
+    formulas = Formulas([whole(card.filled, evidence.participation.stated).overall.award])
     (award,) = Evaluation(formulas, evidence).values()
     return award.exact
 

@@ -103,7 +103,7 @@ def test_parts_add_up(covenant, data):
     covenant = evolve(covenant, rounding=evolve(covenant.rounding, at=Stage.TOTAL))
     formula = whole(covenant)
     values = data.draw(some.valuations({s.name: s.quantity for s in open_symbols(formula)}))
-    for parts in (formula.sheet, *formula.nodes.values()):
+    for parts in (formula.overall, *formula.nodes.values()):
         points, award, bonus, penalty = evaluate([parts.points, parts.award, parts.bonus, parts.penalty], values)
         assert points == award + bonus - penalty
 

@@ -37,7 +37,8 @@ def _values(old, new, at):
     """Yield what is asked of a value itself: its type, its words, its limits."""
     if "type" in new and not _as_set(old.get("type", "any")) <= _as_set(new["type"]) | _implied(new["type"]):
         yield f"{at}: type"
-    if "pattern" in new and not _patterns(old.get("pattern", "")) <= _patterns(new["pattern"]):
+    took_text = "string" in _as_set(old.get("type", "string"))  # a pattern says nothing about numbers
+    if took_text and "pattern" in new and not _patterns(old.get("pattern", "")) <= _patterns(new["pattern"]):
         yield f"{at}: pattern"
     words = _words(new)
     if words is not None and (_words(old) is None or any(word not in words for word in _words(old))):

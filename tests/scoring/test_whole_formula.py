@@ -30,7 +30,7 @@ from covenant_rules.model.terms import (
     Stage,
     Unknown,
 )
-from covenant_rules.scoring.whole import SHEET, Step, open_symbols, step_symbols, whole
+from covenant_rules.scoring.whole import OVERALL, Step, open_symbols, step_symbols, whole
 from covenant_rules.text.language import Text
 
 TEXT = Text.same("x")
@@ -391,12 +391,12 @@ def test_the_way_of_the_sheet():
     other = content("d", criterion("r", line("d")), not_applicable=NotApplicable.RESCALE)
     covenant = sheet(content("c", criterion("p", line("a"))), other, limits=limits(ceiling=15))
     found = whole(covenant)
-    assert way(found, *SHEET, a="7.4", d=3, applies__d=0) == [
+    assert way(found, *OVERALL, a="7.4", d=3, applies__d=0) == [
         ("parts", Fraction("7.4")), ("combine", Fraction("7.4")), ("rescale", Fraction("14.8")), ("ceiling", Fraction("14.8")), ("rounding", 15),
     ]
     mean = whole(sheet(content("c", criterion("p", line("a"))), other, combine=Combine.MEAN, at=Stage.LINE))
-    assert way(mean, *SHEET, a=8, d=3) == [("parts", 11), ("combine", Fraction("5.5"))]
-    assert set(mean.steps) == {SHEET, *(("line", n) for n in "ad"), *(("node", n) for n in "cpdr")}
+    assert way(mean, *OVERALL, a=8, d=3) == [("parts", 11), ("combine", Fraction("5.5"))]
+    assert set(mean.steps) == {OVERALL, *(("line", n) for n in "ad"), *(("node", n) for n in "cpdr")}
 
 
 @pytest.mark.parametrize(
@@ -415,7 +415,7 @@ def test_rounding_happens_at_one_stage(at, points):
         assert abs(award + bonus - penalty - points_) < Fraction(1, 10)
     assert [key for key, steps in found.steps.items() if any(s.kind == "rounding" for s in steps)] == {
         Stage.LINE: [("line", n) for n in "axbd"], Stage.CRITERION: [("node", "p"), ("node", "q")],
-        Stage.CONTENT: [("node", "c")], Stage.TOTAL: [SHEET],
+        Stage.CONTENT: [("node", "c")], Stage.TOTAL: [OVERALL],
     }[at]  # fmt: skip
 
 
@@ -474,11 +474,11 @@ def test_a_year_is_the_weighted_mean_of_its_periods():
     of = valued(found, a_at_h1=4, a_at_h2=10, b_at_h1=6, v_at_h1=1, v_at_h2=2)
     assert {s.name for s in open_symbols(found) if ":" not in s.name} == {f"{m}@h{n}" for m in "abv" for n in (1, 2)}
     assert of(*found.nodes["n"].numbers) == (8, 1, 0, 9)
-    assert of(*found.sheet.numbers) == (8, 1, 0, 9)
+    assert of(*found.overall.numbers) == (8, 1, 0, 9)
     assert of(found.lines["a"], found.lines["b"], found.vetoes["v"], found.total) == (8, 2, 3, 9)
     values = {"a_at_h1": 4, "a_at_h2": 10, "b_at_h1": 6}
     assert way(found, "node", "n", **values) == [("parts", 10), ("combine", 10), ("bonus", 9)]
-    assert way(found, *SHEET, **values) == [("parts", 9), ("combine", 9), ("rescale", 9), ("rounding", 9)]
+    assert way(found, *OVERALL, **values) == [("parts", 9), ("combine", 9), ("rescale", 9), ("rounding", 9)]
 
 
 def test_aggregates_are_asked_for_each_period_and_targets_are_not():

@@ -55,7 +55,7 @@ NUMBER_NAMES: Mapping[str, Text] = {
     "total": Text(vi="tổng", en="the total"),
     "factor": Text(vi="thừa số", en="the factor"),
     "points": Text(
-        vi="số điểm, hoặc mức mà bảng điểm cho phép", en="the points, or what a sheet allows"
+        vi="số điểm, hoặc mức mà bảng điểm cho phép", en="the points, or what a covenant allows"
     ),
     "components": Text(vi="số liệu của từng thành phần", en="the figures of the parts"),
     "names": Text(vi="tên các đơn vị", en="the names of the units"),

@@ -22,12 +22,12 @@ from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.text.language import Text, number_text
 
-_MOST = Text(vi="mức cao nhất của bảng điểm", en="the most that the sheet allows")
-_LEAST = Text(vi="mức thấp nhất của bảng điểm", en="the least that the sheet allows")
+_MOST = Text(vi="mức cao nhất của bảng điểm", en="the most that the covenant allows")
+_LEAST = Text(vi="mức thấp nhất của bảng điểm", en="the least that the covenant allows")
 _OPEN = Text(vi="điểm của các phần khác", en="the points of the other parts")
 _REST = Text(vi="điểm nội dung {}", en="points of content {}")
 _NO_COVENANT = Text(
-    vi="số điểm, hoặc mức mà bảng điểm cho phép", en="the points, or what a sheet allows"
+    vi="số điểm, hoặc mức mà bảng điểm cho phép", en="the points, or what a covenant allows"
 )
 
 
