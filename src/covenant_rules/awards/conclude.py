@@ -66,7 +66,7 @@ class Conclusions(AddedFields):
 
     Attributes:
         verdicts: in the order of the decisions, then of the standings.
-        engines: the engines that found the candidates.
+        engines: `reference`, and also `durable` if durable-rules checked the candidates.
         alone: always None; programs for the first release read it.
 
     >>> import covenant_rules as cr

@@ -23,7 +23,7 @@ from covenant_rules.text.language import Language, Text, number_text, say, spoke
 
 @frozen
 class Phrase:
-    """The words of the catalogue under *key*, whose gaps take *values*."""
+    """A sentence that is not yet in any language: its *key* in the catalogue, and the *values* for its gaps."""
 
     key: str
     values: tuple[Part, ...] = ()
@@ -39,7 +39,7 @@ class Joined:
 
 @frozen
 class Subjects:
-    """Units or people, by their ids."""
+    """The ids of the units or people that a sentence names."""
 
     ids: tuple[str, ...]
 
@@ -128,7 +128,7 @@ def parts_of(part: Part) -> Iterator[Part]:
 
 
 class Wording:
-    """Puts phrases into words."""
+    """Renders a `Phrase`, which is a sentence's key and values, as Vietnamese or English text."""
 
     __slots__ = ()
 

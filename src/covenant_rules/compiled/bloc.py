@@ -121,7 +121,7 @@ class Report(_FromFile):
 
 
 def mark_checked(report: Report, covenant: Covenant) -> None:
-    """Note that the values of a new *report* are within the limits of their measures."""
+    """Flag a new *report* as already checked against its measures' limits, so that scoring skips that check."""
     object.__setattr__(report, "_checked_against", covenant.measures)
 
 
@@ -495,7 +495,7 @@ class Bloc(AddedFields):
 
 
 def mark_as_loaded(bloc: Bloc, registry: object) -> None:
-    """Note that *bloc* was loaded from just its `texts` with *registry*, so that a record need not load it again."""
+    """Flag *bloc* as loaded from just its `texts` with *registry*, so that a record need not load it again."""
     bloc._memo[mark_as_loaded] = registry  # noqa: SLF001
 
 

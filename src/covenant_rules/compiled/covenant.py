@@ -148,12 +148,12 @@ class Line(AddedFields):
         points: the standard points that its rule received.
         round_to: the step to which its points are rounded, in place of the covenant's rounding of lines.
         at_most: the cap of this line alone.
-        only_if: `full`, or the sibling line that must be fully met.
+        only_if: `full` if the criterion must have its standard points, or the line that must be met.
         sources: where the evidence comes from, by parameter of the rule.
         settings: the numbers that the covenant or the registration fixed, by parameter.
         bound: all that its rule was bound with, by parameter: numbers, words, tables, its points.
-        made_of: what the formula was made of when the covenant was loaded.
-        work: where these amounts are all 0, the line counts no excess over its target.
+        made_of: the fields that the formula was compiled from, to notice a changed copy.
+        work: the figures of the unit's workload; if all are 0, exceeding the target earns nothing.
         is_of_indicator: whether the lines of its criterion were made of an indicator.
     """
 

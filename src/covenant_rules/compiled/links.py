@@ -54,11 +54,12 @@ class Extract(AddedFields):
 
     Attributes:
         hash: of the inputs that these results follow from; a folder and its record have the same.
-        columns: the results, by what was asked.
-        idle: the units with nothing to assess, which join no province and count in no sum or share.
+        columns: the results, by their kind, such as the rank.
+        idle: the units with nothing to assess, which the linking year neither ranks nor counts.
         unranked: the units without a rank there, with the reason; a province does not rank them either.
-        barred: the units that can get no award there, or may not, with the reason.
-        awards, people: the titles of what and whom *history* names.
+        barred: the units that are or may be barred from awards there, with the reason.
+        history: the awards and classes of that year and those before.
+        awards, people: the titles of the awards and people that *history* names.
     """
 
     title: Text

@@ -398,7 +398,7 @@ class Office(AwardRule):
 
 @frozen(field_transformer=freeze_items)
 class Named:
-    """A veto or a named condition."""
+    """The definition of a veto, or of a condition that other rules refer to by its id."""
 
     id: Id
     title: Text = field(converter=to_text)
@@ -525,7 +525,7 @@ class Count(AddedFields):
 
 @frozen
 class Raised:
-    """A decision that raises a quota as far as its exception allows."""
+    """A decision that gives a quota more places, up to the limit that the quota states under `exception`."""
 
     quota: Annotated[str, "quota", "or its name"]
     because: str

@@ -113,7 +113,7 @@ class Plugin(AddedFields):
 
     @property
     def rules(self) -> int:
-        """How many sound rules it supplies."""
+        """The number of its rules that were traced and proved without error."""
         return 0 if self.proved.sector is None else len(self.proved.sector.rules)
 
 

@@ -30,7 +30,7 @@ class Compiled:
 
     @cached_property
     def symbols(self) -> tuple[Symbol, ...]:
-        """Every symbol of the formula."""
+        """Every variable of the formula, such as its measures and targets."""
         return open_symbols(self.formula)
 
     @cached_property

@@ -69,7 +69,7 @@ class Participation:
 
     @cached_property
     def in_force_by_name(self) -> Mapping[str, bool]:
-        """Whether the dates of each line (by id) and of each period (as `@t3`) count for the unit."""
+        """Whether the unit existed during the dates of each line, by id, and of each period, as `@ID`."""
         lines = {line.id: self.in_force(line.valid) for line in self.covenant.lines}
         return lines | {
             period.mark: self.in_force(period.valid) for period in self.covenant.periods

@@ -89,7 +89,7 @@ def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list
 
 
 def _figures_of_line(mark: str, example: UnitEvidence) -> list[str]:
-    """Return the figures of `LINE@PERIOD`; none in a period that does not count."""
+    """Return the names of the figures that the line `LINE@PERIOD` takes; none if that period does not count."""
     line, _, period = mark.partition("@")
     measures = example.participation.lines[line].measures
     names = [at_period(measure, period or None) for measure in measures]

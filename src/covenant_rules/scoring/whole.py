@@ -189,7 +189,7 @@ def total_of(points: Node, covenant: Covenant) -> Node:
 def _yearly_means(
     covenant: Covenant, built: Sequence[_Builder], counts: Sequence[Node], weights: Sequence[Node]
 ) -> tuple[dict[str, Parts], dict[str, Node]]:
-    """Return the parts of each node and the points of each line over all periods."""
+    """Return the formulas of each content, criterion and line for the year, as weighted means of the periods."""
     first = built[0]
     if len(built) == 1:
         return first.nodes, first.lines
@@ -290,7 +290,7 @@ class _Builder:
         return parts
 
     def overall(self, covenant: Covenant) -> Parts:
-        """Return the parts of the whole covenant."""
+        """Return the formulas of the whole covenant's award, bonus, penalty and points."""
         children = [
             Child(self.content(c), c.points, c.weight, c.not_applicable) for c in covenant.contents
         ]
@@ -327,7 +327,7 @@ class _Builder:
         return scaling((c.standard for c in contents), gone)
 
     def content(self, content: Content) -> Parts:
-        """Return the parts of one content."""
+        """Return the formulas of one content's award, bonus, penalty and points."""
         children = [
             Child(self.criterion(c), c.points, c.weight, c.not_applicable) for c in content.criteria
         ]
@@ -359,7 +359,7 @@ class _Builder:
         return piece.nodes[criterion.id]
 
     def build_criterion(self, criterion: Criterion) -> Parts:
-        """Build the parts of one criterion from its lines."""
+        """Build the formulas of one criterion's award, bonus, penalty and points from its lines."""
         if criterion.slot and not criterion.items:
             parts = _unfilled(criterion, usual=self.usual_slots)
             if not self.usual_slots:
@@ -528,7 +528,7 @@ class _Builder:
 
 @once_per_value
 def _piece(criterion: Criterion, rounding: Rounding, period: str | None) -> _Builder:
-    """Return a builder that holds the nodes of *criterion* alone."""
+    """Return the formulas of *criterion* in one period, built apart so that covenants can share them."""
     builder = _Builder(rounding, period)
     builder.build_criterion(criterion)
     return builder
@@ -561,7 +561,7 @@ def _unfilled(criterion: Criterion, *, usual: bool) -> Parts:
 
 
 def open_symbols(found: Whole) -> tuple[Symbol, ...]:
-    """Return every symbol of a covenant's formula, each once."""
+    """Return every variable of a covenant's formula, such as its measures and targets, each once."""
     return symbols(
         found.total,
         *found.lines.values(),
