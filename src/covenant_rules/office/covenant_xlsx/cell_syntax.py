@@ -131,6 +131,8 @@ def meant(value: Any, key: str, *, awards: bool = False) -> Any:
     bands = awards or key == "with.table"
     if key == "with":
         ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
+    if key == "themed":
+        ids |= {name_key("yes"): "true", name_key("no"): "false"}
     if key in ("merge", "slot.merge"):  # the column asks whether a figure adds up
         ids |= dict.fromkeys(map(name_key, ("có", "yes")), "sum")
     if key == "ranking.tie_breakers" and isinstance(value, list):
