@@ -144,7 +144,10 @@ def test_no_folder_is_lost_in_silence(nation, monkeypatch, capsys):
     for name in ("locked", "unsigned", "a/1/ban-cu"):
         write_year(nation / name)
     (nation / "unsigned/covenant.yaml").unlink()
-    (nation / "link").symlink_to(nation.absolute())
+    try:
+        (nation / "link").symlink_to(nation.absolute())
+    except OSError:
+        pytest.skip("on Windows a symbolic link needs a privilege")
     (nation / "letters").mkdir()
     monkeypatch.setattr(os, "scandir", scandir)
 

@@ -200,5 +200,5 @@ def test_a_fraction_in_the_report_names_its_whole():
 
     text = report(scored(sheet, {"a": {"done": 3, "due": 4}, "b": {"done": 1, "due": 6}}))
 
-    assert re.search(rf"together, files done .* files due: {3 + 1}/{4 + 6}", text)
+    assert re.search(rf"together, files done came to {3 + 1}/{4 + 6}, or 40.% of files due", text)
     assert re.search(r"Files done\nFiles due\n.*\nPoints\na\n3\n4\n75 ?%", text)

@@ -93,7 +93,7 @@ def _give_paths(
     """Give the new year's other *sources* their paths from *out*, and return a notice for each."""
     notices = []
     for name in sorted(running_movements(bloc) & sources.keys()):
-        sources[name]["path"] = _path_from(out, folder / sources[name]["path"].replace("\\", "/"))
+        sources[name]["path"] = _same_path(bloc, name, folder, out)
         notices.append(say("links.moved_path", language, name, sources[name]["path"]))
     for name in sorted(name for name, source in sources.items() if "path" not in source):
         if moved := _moved_path(bloc, name, folder, out):
@@ -114,10 +114,15 @@ def _warnings(bloc: Bloc, *, is_linked: bool) -> Iterator[Diagnostic]:
         yield diagnostic(NO_HISTORY)
 
 
+def _same_path(bloc: Bloc, source: str, folder: Path, out: Path) -> str:
+    """Return the path from *out* to a source of the year in *folder*."""
+    written_path = str(read(Links, bloc).sources[source].path).replace("\\", "/")
+    return _path_from(out, folder / written_path)
+
+
 def _moved_path(bloc: Bloc, source: str, folder: Path, out: Path) -> str | None:
     """Return the path of a source a year on, where the folders are named by their years."""
-    written_path = str(read(Links, bloc).sources[source].path).replace("\\", "/")
-    old = _path_from(out, folder / written_path)
+    old = _same_path(bloc, source, folder, out)
     new = next_path(old, bloc)
     return None if new == old else _path_from(out, out / new)
 

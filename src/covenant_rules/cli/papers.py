@@ -30,7 +30,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import ReportError, Span, SpecError, diagnostic, unknown
 from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import is_half_year, stage_key
+from covenant_rules.text.stages import find_stage, is_half_year
 
 UNKNOWN_PAPER = "E566"
 WOULD_REPLACE = "E567"
@@ -95,7 +95,7 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         part = period
         if others and bloc.covenant.themed:  # it has its own calendar, and may be over at mid-year
             part = None
-            if wanted and stage_key(wanted) not in map(stage_key, bloc.stages):
+            if wanted and find_stage(wanted, bloc.stages) is None:
                 wanted = None
         standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=part)
         snapshot.check()

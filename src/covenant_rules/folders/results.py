@@ -8,7 +8,7 @@ from typing import Any
 
 from attrs import astuple, field, fields, frozen
 
-from covenant_rules.text.diagnostics import Diagnostic, Severity
+from covenant_rules.text.diagnostics import Diagnostic, errors_among
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
 
@@ -79,4 +79,4 @@ class ScoredFolder:
     @property
     def errors(self) -> tuple[Diagnostic, ...]:
         """The diagnostics that kept the folder from being scored."""
-        return tuple(problem for problem in self.diagnostics if problem.severity is Severity.ERROR)
+        return errors_among(self.diagnostics)

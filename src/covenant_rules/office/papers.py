@@ -31,7 +31,7 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, told, unknown
 from covenant_rules.text.language import Language, environment_language
-from covenant_rules.text.stages import is_half_year, stage_key
+from covenant_rules.text.stages import find_stage, is_half_year
 
 UNKNOWN_TEMPLATE = "E564"
 NO_TEMPLATES = "E565"
@@ -173,7 +173,7 @@ def _same_months(previous: Standings, stage: str) -> Standings | None:
     """Return a year's results for the months that *stage* covers, if it has them."""
     if is_half_year(previous.stage) == is_half_year(stage):
         return previous
-    if stage_key(stage) in map(stage_key, previous.bloc.stages):
+    if find_stage(stage, previous.bloc.stages):
         return score(previous.bloc, stage=stage)
     return None
 

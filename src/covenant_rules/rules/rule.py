@@ -122,8 +122,7 @@ class Rule(AddedFields):
     def points(self, /, *evidence: Exact | date, **settings: Exact | date | Table) -> Fraction:
         """Return the exact points for *evidence*; choices, days, levels and answers are given as words.
 
-        Evidence is given by position or by name. A rule over as many pieces of evidence as a
-        covenant names takes them as the columns of its table are ordered and named.
+        Evidence is given by position or by name. A rule with `*values` takes one figure for each column of its table.
 
         >>> import covenant_rules as cr
         >>> rule = cr.Registry.of()["core.percentage"]

@@ -28,9 +28,9 @@ from covenant_rules.text.diagnostics import (
     Diagnostic,
     Findings,
     NumberError,
-    Severity,
     SpecError,
     diagnostic,
+    errors_among,
 )
 from covenant_rules.text.names import NameIndex, clean_text
 from covenant_rules.text.stages import stage_key
@@ -114,7 +114,7 @@ def read_entries(
     problems = Findings()
     cells = list(unbundled(read_reports(source, bloc, problems, {})))
     filled = take_reports(bloc, cells, problems)
-    if errors := [problem for problem in problems if problem.severity is Severity.ERROR]:
+    if errors := errors_among(problems):
         raise SpecError(errors)
     units = {report.unit for report in filled.reports}
     tasks = tuple(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
