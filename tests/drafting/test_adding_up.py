@@ -1,7 +1,9 @@
 """A row of the workbook says that an own indicator adds up."""
 
+from io import BytesIO
 from pathlib import Path
 
+import docx
 import openpyxl
 import pytest
 from tests.forms import person
@@ -13,14 +15,14 @@ DRIVE = Path(__file__).parents[2] / "specs/mau/cum-xa/dot-2026"
 pytestmark = pytest.mark.slow
 
 
-def workbook_with(folder, answers):
+def workbook_with(folder, answers, unit_of_measure="ha"):
     workbook = folder / "covenant.xlsx"
     assert run(["sheet", str(DRIVE), "--out", str(workbook), "--lang", "en"]) == 0
     person.type_rows(workbook, "Rules of targets", [{"Id of the criterion": "1.2", "A miss earns": "its proportion"}])
     forest = {
         "Id of the criterion": "1.2",
         "Indicator (choose one, or name your own)": "Trồng rừng",
-        "Unit (of your own)": "ha",
+        "Unit (of your own)": unit_of_measure,
         "Direction (of your own)": "more is better",
         "Target": 40,
     }
@@ -34,7 +36,7 @@ def workbook_with(folder, answers):
 
 @pytest.mark.parametrize(
     ("answers", "merge"),
-    [(("their sum", "Có"), "sum"), ((None, "yes"), "sum"), (("không", None), None)],
+    [(("their sum", "Có"), "sum"), ((None, "yes"), "sum"), (("their mean", None), "mean"), ((None, None), None)],
 )
 def test_the_answer_reaches_the_measure_and_is_written_again(tmp_path, answers, merge):
     workbook = workbook_with(tmp_path, answers)
@@ -43,10 +45,27 @@ def test_the_answer_reaches_the_measure_and_is_written_again(tmp_path, answers, 
     assert cr.load(tmp_path).covenant.measures["trong-rung-ha"].merge == merge
 
 
-@pytest.mark.parametrize("answers", [("yes", "no"), ("no", "yes")])
+@pytest.mark.parametrize("answers", [("yes", "their mean"), ("their mean", "yes")])
 def test_rows_that_disagree_are_refused(tmp_path, answers):
     workbook_with(tmp_path, answers)
     assert [problem.code for problem in cr.check(tmp_path) if problem.severity == "error"] == ["E419"]
+
+
+@pytest.mark.parametrize(
+    ("unit_of_measure", "answer", "printed"),
+    [
+        ("lần", None, "came to 90"),
+        ("lần", "their mean", "mean per unit of 45"),
+        ("lần/người/năm", None, "mean per unit of 45"),
+        ("lần/năm", "yes", "came to 90"),
+    ],
+)
+def test_a_count_per_head_is_not_added(tmp_path, unit_of_measure, answer, printed):
+    workbook_with(tmp_path, (answer, answer), unit_of_measure)
+    (name,) = [name for name in cr.load(tmp_path).covenant.measures if name.startswith("trong-rung")]
+    bloc = cr.load(tmp_path, reports=[{"unit": "xa-a", name: 42}, {"unit": "xa-b", name: 48}])
+    summary = cr.papers([cr.score(bloc)], language="en")["tong-hop.docx"]
+    assert printed in " ".join(paragraph.text for paragraph in docx.Document(BytesIO(summary)).paragraphs)
 
 
 def test_the_former_header_is_read_without_its_hidden_key(tmp_path):

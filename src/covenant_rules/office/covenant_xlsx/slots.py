@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from attrs import field, frozen
+from attrs import frozen
 
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box
@@ -70,7 +70,6 @@ class SlotReader:
     value_of: Callable[[Box, str], Any]
     put: Callable[[Body, PathKey, Sequence[str], Any, Span], None]
     warnings: list[Diagnostic]
-    adding_up: dict[str, bool] = field(factory=dict, init=False)  # what rows have said, by measure
 
     def rule(self, cells: Cells) -> None:
         """Make the criterion of a row a slot with the rule of that row."""
@@ -163,15 +162,13 @@ class SlotReader:
         return name
 
     def _take_adds_up(self, name: str, box: Box) -> None:
-        """Give a measure `merge: sum` if a row says so. All that speak of one measure must agree."""
+        """Give a measure the `merge` that a row chose. All that speak of one measure must agree."""
         measure = self.values["measures"][name]
-        adds_up = self.value_of(box, ADDS_UP) == "sum"
-        if "merge" in measure:
-            self.adding_up[name] = measure["merge"] == "sum"
-        if self.adding_up.setdefault(name, adds_up) != adds_up:
+        merge = self.value_of(box, ADDS_UP)
+        if "merge" not in measure:
+            self.put(measure, ("measures", name), ("merge",), merge, box.span)
+        elif measure["merge"] != merge:
             raise SpecError(diagnostic(SUM_DISPUTED, box.span, title=_title(measure)))
-        if adds_up and "merge" not in measure:
-            self.put(measure, ("measures", name), ("merge",), "sum", box.span)
 
     def _has_decimals(self, title: str, unit: str, cells: Cells) -> bool:
         """Say whether money or a count has decimals, since it is told in thousands or more."""
@@ -247,8 +244,8 @@ def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
         cells["indicator"] = filling["title"]
         cells["unit"] = measures[name]["unit"]
         cells["better"] = filling["indicator"]["better"]
-        if measures[name].get("merge") == "sum":
-            cells["merge"] = "sum"
+        if measures[name].get("merge") in ("sum", "mean"):
+            cells["merge"] = measures[name]["merge"]
     elif keys:
         return None
     return {"slot": cells, "with": settings or None}

@@ -29,6 +29,8 @@ def pooling_of(measure: Measure) -> Pooling | None:
         return None
     if measure.merge is not None:
         return Pooling.MEAN
+    if "/" in last_brackets(measure.title.vi):  # a count per head, as in "(lần/người/năm)"
+        return Pooling.MEAN_BY_DEFAULT
     # Money may be revenue or income per head, and a mean is true of both.
     return Pooling.SUM if quantity.unit is Unit.COUNT else Pooling.MEAN_BY_DEFAULT
 
