@@ -20,6 +20,7 @@ RELEASES = {
     "4f4984f8": 7,
     "3bc47237": 8,
     "a1647b93": 9,
+    "33710616": 10,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
@@ -70,14 +71,14 @@ def _unpack(release, folder):
             (site / library.name).symlink_to(library)
     for pattern in ("pyproject.toml", "server/pyproject.toml", "plugins/*/pyproject.toml"):
         for path in folder.glob(pattern):
-            _write_metadata(tomllib.loads(path.read_text("utf-8"))["project"], site)
+            write_metadata(tomllib.loads(path.read_text("utf-8"))["project"], site)
 
 
 def _git(*arguments):
     return subprocess.run(["git", *arguments], cwd=ROOT, check=True, capture_output=True).stdout
 
 
-def _write_metadata(project, site):
+def write_metadata(project, site):
     """Write what an installer would, since versions and plugins are found by it."""
     name = project["name"]
     version = project["version"]
