@@ -81,3 +81,15 @@ def test_another_meaning_is_named(before, after):
 
     with pytest.raises(cr.CovenantError, match=r"(?s)E732.*parks\.care"):
         cr.verify(record, registry=release(after, [1, 2]))
+
+
+def test_a_plugin_may_change_with_the_library_that_it_builds_on(monkeypatch):
+    first = release(met(70), [1])
+    record = cr.record(signed_year(first), registry=first)
+    monkeypatch.setattr("covenant_rules.records.installed.engine", lambda: "covenant-rules 99.0")
+
+    verification = cr.verify(record, registry=release(met(80), [1]))
+
+    (warning,) = [one for one in verification.warnings if one.code == "W732"]
+    assert "covenant-rules 99.0" in warning.message("en")
+    assert verification.standings["a"].total == 10

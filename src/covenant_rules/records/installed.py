@@ -35,9 +35,11 @@ def versions_of(record: Record, registry: Registry) -> tuple[str, str]:
 def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> Iterator[Diagnostic]:
     """Yield where the *embedded* sectors of *record* are not those of *registry*.
 
-    An edition of a rule never changes its formula. All else may change with the version of a plugin, so it is an
-    error only where the record names the very version that is installed.
+    An edition of a rule never changes its formula. All else may change with the version of a plugin, or of a package
+    that it builds on, so it is an error only where the record names the very versions that are installed.
     """
+    recorded_versions, installed_versions = versions_of(record, registry)
+    code = NOT_OF_THIS_VERSION if recorded_versions == installed_versions else CHANGED_SINCE
     absent = [name for name in embedded.sectors if registry.sector(name) is None]
     if absent:
         yield diagnostic(NOT_INSTALLED, sectors=cut(", ".join(absent)))
@@ -47,6 +49,10 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
             continue
         recorded = record.parts["plugins"].get(sector.id, "?")
         installed = package_of(registry, sector.id)
+        if recorded == installed and code == CHANGED_SINCE:
+            # Its own version explains no difference, so the message names all of them.
+            recorded = recorded_versions
+            installed = installed_versions
         # A record lacks the rules of those slots of a profile that its units replaced.
         rules = {**original.rules, **sector.rules}
         definitions = comparable_definitions(original, rules)
@@ -63,7 +69,6 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
                     found=original_rule.fingerprint,
                 )
             elif not definition.is_written_like(definitions.get(name)):
-                code = NOT_OF_THIS_VERSION if recorded == installed else CHANGED_SINCE
                 yield diagnostic(code, name=cut(name), recorded=recorded, installed=installed)
 
 
