@@ -26,7 +26,7 @@ quota = military.measure(
 )
 recruits = military.criterion(
     "recruits",
-    vi="Hoàn thành chỉ tiêu tuyển quân, giao quân",
+    vi="Hoàn thành chỉ tiêu tuyển quân, giao quân, gọi thanh niên nhập ngũ",
     en="The quota of recruits",
     source=sources.BLOC_2017,
     indicator={
@@ -50,8 +50,8 @@ volunteer_count = military.measure(
 )
 enlistment_criterion = military.criterion(
     "enlistment",
-    vi="Tuyển chọn và gọi thanh niên nhập ngũ",
-    en="Selection and enlistment",
+    vi="Tuyển quân và tỷ lệ thanh niên tình nguyện nhập ngũ",
+    en="Enlistment and the share of volunteers",
     source=sources.BLOC_2017,
     indicator={
         "figure": percent_of(volunteer_count, enlisted, if_zero=0),
