@@ -35,7 +35,7 @@ fighters = courts.quota(
         "vi": "Khoản này còn giới hạn số lãnh đạo được tặng ở 50 % số lãnh đạo mỗi cấp; phần mềm không kiểm tra.",
         "en": "The same clause allows the title to at most half of the leaders of each level; that is not checked.",
     },
-    cases=[{"of": 20, "with": DOWN, "gives": 3}],
+    cases=[{"of": 20, "with": DOWN, "gives": 3}, {"of": 19, "with": DOWN, "gives": 2}],
 )
 excellent = courts.quota(
     "procuracy_excellent",

@@ -134,7 +134,12 @@ lower_secondary_education = _by_levels(
     en="universal lower secondary education",
     article="khoản 3 Điều 14, khoản 2 Điều 15, khoản 2 Điều 16",
     shares=(90, 95, 100),
-    cases={(20, 20, 20): "mức độ 3", (19, 19, 19): "mức độ 2", (18, 18, 18): "mức độ 1"},
+    cases={
+        (20, 20, 20): "mức độ 3",
+        (19, 19, 19): "mức độ 2",
+        (18, 18, 18): "mức độ 1",
+        (17, 17, 17): "chưa đạt",
+    },
 )
 
 

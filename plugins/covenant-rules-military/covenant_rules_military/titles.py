@@ -58,6 +58,7 @@ soldier_training = military.criterion(
     cases=[
         {"figures": {subjects: 8, passed: 8, good: 6}, "gives": 10},
         {"figures": {subjects: 10, passed: 10, good: 7}, "gives": 0},
+        {"figures": {subjects: 50, passed: 50, good: 37}, "gives": 0},
         {"figures": {subjects: 8, passed: 7, good: 7}, "gives": 0},
     ],
 )
