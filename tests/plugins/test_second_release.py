@@ -49,7 +49,7 @@ sector.criterion(
     "plan", vi="Kế hoạch", en="Plan", source=LAW, defaults={"target": 24},
     lines=[{"award": "core.target_met", "with": {"target": "$target", "better": "higher"}, "from": {"actual": share}}],
 )
-sector.condition("fair", vi="Khá", en="Fair", source=LAW, when=[{"total": ">= 50"}])
+sector.condition("fair", vi="Khá", en="Fair", source=LAW, when=[{"points": ">= 50"}])
 sector.quota("few", vi="Ít", en="Few", source=LAW, limit={"at_most": 3})
 sector.profile("factory", vi="Xưởng", en="Factory", slots=[capital.filling(target=48)])
 # more
@@ -81,6 +81,7 @@ REFUSED = {
     "narrower limits": ({"high=100": "high=20"}, "`works.share` has narrower limits"),
     "a figure below zero": ({"low=0, high=100": "low=-5, high=100"}, "`works.share` no longer starts at 0"),
     "the order of levels": ({'"own", "world"': '"world", "own"'}, "`works.grade` changed"),
+    "the scale in a title": ({'vi="Tỷ lệ"': 'vi="Thu (triệu đồng)"'}, "`works.share` states another scale"),
     "merging": ({'"mean"': '"maximum"'}, "`works.share` changed"),
     "a computed measure": ({'"factor": 2': '"factor": 1'}, "`works.twice` changed"),
     "the figure of a line": ({'"source": share': '"source": twice'}, "`use: works.training` changed"),
@@ -146,6 +147,11 @@ def objections(plugin):
 
 def signed_year(plugin, rule="works.ladder@1", signer="A"):
     """Return the total of the only unit, and the codes of the warnings that affect it."""
+    bloc = signed_bloc(cr.Registry.of(plugin.author), rule, signer)
+    return cr.score(bloc)["a"].total, [warning.code for warning in bloc.warnings if warning.affects_results]
+
+
+def signed_bloc(registry, rule="works.ladder@1", signer="A"):
     ways = [
         {"rule": rule, "from": {"source": "works.share"}},
         {"use": "works.training"},
@@ -154,7 +160,7 @@ def signed_year(plugin, rule="works.ladder@1", signer="A"):
         {"registered": {"unfilled": "pending"}},
     ]
     criteria = [{"id": f"1.{number}", "title": "Task", "points": 10, **way} for number, way in enumerate(ways, 1)]
-    bloc = cr.load(
+    return cr.load(
         {
             **COVENANT,
             "year": {"from": "2026-01-01", "to": "2026-12-31"},
@@ -162,9 +168,8 @@ def signed_year(plugin, rule="works.ladder@1", signer="A"):
         },
         registrations={"covenant": "case", "units": [{"unit": "a", "title": signer, "profile": "works.factory"}]},
         reports=[{"unit": "a", "works.share": 25}],
-        registry=cr.Registry.of(plugin.author),
+        registry=registry,
     )
-    return cr.score(bloc)["a"].total, [warning.code for warning in bloc.warnings if warning.affects_results]
 
 
 @pytest.mark.parametrize(("edits", "reason"), REFUSED.values(), ids=REFUSED)

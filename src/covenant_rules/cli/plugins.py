@@ -182,9 +182,10 @@ def check_command(
         here not in sys.path
     ):  # a plugin that is being written is found in its own folder, as by pytest
         sys.path.insert(0, here)
+    overwritten = []
     try:
         if commit:
-            kit.commit(subject(name))
+            overwritten = kit.commit(subject(name))
         found = kit.run(name)
     except ConformanceFailure as error:
         if isinstance(error.__cause__, CovenantError):  # told with its places, not retold in a line
@@ -197,8 +198,10 @@ def check_command(
             for o in found.outcomes
         ]
         told = {"sector": name, "passed": found.passed, "closing": found.closing()}
-        _print_json(told | {"outcomes": outcomes})
+        _print_json(told | {"outcomes": outcomes, "overwritten": overwritten})
     else:
+        for definition in overwritten:
+            write(say("ready.overwritten", language, definition) + "\n")
         for one in found.outcomes:
             if one.is_bad:
                 title = one.check.title.in_(language)

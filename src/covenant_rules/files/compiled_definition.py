@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Registration, signed_again
+from covenant_rules.compiler.changed_plugins import check_plugins
 from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.lines import LineScope
 from covenant_rules.compiler.covenant.measures import declare, declare_tasks
@@ -145,6 +146,7 @@ def _names_in(covenant: Covenant) -> tuple[str, ...]:
 def _key_of_definition(files: Files) -> Hashable | None:
     """Return the names and contents of the parts that `_compile_definition` reads; None if one has no key."""
     key: list[Hashable] = [str(files.links), files.links_folder]  # a workbook may hold links too
+    key.append(files.scorecard)
     for part in (files.covenant, files.registrations, files.spare, files.awards):
         if part is None:
             key.append(None)
@@ -178,6 +180,7 @@ def _compile_definition(
     covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
     check_standard_points(covenant, problems)
     if not errors_among(found):
+        check_plugins(scope, files.scorecard)
         found += check_targets(covenant, units, document, signed)
         covenant = _with_review(covenant, document, problems)
     declares_measures = signed is not None and ("measures",) in signed.places.values

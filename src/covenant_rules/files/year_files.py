@@ -46,6 +46,7 @@ class Files:
     sources: Mapping[str, object] = field(factory=FrozenDict, eq=False)
     visited: Visited | None = field(default=None, eq=False, repr=False)
     links_folder: Path | None = None  # of a workbook on the disk that holds the links
+    scorecard: str | None = None  # the id under which a sector ships the covenant
 
     @classmethod
     def of(

@@ -93,7 +93,9 @@ def scorecard_files(scorecard: Ready) -> Files:
         raise TypeError(f"`{scorecard.id}` is a {scorecard.kind}; a covenant takes it with `use`")
     parts = scorecard.definition
     return Files(
-        given_part("covenant", parts["covenant"]), awards=given_part("awards", parts.get("awards"))
+        given_part("covenant", parts["covenant"]),
+        awards=given_part("awards", parts.get("awards")),
+        scorecard=scorecard.id,
     )
 
 

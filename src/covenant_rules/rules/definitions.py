@@ -13,6 +13,7 @@ from attrs import frozen
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Measure, Quantity
 from covenant_rules.formula.reading import Parameter
+from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
@@ -30,12 +31,14 @@ class Definition:
         parts: what it says, `as_written`. Plugins store a hash of them, so their shape is fixed.
         limits: the range of a measure. Those of a rule are among its parts, as they are in its formula.
         notes: what a record holds too, though it changes no points.
+        scale: the multiplier that the title of a measure states, by which `6 tỷ` is read.
     """
 
     kind: Literal["rule", "measure", "profile", "ready"]
     parts: Any
     limits: Interval | None = None
     notes: tuple[object, ...] = ()
+    scale: int | None = None
 
     def is_written_like(self, other: Definition | None) -> bool:
         """Say whether both are equal in the order of their keys too, which counts in a table."""
@@ -44,17 +47,38 @@ class Definition:
 
 def definitions_of(sector: LoadedSector) -> dict[str, Definition]:
     """Return the definitions of *sector*, by the names that messages give them."""
-    definitions = {name: rule_definition(rule) for name, rule in sector.editions.items()}
-    for name, measure in sector.measures.items():
-        definitions[name] = _measure_definition(measure)
-    for name, profile in sector.profiles.items():
-        slots = _without_caps(as_written(profile.slots))
-        definitions[f"{PROFILE}{sector.id}.{name}"] = Definition("profile", slots)
-    for name, ready in sector.ready.items():
-        definitions[USE + name] = _ready_definition(ready)
-        if ready.indicator:  # one that an earlier release loaded has none
-            definitions[INDICATOR + name] = Definition("ready", as_written(ready.indicator))
-    return definitions
+    names = [*sector.editions, *sector.measures]
+    names += [f"{PROFILE}{sector.id}.{name}" for name in sector.profiles]
+    for name in sector.ready:
+        names += [USE + name, INDICATOR + name]
+    definitions = {name: definition_of(sector, name) for name in names}
+    return {name: one for name, one in definitions.items() if one is not None}
+
+
+def definition_of(sector: LoadedSector, name: str) -> Definition | None:
+    """Return one definition of *sector*, or None if it has none of that *name*. No other rule is traced."""
+    if name in sector.editions:
+        return rule_definition(sector.editions[name])
+    if name in sector.measures:
+        return _measure_definition(sector.measures[name])
+    profile = sector.profiles.get(name.removeprefix(f"{PROFILE}{sector.id}."))
+    if profile is not None:
+        return Definition("profile", _without_caps(as_written(profile.slots)))
+    ready = sector.ready.get(id_in(name))
+    if ready is not None and name.startswith(USE):
+        return _ready_definition(ready)
+    if ready is not None and name.startswith(INDICATOR) and ready.indicator:
+        return Definition("ready", as_written(ready.indicator))
+    return None
+
+
+def id_in(name: str) -> str:
+    """Return the *name* of a definition without the word for its kind.
+
+    >>> id_in("use: police.clearance")
+    'police.clearance'
+    """
+    return name.split(": ", 1)[-1]
 
 
 def rule_definition(rule: Rule) -> Definition:
@@ -94,7 +118,9 @@ def _quantity_parts(quantity: Quantity) -> list[object]:
 def _measure_definition(measure: Measure) -> Definition:
     unlimited = measure.quantity.within(None, None)
     parts = [_quantity_parts(unlimited), measure.merge, measure.computed]
-    return Definition("measure", _without_caps(as_written(parts)), measure.quantity.range)
+    written = _without_caps(as_written(parts))
+    scale = title_scale(measure.title.vi)
+    return Definition("measure", written, measure.quantity.range, scale=scale)
 
 
 def _ready_definition(ready: Ready) -> Definition:

@@ -7,11 +7,12 @@ may have other threads.
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import signal
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import redirect_stdout, suppress
 from enum import StrEnum
 from functools import cached_property, lru_cache, partial
@@ -20,6 +21,7 @@ from pathlib import Path
 from threading import Thread, current_thread, main_thread
 from traceback import walk_stack
 from types import FrameType
+from typing import Any
 
 from attrs import evolve, field, frozen
 
@@ -33,6 +35,7 @@ from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, dia
 from covenant_rules.text.frozen import FrozenDict
 
 GROUP = "covenant_rules"
+FINGERPRINTS = "fingerprints.json"
 PATIENCE = "COVENANT_RULES_PLUGIN_SECONDS"
 DEFAULT_SECONDS = 20
 LONGEST = 300
@@ -48,6 +51,13 @@ class PluginStatus(StrEnum):
     DISABLED = "disabled"  # not on the allow-list
 
 
+@frozen(eq=False)
+class Committed:
+    """The *entries* of a plugin's `fingerprints.json`, as they were when it was imported."""
+
+    entries: Mapping[str, Any]
+
+
 @frozen
 class Outcome:
     """The result of loading a plugin: its sector, or the reasons why there is none."""
@@ -55,6 +65,7 @@ class Outcome:
     status: PluginStatus
     sector: LoadedSector | None = None
     reasons: tuple[Diagnostic, ...] = ()
+    committed: Committed | None = field(default=None, eq=False, repr=False)
 
 
 @frozen
@@ -322,7 +333,7 @@ class IncompatibleError(CovenantError):
 
 def _outcome(claim: Claim) -> Outcome:
     try:
-        return Outcome(PluginStatus.LOADED, _load(claim))
+        return _load(claim)
     except IncompatibleError as error:
         return Outcome(PluginStatus.INCOMPATIBLE, reasons=error.diagnostics)
     except CovenantError as error:
@@ -355,7 +366,7 @@ def _sound_rules(sector: LoadedSector) -> Outcome:
     return Outcome(PluginStatus.FAILED if reasons else PluginStatus.LOADED, sound, tuple(reasons))
 
 
-def _load(claim: Claim) -> LoadedSector:
+def _load(claim: Claim) -> Outcome:
     """Import a plugin, call its hook, read and prove its sector.
 
     Raises:
@@ -369,7 +380,19 @@ def _load(claim: Claim) -> LoadedSector:
         raise IncompatibleError(diagnostic("P145", package=package, api=sector.api, engine=API))
     if sector.id != claim.name:
         raise CovenantError(diagnostic("P146", package=package, sector=sector.id, entry=claim.name))
-    return _proved(sector, claim.origin, lazy=sector.lazy)
+    loaded = _proved(sector, claim.origin, lazy=sector.lazy)
+    return Outcome(PluginStatus.LOADED, loaded, committed=_committed(sector, claim.target))
+
+
+@lru_cache(maxsize=100)  # an upgrade replaces the file, while a running process keeps its sector
+def _committed(_sector: Sector, target: str) -> Committed | None:
+    """Return the fingerprints beside the module of the entry point *target*, if they can be read."""
+    module = sys.modules.get(target.partition(":")[0])
+    try:
+        file = Path(getattr(module, "__file__", "")).with_name(FINGERPRINTS)
+        return Committed(dict(json.loads(file.read_bytes())))
+    except (OSError, TypeError, ValueError):
+        return None
 
 
 _proved = lru_cache(maxsize=100)(load_sector)  # a process reads and proves each plugin once

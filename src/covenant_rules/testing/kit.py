@@ -234,15 +234,16 @@ def conformance(
     return test
 
 
-def commit(found: Subject) -> str:
-    """Write the fingerprints of a sector beside its module, and return the path.
+def commit(found: Subject) -> list[str]:
+    """Write the fingerprints of a sector beside its module, and return the names whose meaning that overwrites.
 
     Raises:
         ConformanceFailure: the package has reached version 1, and a committed definition changed or is gone.
     """
     publication = Publication(found)
-    changes = list(filter(None, map(publication.change, publication.names)))
-    if changes and found.is_released:
+    changed = [name for name in publication.names if publication.change(name)]
+    if changed and found.is_released:
+        changes = map(publication.change, changed)
         way_out = f"if it was never published, delete its lines in `{found.file.name}`"
         raise ConformanceFailure("\n".join(f"K15 stable: {one}; {way_out}" for one in changes))
     entries = publication.entries()
@@ -250,4 +251,4 @@ def commit(found: Subject) -> str:
     # With a line for each, a diff shows which definitions a release adds.
     lines = [f"  {json.dumps(key)}: {json.dumps(entry)}" for key, entry in entries.items()]
     found.file.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
-    return str(found.file)
+    return changed

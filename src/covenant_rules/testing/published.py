@@ -6,29 +6,17 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from covenant_rules.compat.former_tracing import had_fingerprint
-from covenant_rules.formula.interval import Interval
-from covenant_rules.rules.definitions import (
-    INDICATOR,
-    USE,
-    Definition,
-    definitions_of,
-    rule_definition,
-)
+from covenant_rules.rules.definitions import Definition, definitions_of
 from covenant_rules.rules.editions import has_moved
-from covenant_rules.rules.indicators import EACH
 from covenant_rules.rules.loading import Plugin
-from covenant_rules.rules.ready import indicator_of
+from covenant_rules.rules.meanings import Meaning, pinned
+from covenant_rules.rules.published import NEW_ID, PUBLISHED, Comparison, changed_formula
 from covenant_rules.rules.registry import Registry
-from covenant_rules.testing.meanings import Meaning, pinned
 from covenant_rules.testing.ready_fingerprints import former_key, had_ready_fingerprint
 from covenant_rules.testing.subject import Subject
-
-PUBLISHED = "published "  # before the name of a definition in the file
-_NEW_EDITION = "restore it, and raise `edition` on a copy of its function whose name ends in `_`"
-_NEW_ID = "restore it, and give the changed one another id"
 
 
 @frozen
@@ -61,24 +49,25 @@ class Publication:
 
     def change(self, name: str) -> str | None:
         """Return how the definition *name* has lost its committed meaning, if it has."""
-        definition = self._definition(name)
+        change = self._comparison.change(name)
+        if change or self._comparison.is_published(name):
+            return change
+        return self._change_of_former_fingerprint(name)
+
+    def _change_of_former_fingerprint(self, name: str) -> str | None:
+        """Compare a definition with a file from before 0.8."""
+        definition = self._comparison.definition(name)
         if definition is None:
-            return _gone(name) if name in self._meanings else None
+            return None
         if name in self._committed and definition.kind == "rule":
             is_same = had_fingerprint(self._registry[name], self._committed[name])
             if not is_same:
-                return f"the formula or the quantities of `{name}` changed: {_NEW_EDITION}"
-        if name in self._meanings:
-            return self._change_of_meaning(name, definition)
-        if self._is_late_indicator(name):
-            return f"`{name}` is new, and changes its criterion: give it to one with another id"
+                return changed_formula(name)
         key = former_key(name)
         if definition.kind == "ready" and key in self._committed:
             is_same = had_ready_fingerprint(key, self._committed[key], self.subject.sector)
             if not is_same:
-                return (
-                    f"`{name}` changed: pin its rules to the editions that they had, or {_NEW_ID}"
-                )
+                return f"`{name}` changed: pin its rules to the editions that they had, or {NEW_ID}"
         return None
 
     def entries(self) -> dict[str, Any]:
@@ -88,7 +77,7 @@ class Publication:
             names.update(self._former_names(name))
         entries: dict[str, Any] = {}
         for name in names:
-            definition = self._definition(name)
+            definition = self._comparison.definition(name)
             if definition is None:
                 continue
             meaning = Meaning.of(definition, self._registry)
@@ -121,11 +110,9 @@ class Publication:
         others = [plugin for plugin in installed if plugin.sector != sector.id]
         return Registry((Plugin.of(sector), *others))
 
-    def _definition(self, name: str) -> Definition | None:
-        """Return what a covenant finds under *name* today, which may be a renamed rule."""
-        if "@" in name and name in self._registry:
-            return rule_definition(self._registry[name])
-        return self._definitions.get(name)
+    @cached_property
+    def _comparison(self) -> Comparison:
+        return Comparison(self.subject.sector, self._committed, self._registry)
 
     def _former_names(self, name: str) -> list[str]:
         rule_id, _, edition = name.partition("@")
@@ -139,30 +126,6 @@ class Publication:
         formers = (former for former in self._former_names(name) if former in self._committed)
         return any(self.change(former) is None for former in formers)
 
-    def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
-        before = self._meanings[name]
-        now = Meaning.of(definition, self._registry)
-        if now.fingerprint != before.fingerprint:
-            if definition.kind == "rule":
-                return f"the parameters or the result of `{name}` changed: {_NEW_EDITION}"
-            return f"`{name}` changed: {_NEW_ID}"
-        for old_name, new_name in zip(before.rules, now.rules, strict=True):
-            old_rule = pinned(old_name, self._registry)
-            new_rule = pinned(new_name, self._registry)
-            if old_rule != new_rule:
-                return f'`{name}` now applies `{new_rule}`: write "{old_rule}" in its place'
-        if before.limits is None or now.limits is None:
-            return None
-        return _change_of_limits(name, before.limits, now.limits)
-
-    def _is_late_indicator(self, name: str) -> bool:
-        """Say whether a published criterion got an indicator that replaces its line's, or steers its bonus."""
-        ready_id = name.removeprefix(INDICATOR)
-        if not name.startswith(INDICATOR) or USE + ready_id not in self._meanings:
-            return False
-        before = evolve(self.subject.sector.ready[ready_id], indicator={})
-        return indicator_of(before) is not None or EACH in before.optional
-
     def _unpinned(self, name: str) -> Iterator[str]:
         """Yield the bare names for which users would get a warning that only the author can end."""
         if name not in self._meanings or name not in self._definitions:
@@ -171,22 +134,3 @@ class Publication:
             if has_moved(written, self._registry[written]):
                 rule = pinned(written, self._registry)
                 yield f'`{name}` names `{written}` without an edition: write "{rule}" in its place'
-
-
-def _gone(name: str) -> str:
-    if "@" in name:
-        remedy = "declare that edition again, or name its id under `formerly` of the renamed rule"
-    elif name.startswith(USE):
-        remedy = "declare it again, and retire it with `until` in its source"
-    else:
-        remedy = "declare it again under that id"
-    return f"`{name}` is gone: {remedy}"
-
-
-def _change_of_limits(name: str, before: Interval, now: Interval) -> str | None:
-    if not before.within(now):
-        return f"`{name}` has narrower limits: allow {before} again"
-    # Only of a figure that starts at 0 does scoring know that 0 means no work.
-    if before.low == 0 and now.low != 0:
-        return f"`{name}` no longer starts at 0: {_NEW_ID}"
-    return None

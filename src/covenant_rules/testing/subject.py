@@ -18,13 +18,19 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules.rules.editions import edition_name
-from covenant_rules.rules.loading import GROUP, Claim, Plugin, PluginStatus, find_claims
+from covenant_rules.rules.loading import (
+    FINGERPRINTS,
+    GROUP,
+    Claim,
+    Plugin,
+    PluginStatus,
+    find_claims,
+)
 from covenant_rules.rules.registry import ALLOWED, CORE, Registry
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import HOOK, LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import PluginError
 
-FINGERPRINTS = "fingerprints.json"
 LAST_CHECK = "last check"  # the key of the newest check that the kit had at `--commit`
 
 

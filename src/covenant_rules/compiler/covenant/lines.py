@@ -79,6 +79,7 @@ class LineScope:
         criteria: the criteria read so far, as they are written.
         used: the ids of the measures that some line takes evidence from.
         ready: what is used of the sectors' ready criteria, conditions and quotas, by id.
+        rules_and_profiles: those that are used, by their names in `fingerprints.json`.
         last_day: that of the covenant's year, on which their sources should be in force.
         wholes: what the covenant itself declares each measure to be part of.
         failed: computed measures that have their error already.
@@ -102,6 +103,7 @@ class LineScope:
     criteria: dict[str, shapes.Criterion] = field(factory=dict)
     used: set[str] = field(factory=set)
     ready: dict[str, Ready] = field(factory=dict)
+    rules_and_profiles: set[str] = field(factory=set)
     last_day: date | None = None
     wholes: dict[str, tuple[str, ...]] = field(factory=dict)
     failed: set[str] = field(factory=set)
@@ -149,6 +151,8 @@ class LineScope:
         """Return the rule called *name*, or None with the problem added."""
         with self.problems.taking(path):
             rule = self.registry[name]
+            for rule_id in (rule.id, *rule.formerly):
+                self.rules_and_profiles.add(f"{rule_id}@{rule.edition}")
             if name.partition("@")[0] in rule.formerly:
                 self.problems.add("W204", path, name=name, rule=rule.id)
             if has_moved(name, rule):

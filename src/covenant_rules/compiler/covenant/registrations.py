@@ -27,6 +27,7 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import symbols
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.rules.definitions import PROFILE
 from covenant_rules.scoring.evidence import WHOLE_SHARE
 from covenant_rules.scoring.whole import award_of
 from covenant_rules.text.frozen import FrozenDict
@@ -375,6 +376,7 @@ def _profile(
             scope.problems.unknown("E406", path, profile=shape.profile, profiles=sorted(known))
         return ()
     (found,) = named.values()
+    scope.rules_and_profiles.update(PROFILE + name for name in named)
     given = found.slots
     if covenant.year.after(found.until):
         scope.problems.add("W318", path, title=found.title)

@@ -12,7 +12,7 @@ from attrs import field, frozen
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.words import fingerprint
 from covenant_rules.rules.definitions import Definition
-from covenant_rules.rules.editions import NAMING_A_RULE, edition_name
+from covenant_rules.rules.editions import NAMING_A_RULE, bare_names, edition_name
 from covenant_rules.rules.registry import Registry
 
 _FOR_PEOPLE = ("title", "source", "wording")
@@ -28,24 +28,28 @@ class Meaning:
         fingerprint: the hash of all that can never change.
         rules: the rules that it applies. They are kept apart, since they may be pinned or renamed.
         limits: the range of a measure, which may grow.
+        scale: the multiplier in the title of a measure; a file of 0.8 lacks it.
     """
 
     fingerprint: str
     rules: Sequence[str] = ()
     limits: Interval | None = None
+    scale: int | None = None
 
     @classmethod
     def of(cls, definition: Definition, registry: Registry) -> Meaning:
         """Return the meaning of *definition*, with its rules as it names them."""
         reader = _EssenceReader(registry)
         essence = reader.read(definition.parts)
-        return cls(fingerprint(json.dumps(essence)), reader.rules, definition.limits)
+        return cls(
+            fingerprint(json.dumps(essence)), reader.rules, definition.limits, definition.scale
+        )
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Meaning:
         """Return the meaning that `to_json` wrote."""
         limits = _parse_range(stored["limits"]) if "limits" in stored else None
-        return cls(stored["fingerprint"], stored.get("rules", ()), limits)
+        return cls(stored["fingerprint"], stored.get("rules", ()), limits, stored.get("scale"))
 
     def to_json(self, registry: Registry) -> dict[str, Any]:
         """Return it with each rule pinned to the edition that *registry* finds."""
@@ -54,14 +58,29 @@ class Meaning:
             stored["rules"] = [pinned(name, registry) for name in self.rules]
         if self.limits is not None:
             stored["limits"] = _range_text(self.limits)
+        if self.scale is not None:
+            stored["scale"] = self.scale
         return stored
 
 
 def pinned(name: str, registry: Registry) -> str:
     """Return today's `sector.rule@edition` of the rule *name*; an unknown name stays."""
-    if name not in registry:
+    return _edition_of(name, registry) or name
+
+
+def _edition_of(name: str, registry: Registry) -> str | None:
+    """Return the edition that *name* finds. A covenant may leave it unused, so only a renamed rule is traced."""
+    sector = registry.sector(name.partition(".")[0])
+    editions = [] if sector is None else list(sector.editions)
+    if name in editions:
         return name
-    return edition_name(registry[name])
+    prefix = f"{name}@"
+    numbers = [int(one.removeprefix(prefix)) for one in editions if one.startswith(prefix)]
+    if numbers:
+        return bare_names((name, number) for number in numbers)[name]
+    if name in registry:
+        return edition_name(registry[name])
+    return None
 
 
 @frozen
@@ -86,7 +105,7 @@ class _EssenceReader:
         if isinstance(value, dict) and key in _BY_NAME:
             return {name: self.read(value[name]) for name in sorted(value)}
         is_name = key in NAMING_A_RULE and isinstance(value, str) and "." in value
-        if is_name and value in self.registry:
+        if is_name and _edition_of(str(value), self.registry):
             self.rules.append(str(value))
             return None
         return self.read(value)

@@ -1,0 +1,111 @@
+"""The comparison of a sector with its `fingerprints.json`, which loading and the conformance kit share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from attrs import evolve, frozen
+
+from covenant_rules.formula.interval import Interval
+from covenant_rules.rules.definitions import (
+    INDICATOR,
+    USE,
+    Definition,
+    definition_of,
+    rule_definition,
+)
+from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.meanings import Meaning, pinned
+from covenant_rules.rules.ready import indicator_of
+from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.sector import LoadedSector
+
+PUBLISHED = "published "  # before the name of a definition in the file
+NEW_ID = "restore it, and give the changed one another id"
+_NEW_EDITION = "restore it, and raise `edition` on a copy of its function whose name ends in `_`"
+
+
+@frozen
+class Comparison:
+    """A *sector* of *registry*, and the entries that its author *committed*."""
+
+    sector: LoadedSector
+    committed: Mapping[str, Any]
+    registry: Registry
+
+    def is_published(self, name: str) -> bool:
+        """Say whether the file holds the meaning of *name*; one from before 0.8 holds none."""
+        return PUBLISHED + name in self.committed
+
+    def definition(self, name: str) -> Definition | None:
+        """Return what a covenant finds under *name* today, which may be a renamed rule."""
+        if "@" in name and name in self.registry:
+            return rule_definition(self.registry[name])
+        return definition_of(self.sector, name)
+
+    def change(self, name: str) -> str | None:
+        """Return how the definition *name* has lost its published meaning, in words for its author."""
+        if self._is_late_indicator(name):
+            return f"`{name}` is new, and changes its criterion: give it to one with another id"
+        if not self.is_published(name):
+            return None
+        definition = self.definition(name)
+        if definition is None:
+            return _gone(name)
+        has_formula = definition.kind == "rule" and name in self.committed
+        if has_formula and self.registry[name].fingerprint != self.committed[name]:
+            return changed_formula(name)
+        return self._change_of_meaning(name, definition)
+
+    def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
+        before = Meaning.from_json(self.committed[PUBLISHED + name])
+        now = Meaning.of(definition, self.registry)
+        if now.fingerprint != before.fingerprint:
+            if definition.kind == "rule":
+                return f"the parameters or the result of `{name}` changed: {_NEW_EDITION}"
+            return f"`{name}` changed: {NEW_ID}"
+        for old_name, new_name in zip(before.rules, now.rules, strict=True):
+            old_rule = pinned(old_name, self.registry)
+            new_rule = pinned(new_name, self.registry)
+            if old_rule != new_rule:
+                return f'`{name}` now applies `{new_rule}`: write "{old_rule}" in its place'
+        if before.scale not in (None, now.scale):
+            return f"the title of `{name}` states another scale: {NEW_ID}"
+        if before.limits is None or now.limits is None:
+            return None
+        return _change_of_limits(name, before.limits, now.limits)
+
+    def _is_late_indicator(self, name: str) -> bool:
+        """Say whether a published criterion got an indicator that replaces its line's, or steers its bonus."""
+        if not name.startswith(INDICATOR) or self.is_published(name):
+            return False
+        ready_id = name.removeprefix(INDICATOR)
+        if not self.is_published(USE + ready_id) or self.definition(name) is None:
+            return False
+        before = evolve(self.sector.ready[ready_id], indicator={})
+        return indicator_of(before) is not None or EACH in before.optional
+
+
+def changed_formula(name: str) -> str:
+    """Return the objection to a rule that has lost its committed fingerprint."""
+    return f"the formula or the quantities of `{name}` changed: {_NEW_EDITION}"
+
+
+def _gone(name: str) -> str:
+    if "@" in name:
+        remedy = "declare that edition again, or name its id under `formerly` of the renamed rule"
+    elif name.startswith(USE):
+        remedy = "declare it again, and retire it with `until` in its source"
+    else:
+        remedy = "declare it again under that id"
+    return f"`{name}` is gone: {remedy}"
+
+
+def _change_of_limits(name: str, before: Interval, now: Interval) -> str | None:
+    if not before.within(now):
+        return f"`{name}` has narrower limits: allow {before} again"
+    # Only of a figure that starts at 0 does scoring know that 0 means no work.
+    if before.low == 0 and now.low != 0:
+        return f"`{name}` no longer starts at 0: {NEW_ID}"
+    return None
