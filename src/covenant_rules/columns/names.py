@@ -39,7 +39,6 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
 from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity, fitted
 from covenant_rules.formula.tree import symbols
 from covenant_rules.formula.units_of_measure import title_scale
@@ -105,10 +104,9 @@ class Word:
             target = self.unit.read(cell, decimal_mark)
         else:
             # A target may be finer than its figure, but where that is rounded, both are rounded alike.
-            decimals = self.unit.quantity.decimals or 0
-            quantity = evolve(self.quantity, decimals=decimals if decimals >= SURE_DIGITS else None)
+            quantity = evolve(self.quantity, decimals=self.unit.decimals)
             target = parse_value(cell, quantity, title=self.title, decimal_mark=decimal_mark)
-            target = fitted(target, self.unit.quantity)
+            target = fitted(target, self.unit.rounded_as)
         self.quantity.check(target)
         return target
 
@@ -179,9 +177,14 @@ def has_unlike_targets(words: Mapping[str, Word], own: Sequence[Vocabulary]) -> 
     for name, word in words.items():
         if word.kind is Kind.TARGET:
             meanings = (known.words[name] for known in own if name in known.words)
-            if len({(one.quantity, title_scale(one.title)) for one in meanings}) > 1:
+            if len(set(map(_way_of_reading, meanings))) > 1:
                 return True
     return False
+
+
+def _way_of_reading(target: Word) -> tuple[Quantity, int, int | None]:
+    assert target.unit is not None
+    return target.quantity, title_scale(target.title), target.unit.decimals
 
 
 def _words(covenant: Covenant) -> Iterator[Word]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from fractions import Fraction
+from math import inf
 from typing import Protocol
 
 from attrs import evolve, frozen
@@ -18,6 +19,7 @@ from covenant_rules.formula.typed_numbers import OTHER_UNIT_OF_MEASURE, has_perc
 from covenant_rules.formula.units_of_measure import states_denomination, title_scale
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import NumberError, diagnostic
+from covenant_rules.text.semantics import undone
 
 STEP_IN_PER_CENT = "E278"
 RATES = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
@@ -38,11 +40,26 @@ class Figures(Protocol):
 
 @frozen
 class SettingUnit:
-    """The unit of measure of a setting, and the *title* that states its scale, such as "(triệu đồng)", if any."""
+    """The unit of measure of a setting, and the *title* that states its scale, such as "(triệu đồng)", if any.
+
+    *figure* is the quantity of the evidence that a target is held against, if the target has one of its own.
+    """
 
     quantity: Quantity
     title: str | None
     is_step: bool = False
+    figure: Quantity | None = None
+
+    @property
+    def rounded_as(self) -> Quantity:
+        """The quantity that a computed number is fitted to, so that an equal result meets it."""
+        return self.figure or self.quantity
+
+    @property
+    def decimals(self) -> int | None:
+        """The decimals to which a computed number is rounded; None where it stays a fraction."""
+        decimals = self.rounded_as.decimals or 0
+        return decimals if decimals >= SURE_DIGITS else None
 
     def read(self, text: str, decimal_mark: str | None = None) -> Fraction:
         """Return the number that *text* writes, allowed or not, or raise NumberError."""
@@ -58,11 +75,11 @@ class SettingUnit:
             )
         # A program's `Fraction` is written as a ratio.
         takes_ratio = quantity.unit in RATES or (quantity.decimals or 0) >= SURE_DIGITS
-        is_computed_ratio = "/" in text and takes_ratio
+        is_computed_ratio = "/" in text and (takes_ratio or self.decimals is not None)
         if decimal_mark is not None or is_computed_ratio:
             quantity = evolve(quantity, decimals=None)  # A target may be finer than its figure.
         value = read_typed(text, quantity, self.title or "", decimal_mark=decimal_mark)
-        return fitted(value, self.quantity)
+        return fitted(value, self.rounded_as)
 
 
 @frozen
@@ -82,8 +99,10 @@ def setting_unit(
     like = parameters[setting.name].like
     if like is not None:
         return SettingUnit(quantity, _title(sources[like], figures))
+    title = _title_of_alike(quantity, sources, figures)
+    own = SettingUnit(quantity, title, figure=_figure_against(setting, sources))
     if quantity.unit not in (Unit.ANY, Unit.NUMBER):
-        return SettingUnit(quantity, _title_of_alike(quantity, sources, figures))
+        return own
     for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
         if setting.name == use.relative_step:
             return SettingUnit(evolve(quantity, unit=Unit.PERCENT), "")
@@ -98,7 +117,24 @@ def setting_unit(
             title = _title_of_alike(counted, sources, figures)
         unit = quantity.unit if counted.unit in IN_WORDS else counted.unit
         return SettingUnit(evolve(quantity, unit=unit), title, is_step=True)
-    return SettingUnit(quantity, _title_of_alike(quantity, sources, figures))
+    return own
+
+
+def _figure_against(setting: Setting, sources: Mapping[str, Source]) -> Quantity | None:
+    """Return the quantity of the evidence that *setting* is held against; None if the rule computes its figure."""
+    if undone("result-meets-equal-target") or undone("computed-number-is-its-fraction"):
+        return None
+    quantities = []
+    for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
+        result = use.plain_result
+        if target == setting.name and isinstance(result, Symbol):
+            quantities.append(sources[result.name].quantity)
+    # Of several figures, the finest is the one that can equal a computed number.
+    return max(quantities, key=_fineness, default=None)
+
+
+def _fineness(quantity: Quantity) -> float:
+    return inf if quantity.decimals is None else quantity.decimals
 
 
 def _title_of_alike(

@@ -188,7 +188,10 @@ class LineScope:
         def read_typed(typed: str) -> Fraction:
             return setting_unit(setting, quantity, sources, self).read(typed)
 
-        return read_setting(text, quantity, path, self.problems, read_typed)
+        def rounded_as() -> Quantity:
+            return setting_unit(setting, quantity, sources, self).rounded_as
+
+        return read_setting(text, quantity, path, self.problems, read_typed, rounded_as)
 
     def measure(self, name: str, path: PathKey) -> Measure | None:
         """Return the measure called *name*, or None with the problem added."""

@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.formula.computed_numbers import MAX_RATE_DIVISOR, SURE_DIGITS, TYPED_DECIMALS
-from covenant_rules.formula.quantity import Quantity, Unit, as_decimal
+from covenant_rules.formula.quantity import Quantity, Unit, as_decimal, fitted
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.semantics import undone
 
@@ -21,13 +21,22 @@ def read_setting(
     path: PathKey,
     problems: Problems,
     read_typed: Callable[[str], Fraction],
+    rounded_as: Callable[[], Quantity] | None = None,
 ) -> Fraction | None:
-    """Return the number within the limits of *quantity* that *text* writes, or None with the problem added."""
+    """Return the number within the limits of *quantity* that *text* writes, or None with the problem added.
+
+    *rounded_as* finds the quantity that a computed number is fitted to. That takes time, and few numbers need it.
+    """
     if _USUAL.fullmatch(text) or _is_plain(text, quantity):
         number = problems.amount(text, quantity, path)
         if number is not None and undone("computed-number-is-its-fraction"):
             return _former_quotient(number, quantity)
-        return number
+        is_short = len(text) <= SURE_DIGITS and _USUAL.fullmatch(text)
+        if number is None or rounded_as is None or is_short:
+            return number
+        # Fitting *number* again would round twice, and the figure is rounded once.
+        like_figure = fitted(quantity.read(as_decimal(text, quantity)), rounded_as())
+        return like_figure if quantity.range.contains(like_figure) else number
     with problems.taking(path):
         number = read_typed(text)
         # A target may lie between the values that a report can give, so only its range counts.
