@@ -15,9 +15,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.upgrade import routes
-from tests.upgrade.after import check_case, check_database
+from tests.upgrade.after import check_case, check_database, check_third_party
 from tests.upgrade.releases import LAST, RELEASES, NoHistoryError, is_ci
-from tests.upgrade.writing import is_named, write_cases, write_database
+from tests.upgrade.writing import is_named, write_cases, write_database, write_third_party
 
 
 def main(arguments=None):
@@ -37,6 +37,11 @@ def main(arguments=None):
         "--server",
         action="store_true",
         help="also one database with the chosen profiles; since 0.2.0",
+    )
+    parser.add_argument(
+        "--third-party",
+        action="store_true",
+        help="also another author's plugin that builds on ours; since 0.7.0",
     )
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--keep", type=Path, metavar="FOLDER")
@@ -71,6 +76,8 @@ def _write(options, code, folder):
     print(f"{options.release} itself refused: {_counts(Counter(refused.values()))}", flush=True)
     if options.server:
         write_database(options.release, code, folder)
+    if options.third_party:
+        write_third_party(options.release, code, folder)
 
 
 def _check(folder, words):
@@ -88,10 +95,12 @@ def _check(folder, words):
         failed += bool(outcome.failures)
         for step, reason in outcome.failures.items():
             print(f"{release}/{case.name}: {step}: {reason[:240]}", flush=True)
-    for data in sorted(folder.resolve().rglob(routes.DATABASE)):
-        if not words or routes.DATABASE in words:
-            steps["database"] += 1
-            for failure in check_database(data):
+    for name, check in ((routes.DATABASE, check_database), (routes.THIRD_PARTY, check_third_party)):
+        if words and name not in words:
+            continue
+        for data in sorted(folder.resolve().rglob(name)):
+            steps[name] += 1
+            for failure in check(data):
                 failed += 1
                 print(f"{data.parent.name}/{data.name}: {failure[:400]}")
     print(f"steps: {_counts(steps)}")

@@ -73,7 +73,16 @@ def check_case(case, semantics):
 
 def check_database(data):
     """Return a line for each bloc that fails on an upgraded copy of a server's *data*."""
-    command = [sys.executable, "-X", "utf8", "-m", "tests.upgrade.server_years", "check", data]
+    return _check_apart("tests.upgrade.server_years", data)
+
+
+def check_third_party(folder):
+    """Return a line for each record and fingerprint of another author's plugin that no longer holds."""
+    return _check_apart("tests.upgrade.third_party", folder)
+
+
+def _check_apart(module, folder):
+    command = [sys.executable, "-X", "utf8", "-m", module, "check", folder]
     return subprocess.check_output(command, cwd=releases.ROOT, encoding="utf-8").splitlines()
 
 

@@ -247,3 +247,28 @@ def _write_rows(case, rows):
         writer = csv.DictWriter(stream, ["unit", "stage", "measure", "value", "note"])
         writer.writeheader()
         writer.writerows(rows)
+
+
+def profile_settings(ready):
+    """Return the settings with which another author makes a profile of *ready*, as JSON."""
+    return json.loads(json.dumps(_settings(ready), default=_plain))
+
+
+def years_of_profiles(criteria):
+    """Yield years in which each unit signs the profile of one of *criteria*, which are given by that profile's id."""
+    for points in sorted({_points(ready) for ready in criteria.values()}):
+        covenant = _covenant([_slot(None, points)])
+        units = []
+        rows = []
+        for profile, ready in criteria.items():
+            if _points(ready) != points:
+                continue
+            unit = f"unit-{len(units)}"
+            units.append({"unit": unit, "title": ready.id, "profile": profile})
+            for measure, value in _worked_figures(ready)[0].items():
+                rows.append({"unit": unit, "measure": measure, "value": str(value)})
+        registrations = {"covenant": covenant["covenant"], "units": units}
+        # A worked case may have figures for a bonus that the profile leaves out.
+        asked = cr.load(covenant, registrations=registrations).covenant.measures
+        rows = [row for row in rows if row["measure"] in asked]
+        yield {"path": covenant, "registrations": registrations, "reports": rows}

@@ -13,6 +13,7 @@ PICKLE = "bloc.pickle"
 NEXT_YEAR = "next-year"
 RECORDS = "records"
 DATABASE = "server"
+THIRD_PARTY = "third-party"
 ANSWERS = "answers.json"
 
 

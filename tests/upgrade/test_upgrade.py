@@ -2,9 +2,9 @@
 
 import pytest
 from tests.upgrade import releases, routes
-from tests.upgrade.after import check_case, check_database
+from tests.upgrade.after import check_case, check_database, check_third_party
 from tests.upgrade.releases import LAST, RELEASES
-from tests.upgrade.writing import write_cases, write_database
+from tests.upgrade.writing import write_cases, write_database, write_third_party
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
@@ -52,6 +52,13 @@ def test_a_server_goes_on_with_its_database(tmp_path):
     write_database(LAST, tmp_path / "code", tmp_path / "cases")
 
     assert check_database(tmp_path / "cases" / routes.DATABASE) == []
+
+
+def test_another_authors_plugin_is_left_alone(tmp_path):
+    store(LAST, tmp_path)
+    write_third_party(LAST, tmp_path / "code", tmp_path)
+
+    assert check_third_party(tmp_path / routes.THIRD_PARTY) == []
 
 
 def test_profiles_are_left_alone_by_the_corrections_of_their_lines(tmp_path):

@@ -12,6 +12,7 @@ import covenant_rules as cr
 from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
+COUNCIL = "council"
 THEMED_SINCE = 11
 LINKS_SINCE = 4  # releases of earlier semantics pass over a links.yaml
 DRAWS_FOR_A_YEAR = 60  # the first releases know few of today's keys
@@ -58,6 +59,15 @@ def write_database(release, code, folder):
     assert process.returncode == 0, f"the server of {release} wrote no database"
 
 
+def write_third_party(release, code, folder):
+    """Let *release* publish another author's plugin in *folder*, and record years with it."""
+    with releases.start(
+        release, code, "tests.upgrade.third_party", "write", folder / routes.THIRD_PARTY
+    ) as process:
+        process.communicate()
+    assert process.returncode == 0, f"{release} did not take the third party's plugin"
+
+
 def is_named(name, words):
     return any(fnmatch(name, f"*{word}*") for word in words)
 
@@ -91,8 +101,27 @@ def _write_drawn(case, seed, semantics):
             drawn.covenant.pop("themed", None)
     if semantics == 1:
         _give_both_languages([year.covenant, year.registrations, year.awards])
+    for drawn in (year, *year.sources.values()):
+        has_council = COUNCIL in drawn.covenant.get("corrects", {})
+        if has_council and not drawn.tasks and dice.random() < 0.7:
+            _add_late_correction(drawn.rows, dice)
     year.write(case / routes.YEAR)
     routes.write_json(case / routes.ROWS, year.reports)
+
+
+def _add_late_correction(rows, dice):
+    """Let the council replace one final figure by that of another unit."""
+    for row in rows:
+        row.setdefault("stage", "final")
+    final = [row for row in rows if row["stage"] == "final" and ":" not in row["measure"]]
+    corrections = [
+        row | {"stage": COUNCIL, "value": other["value"], "note": "Đính chính"}
+        for row in final
+        for other in final
+        if other["measure"] == row["measure"] and other["value"] != row["value"]
+    ]
+    if corrections:
+        rows.append(dice.choice(corrections))
 
 
 def _give_both_languages(part):

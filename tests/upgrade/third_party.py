@@ -1,0 +1,77 @@
+"""Another author's plugin keeps its version while ours are upgraded.
+
+The earlier release runs `write FOLDER`. Today's code runs `check FOLDER`, which prints what no longer holds.
+"""
+
+import gc
+import os
+import shutil
+import sys
+from pathlib import Path
+
+from tests.upgrade import province, releases, routes
+from tests.upgrade.ready_years import profile_settings, years_of_profiles
+
+import covenant_rules as cr
+from covenant_rules.testing import kit
+from covenant_rules.testing.subject import subject
+
+SECTOR = province.sector.id
+MODULE = "covenant_rules_province"
+PROJECT = {"name": MODULE, "version": "1.0", "entry-points": {"covenant_rules": {SECTOR: MODULE}}}
+YEARS = "years.json"
+
+
+def write(folder):
+    ours = cr.Registry.discover()
+    shipped = {
+        "rules": [name for sector in ours.sectors.values() for name in sector.editions],
+        "criteria": {ready.id: profile_settings(ready) for ready in ours.ready_criteria},
+    }
+    routes.write_json(folder / MODULE / "shipped.json", shipped)
+    shutil.copy(province.__file__, folder / MODULE / "__init__.py")
+    releases.write_metadata(PROJECT, folder)
+    sys.path.append(str(folder))
+    kit.commit(subject(SECTOR))
+
+    criteria = {f"{SECTOR}.{province.own_name(ready.id)}": ready for ready in ours.ready_criteria}
+    years = []
+    for parts in years_of_profiles(criteria):
+        bloc = cr.load(**parts)
+        decided = routes.decisions(cr.score(bloc))
+        years.append({"parts": parts, "decided": decided, "record": cr.record(bloc).decode()})
+    routes.write_json(folder / YEARS, years)
+
+
+def check(folder):
+    from covenant_rules.testing.published import Publication  # 0.7.0 lacks it
+
+    sys.path.append(str(folder))
+    publication = Publication(subject(SECTOR))
+    for change in filter(None, map(publication.change, publication.names)):
+        print(change)
+    for year in routes.read_json(folder / YEARS):
+        try:
+            _check_year(year)
+        except cr.CovenantError as error:
+            _print(error.diagnostics)
+
+
+def _check_year(year):
+    verification = cr.verify(year["record"].encode())
+    bloc = cr.load(**year["parts"])
+    _print(warning for warning in bloc.warnings if warning.code == "W206")
+    if not verification.corrections and routes.decisions(cr.score(bloc)) != year["decided"]:
+        print("an open year has other results")
+
+
+def _print(diagnostics):
+    for one in diagnostics:
+        print(one.code, one.message("en"))
+
+
+if __name__ == "__main__":
+    gc.set_threshold(100_000)
+    os.environ["COVENANT_RULES_PLUGIN_SECONDS"] = "60"  # its hook traces all of our rules
+    action = {"write": write, "check": check}[sys.argv[1]]
+    action(Path(sys.argv[2]))
