@@ -37,6 +37,11 @@ PROPERTIES = (
     "formula",
     "words",
     "one_stage",
+    "history",
+    "computed_rates",
+    "equal_targets",
+    "combined_figures",
+    "sentences_of_two_years",
 )
 PACKAGES = {
     "demo": ["--editable=./server"],

@@ -116,6 +116,7 @@ ELSEWHERE = {
     "E205": "needs a plugin that failed: made below",
     "E340": "needs a rule of a plugin, since those of core never divide by zero: made below",
     "E407": "needs a profile of a plugin: made below",
+    "W206": "needs two releases of a plugin: tests/plugins/test_changed_plugins.py",
     "W205": "needs a plugin with two editions: tests/plugins/test_second_release.py",
     "W204": "needs a rule of a plugin that had another name: made below",
     "W318": "needs a sector whose bodies have ended: made below",

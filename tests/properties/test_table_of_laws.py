@@ -1,6 +1,7 @@
-"""The table in tests/README.md names every law, and only tests that exist."""
+"""The table in tests/README.md names every law, and only tests that `run.py test` runs."""
 
 import re
+import runpy
 from pathlib import Path
 
 from tests.properties.campaign import CHECKS
@@ -18,4 +19,5 @@ def test_the_table_names_the_laws_that_are_tested():
     named = set(re.findall(r"`(\w+)`", " ".join(cells)))
 
     assert named >= defined_in(HERE / "test_laws.py") | CHECKS.keys()
-    assert named <= defined_in(*HERE.glob("test_*.py")) | CHECKS.keys()
+    in_command = runpy.run_path(str(HERE.parents[1] / "run.py"))["PROPERTIES"]
+    assert named <= defined_in(*(HERE / f"test_{name}.py" for name in in_command)) | CHECKS.keys()
