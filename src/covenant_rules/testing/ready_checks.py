@@ -15,10 +15,11 @@ from covenant_rules.evaluation import evaluate
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import exact
 from covenant_rules.rules.definitions import INDICATOR, USE
+from covenant_rules.rules.published import PUBLISHED
 from covenant_rules.rules.ready import Kind, Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.checks import Check
-from covenant_rules.testing.published import PUBLISHED, Publication
+from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_fingerprints import READY
 from covenant_rules.testing.subject import Subject, registry_with
 from covenant_rules.testing.told_checks import stated, told
