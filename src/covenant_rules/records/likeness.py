@@ -7,7 +7,8 @@ from typing import Any
 
 from attrs import fields, has
 
-from covenant_rules.compiled.covenant import Computed
+from covenant_rules.compiled.bloc import Filling
+from covenant_rules.compiled.covenant import Computed, Group, Line
 from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.formula.tree import Apply, Node, Op, arrange
@@ -16,7 +17,7 @@ from covenant_rules.rules.rule import Rule
 from covenant_rules.text.language import Text
 
 # Their texts may come from the catalogue or from a plugin, which any release may word anew.
-WORDED_BY_US = (Computed, LinkedValue, Measure, Rule)
+WORDED_BY_US = (Computed, Filling, LinkedValue, Measure, Rule)
 
 
 def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
@@ -39,7 +40,8 @@ def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
     elif isinstance(kept, tuple) and len(kept) == len(loaded):
         pairs = list(zip(kept, loaded, strict=True))
     elif has(type(kept)):
-        is_ours = isinstance(kept, WORDED_BY_US)
+        if not isinstance(kept, Line | Group):  # these are worded by whoever wrote their criterion
+            is_ours = isinstance(kept, WORDED_BY_US)
         names = [
             field.name for field in fields(type(kept)) if field.eq and _holds(kept, field.name)
         ]

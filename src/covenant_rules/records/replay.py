@@ -170,7 +170,10 @@ def _faithful_texts(
     if reloaded is not None:
         return texts, reloaded
     reloaded = load_texts(texts, registry)  # today they may name rules that the bloc does not apply
-    if _is_of_an_earlier_release(bloc, texts, needed):
+    # A retitled profile finds its indicators only among the installed criteria, not the bloc's own copies.
+    retitled = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
+    registries = (needed, needed_registry(retitled, registry))
+    if any(_is_of_an_earlier_release(bloc, texts, sectors) for sectors in registries):
         kept_results = results_of(score(bloc, stage=stage))
         if kept_results == results_of(score(reloaded, stage=stage)):
             return texts, reloaded
