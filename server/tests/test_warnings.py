@@ -123,3 +123,17 @@ def test_a_figure_with_the_number_of_its_criterion_is_named_by_its_title(folder)
     rules = load_rules({"covenant": terms}, {})
     read = cr.with_frame(rules.bloc, [{"unit": "a", "measure": "3", "value": "0.9"}])
     assert "“Tỷ lệ đến lớp” của “a” được hiểu là 0,9 %" in explain(read.warnings, names=rules.names)
+
+
+def test_the_head_is_told_of_a_plugin_that_changed(database, monkeypatch):
+    (courts,) = [plugin for plugin in cr.Registry.discover().plugins if plugin.sector == "courts"]
+    committed = courts.outcome.committed
+    stale = type(committed)({**committed.entries, "courts.resolution@1": "fp:of another formula"})
+    monkeypatch.setattr("covenant_rules.rules.loading._committed", lambda *_: stale)
+    settings = {"target": 90, "below": "nothing"}
+    criterion = cr.Criterion("rate", "Án", 10, rule="courts.resolution@1", with_=settings)
+    covenant = cr.model.to_dict(cr.covenant_of("Thu", [criterion])) | {"covenant": "thu"}
+
+    year = open_sample("bloc", adapt=lambda parts: parts.update(covenant=covenant))
+
+    assert "courts.resolution@1" in warned(year.people["head"].get(""))

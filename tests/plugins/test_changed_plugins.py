@@ -65,7 +65,7 @@ def test_a_change_in_use_is_told_once(release, install, change, name):
     registry = install(release(REFUSED[change][0]))
 
     for signer in ("A", "A", "B"):  # later loads share the work of the first
-        assert told(signed_bloc(registry, signer=signer)) == [f"`{name}`"]
+        assert told(signed_bloc(registry, signer=signer)) == [name]
 
 
 @pytest.mark.parametrize("edits", NO_CHANGE.values(), ids=NO_CHANGE)
@@ -83,7 +83,7 @@ def test_a_condition_is_told_only_where_it_is_used(release, install):
     with_awards = cr.load(cr.definition(bloc)["covenant"], awards=awards, registry=registry)
 
     assert told(bloc) == []
-    assert told(with_awards) == ["`works.fair`"]
+    assert told(with_awards) == ["works.fair"]
 
 
 def test_a_scorecard_is_told(release, install):
@@ -92,7 +92,7 @@ def test_a_scorecard_is_told(release, install):
 
     bloc = cr.load(registry.ready("works.card", "scorecard"), registry=registry)
 
-    assert told(bloc) == ["`works.card`"]
+    assert told(bloc) == ["works.card"]
 
 
 def test_a_warned_year_is_scored_and_recorded(release, install):
@@ -101,7 +101,7 @@ def test_a_warned_year_is_scored_and_recorded(release, install):
 
     verified = cr.verify(cr.record(bloc, registry=registry), registry=registry).standings
 
-    assert told(bloc) == ["`works.factory`, `works.ladder@1`"]
+    assert told(bloc) == ["works.factory, works.ladder@1"]
     assert verified["a"].total == 30  # two ladders give half, and the slot nothing
     assert told(verified.bloc) == []
     with undoing(["result-meets-equal-target"]):
@@ -129,7 +129,7 @@ def test_a_damaged_entry_locks_no_year(release, install, entry):
     plugin = release({})
     plugin.file.write_text(json.dumps(plugin.committed | {PUBLISHED + "works.share": entry}))
 
-    assert told(signed_bloc(install(plugin))) == ["`works.share`"]
+    assert told(signed_bloc(install(plugin))) == ["works.share"]
 
 
 def test_a_file_without_scales_still_holds(release, install):

@@ -107,7 +107,12 @@ def test_a_sectors_target_is_met_on_every_route(rate):
     ("rule", "choices"),
     [("courts.resolution", {"below": "nothing"}), ("core.target_met", {"better": "higher"})],
 )
-def test_one_column_holds_the_targets_of_a_rate_and_of_two_counts(rule, choices):
+@pytest.mark.parametrize("order", [1, -1])
+def test_one_column_holds_the_targets_of_a_rate_and_of_two_counts(
+    rule, choices, order, monkeypatch
+):
+    # A small table may be scored once more, unit by unit.
+    monkeypatch.setattr("covenant_rules.columns.batch.SMALL_CELLS", 0)
     measures = {name: cr.Measure(name, "count", low=0, high=100) for name in ("done", "due")}
     measures["rate"] = cr.Measure("Rate", "percent", low=0, high=100, decimals=15)
     slot = cr.Criterion("1", "Task", 10, registered=m.Slot("pending"))
@@ -119,7 +124,7 @@ def test_one_column_holds_the_targets_of_a_rate_and_of_two_counts(rule, choices)
         filling = m.Filling(title="Rate", rule=rule, with_=settings, from_={evidence.name: figure})
         units.append(m.Registration(unit, unit, slots={"1": filling}))
     covenant = cr.covenant_of("Covenant", [slot], measures=measures)
-    bloc = cr.load(covenant, registrations=m.Registrations("covenant", units))
+    bloc = cr.load(covenant, registrations=m.Registrations("covenant", units[::order]))
     # Five sixths are rounded down, and two thirds up.
     rows = [
         {"unit": "a", "rate": 250 / 3, "target:1.target": 250 / 3},

@@ -44,7 +44,8 @@ def check_plugins(scope: LineScope, scorecard: str | None) -> None:
                 package=plugin.origin.package,
                 version=plugin.origin.version,
                 sector=plugin.sector,
-                names=", ".join(f"`{name}`" for name in sorted(changed)),
+                # In backticks, the server would take `rule@1` for a measure and its period.
+                names=", ".join(sorted(changed)),
             )
 
 
