@@ -62,6 +62,16 @@ def test_the_next_year_links_the_correction(tmp_path):
     assert not codes(following)
 
 
+@pytest.mark.parametrize("make_source", [cr.record, cr.score])
+@pytest.mark.parametrize(("stage", "total", "warnings"), [("final", 96, {"W470"}), (None, 89, set())])
+def test_a_program_goes_on_from_the_results_that_it_gives(tmp_path, make_source, stage, total, warnings):
+    old = cr.load(write_year(tmp_path / "year", CORRECTED, CORRECTS))
+    parts = cr.next_year(old)
+    following = cr.load(parts.pop("covenant"), **parts, sources={"last-year": make_source(old, stage=stage)})
+    assert following.sources["last-year"]["an"].total == total
+    assert codes(following) == warnings
+
+
 def test_a_correction_is_compared_with_the_year_before_it(tmp_path):
     old = cr.load(write_year(tmp_path / "old", {"final": 96}, {}))
     new = cr.load(write_year(tmp_path / "new", CORRECTED, CORRECTS))

@@ -146,9 +146,6 @@ def _go_on(bloc, record):
     if not parts["registrations"]["units"]:  # all have ended, so no release could go on
         return
     sources = {"last-year": record} if parts["links"] else None
-    if sources and bloc.deciding_stage != "final":
-        # The new link names the stage that corrects `final`. The upgrade steps say how to keep the old record.
-        parts["links"]["sources"]["last-year"]["stage"] = "final"
     cr.score(cr.load(parts.pop("covenant"), **parts, sources=sources))
 
 

@@ -27,6 +27,7 @@ from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import Language, say
+from covenant_rules.text.stages import corrections_of_final
 
 NOT_EMPTY = "E477"
 NO_HISTORY = "W457"
@@ -58,7 +59,7 @@ def next_year_command(
         sources[LAST_YEAR]["path"] = _path_from(out, folder)
         # Where the stage is in doubt, ask now: the new folder would not load.
         chosen = choose_stage(bloc, stage or bloc.deciding_stage)
-        if stage:
+        if stage or chosen in corrections_of_final(bloc.stages, bloc.covenant.corrects):
             sources[LAST_YEAR]["stage"] = chosen
     notices = [*review_lines(bloc, parts, language), say("links.next_steps", language)]
     file = WORKBOOK if is_workbook(files.covenant) else LINKS

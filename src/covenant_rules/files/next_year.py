@@ -30,7 +30,7 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, placeholders, shared_name
 from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
 from covenant_rules.text.names import distinct_ids
-from covenant_rules.text.stages import FINAL, SELF, stage_key, year_end_stages
+from covenant_rules.text.stages import FINAL, SELF, find_stage, stage_key, year_end_stages
 from covenant_rules.text.unit_names import UnitNames
 
 NO_YEAR_IN_EDITION = "E476"
@@ -49,6 +49,7 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
     The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
     its figure `x`, at every stage but the mid-year review.
+    If a stage corrects `final`, give its standings or record as that source; the bloc gives `final`, with a warning.
     A themed movement that is still running stays linked. One that has ended is dropped, so its figures are open.
     Other sources lose their paths, since those are of the old year.
 
@@ -334,8 +335,10 @@ def _unlink_groups(links: Values, awards: Values | None, dropped: set[str]) -> N
 
 def _stage_to_name(bloc: Bloc) -> str | None:
     """Return the appraisal that decided a year. A link finds any other stage, and follows a later one."""
+    if find_stage(FINAL, bloc.stages):
+        return None  # to name a correction would refuse the record of `final` that a program gives
     stage = bloc.deciding_stage
-    if stage is None or len(bloc.stages) == 1 or stage_key(stage) in (SELF, FINAL):
+    if stage is None or len(bloc.stages) == 1 or stage_key(stage) == SELF:
         return None
     return stage
 
