@@ -32,10 +32,7 @@ RATE = {"rate": {"title": "Rate", "unit": "percent", "low": 0, "high": 100}}
 
 # Each shape: the keys under which `full_year.yaml` has it, and those of its own keys that the terms put into words.
 WORDED = {
-    covenant.Covenant: (
-        "covenant",
-        "rounding ranking scale year registration_due when_missing periods tasks corrects posts",
-    ),
+    covenant.Covenant: ("covenant", "rounding ranking scale year registration_due when_missing periods tasks corrects posts"),
     terms.Rounding: ("rounding", "decimals mode at and_total"),
     covenant.Ranking: ("ranking", "method precision tie_breakers"),
     terms.Period: ("periods", "weight valid"),
@@ -47,18 +44,12 @@ WORDED = {
     covenant.Filling: ("2.1", "when_missing when_invalid"),
     covenant.Measure: ("late mark_a", "merge juror"),
     covenant.Registration: ("units", "signed active merged_from former_names shares post"),
-    awards.Awards: (
-        "awards",
-        "compare classes vetoed vetoes unclassified conditions awards elections ballots reports shares withdrawal disqualification",
-    ),
+    awards.Awards: ("awards", "compare classes vetoed vetoes unclassified conditions awards elections ballots reports shares withdrawal disqualification"),
     awards.Election: ("elections", "ballot seats ties when"),
     policy.ClassRule: ("classes", "floors when otherwise quota"),
     policy.Floors: ("floors", "criteria contents"),
     policy.AwardRule: ("awards", "when quota to"),
-    policy.Quota: (
-        "quota",
-        "order ties unused at_most percent by_class of counted rounding at_least ballot within exception except_groups share",
-    ),
+    policy.Quota: ("quota", "order ties unused at_most percent by_class of counted rounding at_least ballot within exception except_groups share"),
     policy.Amount: ("good fair", "at_most percent"),
     policy.Named: ("vetoes", "when"),
     policy.Unclassified: ("unclassified", "when pending"),
@@ -111,29 +102,13 @@ EVIDENCE = {
     policy.Facts: "violations earlier reports staff people proposed ballots withdrawn disqualified exceptions decided",
 }
 NOT_WRITTEN = {policy.Policy, policy.Office, policy.Share, policy.Base}
-FACTS = {
-    policy.Violation,
-    policy.Earlier,
-    policy.Gone,
-    policy.Person,
-    policy.Count,
-    policy.Raised,
-    policy.Decided,
-}
+FACTS = {policy.Violation, policy.Earlier, policy.Gone, policy.Person, policy.Count, policy.Raised, policy.Decided}
 
 
 def shapes():
-    values = (
-        value
-        for module in (awards, covenant, links, policy, terms)
-        for value in vars(module).values()
-    )
+    values = (value for module in (awards, covenant, links, policy, terms) for value in vars(module).values())
     classes = {value for value in values if isinstance(value, type) and attrs.has(value)}
-    written = {
-        shape
-        for shape in classes
-        if shape.__module__.rpartition(".")[2] in {"awards", "covenant", "links", "policy", "terms"}
-    }
+    written = {shape for shape in classes if shape.__module__.rpartition(".")[2] in {"awards", "covenant", "links", "policy", "terms"}}
     return sorted(written - NOT_WRITTEN - FACTS, key=str)
 
 
@@ -154,26 +129,17 @@ def keys_along(path):
 @pytest.mark.slow
 def test_every_worded_key_changes_the_paper():
     signed = paper(cr.score(FULL_YEAR.load()), "vi")
-    unseen = [
-        {(holder, key) for holder in holders.split()}
-        for holders, keys in WORDED.values()
-        for key in keys.split()
-    ]
+    unseen = [{(holder, key) for holder in holders.split()} for holders, keys in WORDED.values() for key in keys.split()]
     # Each key costs a load, so only a thorough run tries them all.
     unseen = Random(0).sample(unseen, min(len(unseen), examples(200)))
     by_hand = [
         (("awards", "classes", 0, "quota", "share"), "2/3"),
         (("registrations", "units", 2, "merged_from"), ["east", "west", "north"]),
     ]
-    for path, value in by_hand + sorted(
-        all_changes(FULL_YEAR), key=lambda change: (change[1] is REMOVED, -len(change[0]))
-    ):
+    for path, value in by_hand + sorted(all_changes(FULL_YEAR), key=lambda change: (change[1] is REMOVED, -len(change[0]))):
         others = [keys for keys in unseen if keys.isdisjoint(keys_along(path))]
         with suppress(cr.CovenantError):
-            if (
-                others != unseen
-                and paper(cr.score(changed(FULL_YEAR, path, value).load()), "vi") != signed
-            ):
+            if others != unseen and paper(cr.score(changed(FULL_YEAR, path, value).load()), "vi") != signed:
                 unseen = others
 
     assert unseen == []
@@ -210,9 +176,7 @@ def test_the_terms_of_the_full_year(sentence, full_terms):
 
 
 def test_a_plain_covenant_gets_only_the_terms_that_apply():
-    assert terms_of(
-        small_year([FULL, per_case("n_late", 1)], [{"n_late": 0}]), "vi"
-    ).splitlines() == [
+    assert terms_of(small_year([FULL, per_case("n_late", 1)], [{"n_late": 0}]), "vi").splitlines() == [
         "Cộng các khoản thành điểm tiêu chí, nội dung và tổng điểm. Ngoài giới hạn đã ghi, điểm có thể âm hoặc vượt điểm chuẩn",
         "Số liệu thiếu hoặc bị bác bỏ: chờ bổ sung rồi mới chốt điểm. Khi chờ, chưa xếp hạng; chỉ xếp loại, khen thưởng nếu đã chắc chắn. Khoản trừ được cấp có thẩm quyền miễn thì không tính",
         "Xếp hạng theo tổng điểm đã làm tròn, từ cao xuống. Bằng điểm thì đồng hạng (1, 1, 3)",
@@ -229,9 +193,7 @@ def test_a_plain_covenant_gets_only_the_terms_that_apply():
 )
 def test_equal_units_are_ranked_as_the_paper_says(method, ties, words, ranks):
     ranking = {"method": method, "precision": "rounded", "ties": ties}
-    bloc = small_year(
-        [FULL, per_case("n_late", 60)], [{"n_late": late} for late in (0, 0, 2)], ranking=ranking
-    )
+    bloc = small_year([FULL, per_case("n_late", 60)], [{"n_late": late} for late in (0, 0, 2)], ranking=ranking)
     standings = cr.score(bloc)
 
     assert words in terms_of(bloc)
@@ -248,31 +210,15 @@ def test_equal_units_are_ranked_as_the_paper_says(method, ties, words, ranks):
     ],
 )
 def test_an_exemption_is_scaled_as_the_paper_says(treatment, standard, total):
-    first = [
-        {"id": "1.1", "title": "A", "points": 10, "not_applicable": treatment, **RATIO},
-        {"id": "1.2", "title": "B", "points": 30, **RATIO},
-    ]
+    first = [{"id": "1.1", "title": "A", "points": 10, "not_applicable": treatment, **RATIO}, {"id": "1.2", "title": "B", "points": 30, **RATIO}]
     contents = [
         {"id": "1", "title": "One", "points": 40, "criteria": first},
-        {
-            "id": "2",
-            "title": "Two",
-            "points": 60,
-            "criteria": [{"id": "2.1", "title": "C", "points": 60, **RATIO}],
-        },
+        {"id": "2", "title": "Two", "points": 60, "criteria": [{"id": "2.1", "title": "C", "points": 60, **RATIO}]},
     ]
-    rows = [
-        {"measure": "rate", "value": 50, "note": ""},
-        {"measure": "not_applicable:1.1", "value": "yes", "note": "none"},
-    ]
-    bloc = small_year(
-        [], [{"unit": "xa-an", **row} for row in rows], contents=contents, measures=RATE
-    )
+    rows = [{"measure": "rate", "value": 50, "note": ""}, {"measure": "not_applicable:1.1", "value": "yes", "note": "none"}]
+    bloc = small_year([], [{"unit": "xa-an", **row} for row in rows], contents=contents, measures=RATE)
 
-    assert (
-        f"by a/(a − b), where b is all standard points that are exempt in that way and a is the standard points {standard}"
-        in terms_of(bloc)
-    )
+    assert f"by a/(a − b), where b is all standard points that are exempt in that way and a is the standard points {standard}" in terms_of(bloc)
     assert cr.score(bloc)["xa-an"].total == total
 
 
@@ -286,38 +232,23 @@ def test_a_linked_figure_is_named_with_its_source():
 
 def test_a_stored_template_gets_the_terms_through_its_old_fields(tmp_path, full_terms):
     template = docx.Document()
-    for line in (
-        "{{ periods }}",
-        "{%p for line in decisions %}",
-        "{{ line }}",
-        "{%p endfor %}",
-        "{{ rounding }}",
-    ):
+    for line in ("{{ periods }}", "{%p for line in decisions %}", "{{ line }}", "{%p endfor %}", "{{ rounding }}"):
         template.add_paragraph(line)
     stored = BytesIO()
     template.save(stored)
     (tmp_path / "giao-uoc.docx").write_bytes(stored.getvalue())
 
-    text = word_text(
-        cr.papers(cr.score(FULL_YEAR.load()), templates=tmp_path, language="en")["giao-uoc.docx"]
-    )
+    text = word_text(cr.papers(cr.score(FULL_YEAR.load()), templates=tmp_path, language="en")["giao-uoc.docx"])
 
     assert full_terms in text
     assert text.endswith("Points are rounded to 1 decimal at each criterion, the total (half up).")
 
 
-@pytest.mark.parametrize(
-    ("at", "total"), [("criterion", Fraction(100 + 2 * 99, 3)), ("total", Fraction("99.33"))]
-)
+@pytest.mark.parametrize(("at", "total"), [("criterion", Fraction(100 + 2 * 99, 3)), ("total", Fraction("99.33"))])
 def test_the_mean_of_periods_is_rounded_as_the_paper_says(at, total):
     periods = [{"id": "h1", "title": "H1", "weight": 1}, {"id": "h2", "title": "H2", "weight": 2}]
     rounding = {"decimals": 2, "mode": "half_up", "at": at}
-    bloc = small_year(
-        [FULL, per_case("n_late", 1)],
-        [{"n_late@h1": 0, "n_late@h2": 1}],
-        periods=periods,
-        rounding=rounding,
-    )
+    bloc = small_year([FULL, per_case("n_late", 1)], [{"n_late@h1": 0, "n_late@h2": 1}], periods=periods, rounding=rounding)
 
     assert cr.score(bloc)["xa-an"].total == total
     assert ("are not rounded again" in terms_of(bloc)) == (total != round(total, 2))

@@ -68,9 +68,7 @@ def test_a_unit_without_its_figure_is_named():
 
 def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    covenant = cr.covenant_of(
-        "Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")]
-    )
+    covenant = cr.covenant_of("Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")])
     for name in ("north", "south"):
         (tmp_path / name).mkdir()
         (tmp_path / name / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
@@ -78,9 +76,7 @@ def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     (tmp_path / "north/office.yaml").write_text("name: Highlands", encoding="utf-8")
 
     assert run(["papers", "north", "south", "--only", "tong-hop", "--out", "out"]) == 0
-    assert re.findall(
-        r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())
-    ) == ["Highlands", "south"]
+    assert re.findall(r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())) == ["Highlands", "south"]
 
 
 @pytest.mark.slow
