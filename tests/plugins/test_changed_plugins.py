@@ -13,6 +13,7 @@ from covenant_rules.plugin import hookimpl
 from covenant_rules.rules.loading import Claim
 from covenant_rules.rules.published import PUBLISHED
 from covenant_rules.testing import kit
+from covenant_rules.testing.subject import ConformanceFailure
 from covenant_rules.text.semantics import undoing
 
 pytestmark = pytest.mark.bulk
@@ -108,20 +109,33 @@ def test_a_warned_year_is_scored_and_recorded(release, install):
         assert told(signed_bloc(registry)) == []
 
 
-@pytest.mark.parametrize(
-    "spoil",
-    [
-        commit_as_0_7_did,
-        lambda plugin: plugin.file.unlink(),
-        lambda plugin: plugin.file.write_text("<<<<<<<"),
-        lambda plugin: plugin.file.write_text("[1]"),
-    ],
-    ids=["of 0.7", "absent", "no JSON", "no object"],
-)
+@pytest.mark.parametrize("spoil", [commit_as_0_7_did, lambda plugin: plugin.file.unlink()], ids=["of 0.7", "absent"])
 def test_nothing_is_told_without_published_meanings(release, install, spoil):
     spoil(release({}))
 
     assert told(signed_bloc(install(release(FORMULA)))) == []
+
+
+@pytest.mark.parametrize("text", ["<<<<<<< HEAD", "", "[1]"])
+def test_a_damaged_file_hides_no_change(release, install, text):
+    plugin = release(FORMULA)
+    plugin.file.write_text(text)
+
+    (names,) = told(signed_bloc(install(plugin)))
+
+    assert "works.ladder@1" in names
+    with pytest.raises(ConformanceFailure, match="cannot be read as JSON"):
+        kit.commit(plugin)
+    assert plugin.file.read_text() == text
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_loading_and_the_kit_read_a_file_that_windows_saved(release, install, encoding):
+    plugin = release(FORMULA, "0.2")
+    plugin.file.write_text(plugin.file.read_text(), encoding=encoding)
+
+    assert told(signed_bloc(install(plugin))) == ["works.ladder@1"]
+    assert kit.commit(plugin) == ["works.ladder@1"]
 
 
 @pytest.mark.parametrize("entry", [None, {}, "text", {"fingerprint": "", "limits": 3}])

@@ -62,9 +62,12 @@ def _names_in_use(scope: LineScope, scorecard: str | None) -> Iterator[str]:
 
 @lru_cache(maxsize=4096)  # thousands of covenants use the same definitions; no replay gets here
 def _has_changed(name: str, sector_id: str, committed: Committed, registry: Registry) -> bool:
+    """Say whether *name* differs from its entry. A damaged one vouches for nothing, but locks no year."""
+    if committed.entries is None:
+        return True
     sector = registry.sector(sector_id)
     assert sector is not None
     try:
         return Comparison(sector, committed.entries, registry).change(name) is not None
     except (ArithmeticError, AttributeError, KeyError, TypeError, ValueError):
-        return True  # A damaged entry vouches for nothing, but must not lock a year.
+        return True

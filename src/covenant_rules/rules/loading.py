@@ -53,9 +53,9 @@ class PluginStatus(StrEnum):
 
 @frozen(eq=False)
 class Committed:
-    """The *entries* of a plugin's `fingerprints.json`, as they were when it was imported."""
+    """The *entries* of a plugin's `fingerprints.json`, as they were when it was imported; None if it is damaged."""
 
-    entries: Mapping[str, Any]
+    entries: Mapping[str, Any] | None
 
 
 @frozen
@@ -386,11 +386,20 @@ def _load(claim: Claim) -> Outcome:
 
 @lru_cache(maxsize=100)  # an upgrade replaces the file, while a running process keeps its sector
 def _committed(_sector: Sector, target: str) -> Committed | None:
-    """Return the fingerprints beside the module of the entry point *target*, if they can be read."""
+    """Return the fingerprints beside the module of the entry point *target*; None if that has no file."""
     module = sys.modules.get(target.partition(":")[0])
+    source = getattr(module, "__file__", None)
+    if not source:
+        return None
+    return Committed(read_fingerprints(Path(source).with_name(FINGERPRINTS)))
+
+
+def read_fingerprints(file: Path) -> dict[str, Any] | None:
+    """Return the entries of a `fingerprints.json`. An absent file has none, and a damaged one gives None."""
     try:
-        file = Path(getattr(module, "__file__", "")).with_name(FINGERPRINTS)
-        return Committed(dict(json.loads(file.read_bytes())))
+        if not file.is_file():
+            return {}
+        return dict(json.loads(file.read_bytes()))
     except (OSError, TypeError, ValueError):
         return None
 

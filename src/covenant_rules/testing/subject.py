@@ -25,6 +25,7 @@ from covenant_rules.rules.loading import (
     Plugin,
     PluginStatus,
     find_claims,
+    read_fingerprints,
 )
 from covenant_rules.rules.registry import ALLOWED, CORE, Registry
 from covenant_rules.rules.rule import Origin
@@ -64,9 +65,12 @@ class Subject:
     @property
     def committed(self) -> dict[str, Any]:
         """What the author committed; empty where there is no such file."""
-        if not self.file.is_file():
-            return {}
-        return dict(json.loads(self.file.read_text(encoding="utf-8")))
+        entries = read_fingerprints(self.file)
+        if entries is None:
+            raise ConformanceFailure(
+                f"K15 stable: `{self.file}` cannot be read as JSON: restore that of the last release"
+            )
+        return entries
 
     @property
     def is_released(self) -> bool:
