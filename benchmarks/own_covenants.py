@@ -156,7 +156,7 @@ def _ranked(totals: Mapping[str, int]) -> dict[str, list]:
     }
 
 
-def _write_folder(arguments: Mapping, folder: Path) -> Path:
+def _write_folder(arguments: Mapping, folder: Path) -> None:
     folder.mkdir()
     for name, key in {
         "covenant": "path",
@@ -175,7 +175,6 @@ def _write_folder(arguments: Mapping, folder: Path) -> Path:
         writer = csv.DictWriter(file, ["unit", "measure", "value"])
         writer.writeheader()
         writer.writerows(arguments["reports"])
-    return folder
 
 
 def _first_total(folder: Path) -> float:

@@ -1,12 +1,11 @@
 """A row of the workbook says that an own indicator adds up."""
 
-from io import BytesIO
 from pathlib import Path
 
-import docx
 import openpyxl
 import pytest
 from tests.forms import person
+from tests.output.provinces import prose
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -65,7 +64,7 @@ def test_a_count_per_head_is_not_added(tmp_path, unit_of_measure, answer, printe
     (name,) = [name for name in cr.load(tmp_path).covenant.measures if name.startswith("trong-rung")]
     bloc = cr.load(tmp_path, reports=[{"unit": "xa-a", name: 42}, {"unit": "xa-b", name: 48}])
     summary = cr.papers([cr.score(bloc)], language="en")["tong-hop.docx"]
-    assert printed in " ".join(paragraph.text for paragraph in docx.Document(BytesIO(summary)).paragraphs)
+    assert printed in prose(summary)
 
 
 def test_the_former_header_is_read_without_its_hidden_key(tmp_path):

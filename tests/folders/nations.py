@@ -1,8 +1,9 @@
 """Folders of folders, and their rows as `score` and `conclude` give them one by one."""
 
-import json
 from pathlib import Path
 from shutil import copytree
+
+from tests.support.percent_years import write_year
 
 import covenant_rules as cr
 
@@ -13,36 +14,6 @@ REAL = (
     "nghi-dinh-335/2026/cong-chuc",
     "nghi-dinh-335/2026/to-chuc",
 )
-
-
-def write_year(folder, reports="unit,done\nan,80\nbinh,90\n", **keys):
-    """Write a year in which a unit's total is the percentage that it reports, and the first gets a flag."""
-    criterion = {
-        "id": "1.1",
-        "title": "Hồ sơ",
-        "points": 100,
-        "rule": "core.percentage",
-        "from": {"value": "done"},
-    }
-    covenant = {
-        "covenant": "khoi",
-        "edition": "2026",
-        "title": "Giao ước",
-        "when_missing": "pending",
-        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
-        "measures": {
-            "done": {"title": "Đúng hạn", "unit": "percent", "low": 0, "high": 100, "decimals": 1}
-        },
-        "contents": [{"id": "1", "title": "Nhiệm vụ", "points": 100, "criteria": [criterion]}],
-    }
-    quota = {"at_most": 1, "order": "rank", "ties": "undecided", "unused": "lost"}
-    flag = {"id": "flag", "title": "Cờ", "when": [{"rank": 1}], "quota": quota}
-    awards = {"covenant": "khoi", "source": "Mẫu", "compare": "rounded", "awards": [flag]}
-    folder.mkdir(parents=True)
-    (folder / "covenant.yaml").write_text(json.dumps(covenant | keys), encoding="utf-8")
-    (folder / "awards.yaml").write_text(json.dumps(awards), encoding="utf-8")
-    (folder / "reports.csv").write_text(reports, encoding="utf-8")
 
 
 def write_mixed_nation(root):

@@ -8,7 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
-from tests.folders.nations import write_year
+from tests.support.percent_years import write_year
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")]
 # A shell's background job would hand down an ignored Ctrl-C.

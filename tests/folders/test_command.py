@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from openpyxl import load_workbook
-from tests.folders.nations import write_year
+from tests.support.percent_years import write_year
 
 from covenant_rules.cli import run, workers
 
@@ -144,10 +144,7 @@ def test_no_folder_is_lost_in_silence(nation, monkeypatch, capsys):
     for name in ("locked", "unsigned", "a/1/ban-cu"):
         write_year(nation / name)
     (nation / "unsigned/covenant.yaml").unlink()
-    try:
-        (nation / "link").symlink_to(nation.absolute())
-    except OSError:
-        pytest.skip("on Windows a symbolic link needs a privilege")
+    (nation / "link").symlink_to(nation.absolute())
     (nation / "letters").mkdir()
     monkeypatch.setattr(os, "scandir", scandir)
 

@@ -6,7 +6,8 @@ from tempfile import TemporaryDirectory
 
 import pytest
 from hypothesis import HealthCheck, Phase, given, settings
-from tests.folders.nations import rows_of, write_mixed_nation, write_year
+from tests.folders.nations import rows_of, write_mixed_nation
+from tests.support.percent_years import write_year
 
 import covenant_rules as cr
 from covenant_rules.cli.workers import worker_pool

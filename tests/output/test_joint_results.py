@@ -1,12 +1,12 @@
 """Every target reaches the summary as a sum, a mean or a count, and a movement stands apart."""
 
 import re
-from io import BytesIO
 
 import docx
 import pytest
 from attrs import evolve
 from tests.output.provinces import DRIVE, INCOME, bloc, indicator, prose, report, summary
+from tests.output.reading import word_tables
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -19,10 +19,7 @@ SOUTH = {"Cam": {"income": 71}, "Dong": {"income": 52}}
 
 
 def rows(data):
-    tables = docx.Document(BytesIO(data)).tables
-    return "\n".join(
-        " | ".join(cell.text for cell in row.cells) for one in tables for row in one.rows
-    )
+    return "\n".join(" | ".join(row) for table in word_tables(data) for row in table)
 
 
 def flag(name):
@@ -172,22 +169,7 @@ def test_the_command_takes_an_ended_drive_at_mid_year_and_names_means_once(
             f"unit,stage,t0\na,{stage},7\nb,{stage},9\n", encoding="utf-8"
         )
 
-    assert (
-        run(
-            [
-                "papers",
-                "Drive",
-                "Year",
-                "--stage",
-                "half_year",
-                "--previous",
-                "Year",
-                "--out",
-                "out",
-            ]
-        )
-        == 0
-    )
+    assert run(["papers", "Drive", "Year", "--stage", "half_year", "--previous", "Year", "--out", "out"]) == 0
     assert re.findall("W585.*?(“.*)", capsys.readouterr().err) == ["“Year 0”, “Drive 0”"]
 
 

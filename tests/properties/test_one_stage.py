@@ -12,7 +12,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 from tests.properties.effort import examples, seeded
-from tests.support.staged_years import write_year
+from tests.support.percent_years import write_staged_year
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -94,7 +94,7 @@ def totals_by_route(year, bloc):
 def test_every_route_takes_the_same_stage_or_asks(drawn):
     stages, corrects = drawn
     with TemporaryDirectory() as name:
-        year = write_year(Path(name) / "year", {stage: RATES[stage] for stage in stages}, corrects)
+        year = write_staged_year(Path(name) / "year", {stage: RATES[stage] for stage in stages}, corrects)
         bloc = cr.load(year)
         totals = totals_by_route(year, bloc)
         _, checked = command("check", year)

@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from tests.support.staged_years import write_year
+from tests.support.percent_years import write_staged_year
 
 import covenant_rules as cr
 from covenant_rules.cli import run
@@ -14,7 +14,7 @@ CORRECTED = {"final": 96, "standing_body": 89}
 
 def linking(folder, rates, source=None, link=None, corrects=None):
     """Write a year that takes its second figure from the folder `source` beside it."""
-    write_year(folder, rates, corrects or {}, figures=("rate", "taken"))
+    write_staged_year(folder, rates, corrects or {}, figures=("rate", "taken"))
     links = {
         "sources": {"other": {"path": "../source", **(source or {})}},
         "figures": {"taken": {"from": "other", "take": "figure", "of": "rate", **(link or {})}},
@@ -32,7 +32,7 @@ def codes(bloc):
     [({}, 106, {"W470"}), ({"stage": "final"}, 106, set()), ({"stage": "standing_body"}, 99, set())],
 )
 def test_a_link_keeps_final_and_names_the_correction(tmp_path, source, total, warnings):
-    write_year(tmp_path / "source", CORRECTED, CORRECTS)
+    write_staged_year(tmp_path / "source", CORRECTED, CORRECTS)
     bloc = linking(tmp_path / "year", {"final": 10}, source)
     assert cr.score(bloc)["an"].total == total
     assert codes(bloc) == warnings
@@ -41,21 +41,21 @@ def test_a_link_keeps_final_and_names_the_correction(tmp_path, source, total, wa
 
 @pytest.mark.parametrize(("stage", "warnings"), [("final", {"W470"}), (None, set())])
 def test_a_linked_record_is_told_only_if_it_was_corrected(tmp_path, stage, warnings):
-    source = cr.load(write_year(tmp_path / "source", CORRECTED, CORRECTS))
+    source = cr.load(write_staged_year(tmp_path / "source", CORRECTED, CORRECTS))
     linking(tmp_path / "year", {"final": 10})
     assert codes(cr.load(tmp_path / "year", sources={"other": cr.record(source, stage=stage)})) == warnings
 
 
 @pytest.mark.parametrize(("stages", "total", "warnings"), [(["final"], None, {"W471"}), ([*CORRECTED], 99, set())])
 def test_a_correction_that_loses_a_linked_figure_is_told(tmp_path, stages, total, warnings):
-    write_year(tmp_path / "source", {"final": 10}, {})
+    write_staged_year(tmp_path / "source", {"final": 10}, {})
     bloc = linking(tmp_path / "year", CORRECTED, link={"stages": stages}, corrects=CORRECTS)
     assert cr.score(bloc)["an"].total == total
     assert codes(bloc) == warnings
 
 
 def test_the_next_year_links_the_correction(tmp_path):
-    year = write_year(tmp_path / "year", CORRECTED, CORRECTS)
+    year = write_staged_year(tmp_path / "year", CORRECTED, CORRECTS)
     assert run(["next-year", str(year), "--out", str(tmp_path / "next")]) == 0
     following = cr.load(tmp_path / "next")
     assert [source.stage for source in following.sources.values()] == ["standing_body"]
@@ -65,7 +65,7 @@ def test_the_next_year_links_the_correction(tmp_path):
 @pytest.mark.parametrize("make_source", [cr.record, cr.score])
 @pytest.mark.parametrize(("stage", "total", "warnings"), [("final", 96, {"W470"}), (None, 89, set())])
 def test_a_program_goes_on_from_the_results_that_it_gives(tmp_path, make_source, stage, total, warnings):
-    old = cr.load(write_year(tmp_path / "year", CORRECTED, CORRECTS))
+    old = cr.load(write_staged_year(tmp_path / "year", CORRECTED, CORRECTS))
     parts = cr.next_year(old)
     following = cr.load(parts.pop("covenant"), **parts, sources={"last-year": make_source(old, stage=stage)})
     assert following.sources["last-year"]["an"].total == total
@@ -73,8 +73,8 @@ def test_a_program_goes_on_from_the_results_that_it_gives(tmp_path, make_source,
 
 
 def test_a_correction_is_compared_with_the_year_before_it(tmp_path):
-    old = cr.load(write_year(tmp_path / "old", {"final": 96}, {}))
-    new = cr.load(write_year(tmp_path / "new", CORRECTED, CORRECTS))
+    old = cr.load(write_staged_year(tmp_path / "old", {"final": 96}, {}))
+    new = cr.load(write_staged_year(tmp_path / "new", CORRECTED, CORRECTS))
     impact = cr.compare_editions(old, new)
     assert (impact.old["an"].total, impact.new["an"].total) == (96, 89)
 
@@ -93,6 +93,6 @@ def test_a_correction_is_compared_with_the_year_before_it(tmp_path):
     ],
 )
 def test_forms_that_would_not_count_are_told(tmp_path, capsys, rates, corrects, options, warns):
-    year = write_year(tmp_path / "year", rates, corrects)
+    year = write_staged_year(tmp_path / "year", rates, corrects)
     assert run(["form", str(year), "--out", str(tmp_path / "form.xlsx"), *options.split()]) == 0
     assert ("W542" in capsys.readouterr().err) == warns
