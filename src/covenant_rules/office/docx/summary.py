@@ -89,15 +89,27 @@ def _words(value: object) -> int:
     return 0
 
 
-def _movement(movement: Year) -> dict[str, object]:
-    """Return the section of a movement, without its results."""
+def _proposed_by(movement: Year) -> tuple[set[str], set[str]]:
+    """Return the collectives and the people that a movement proposes for an award."""
     collectives = set[str]()
     people = set[str]()
     policy = movement.standings.bloc.awards
-    for rule in policy.awards if policy else ():
-        if not rule.elected:
-            proposed = people if rule.to_people else collectives
-            proposed.update(movement.receivers(rule)[0])
+    if policy is None:
+        return collectives, people
+    for rule in policy.awards:
+        if rule.elected:
+            continue
+        receivers, _ = movement.receivers(rule)
+        if rule.to_people:
+            people.update(receivers)
+        else:
+            collectives.update(receivers)
+    return collectives, people
+
+
+def _movement(movement: Year) -> dict[str, object]:
+    """Return the section of a movement, without its results."""
+    collectives, people = _proposed_by(movement)
     counts = []
     for kind, names in (("minutes.collective_count", collectives), ("minutes.people", people)):
         if names:
