@@ -5,6 +5,8 @@ from fractions import Fraction
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
+from tests.support.percent_years import write_year
 
 import covenant_rules as cr
 from covenant_rules import model as m
@@ -93,3 +95,23 @@ def test_a_drive_may_begin_in_the_second_half_of_a_school_year(root, last_day, w
     replace(root / "dot-2026/covenant.yaml", DAYS, DAYS.replace("2026", "2027"))
     replace(root / "2026/covenant.yaml", "2026-12-31", last_day)
     assert ("W491" in {warning.code for warning in cr.load(root / "2026").warnings}) == warns
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("themed", [False, True])
+def test_only_a_year_is_reviewed_after_six_months(tmp_path, monkeypatch, capsys, themed):
+    monkeypatch.chdir(tmp_path)
+    write_year(Path("all/one"), "unit,stage,done\nan,half_year,45\n", themed=themed)
+    texts = []
+    for command in ("score", "awards"):
+        assert run([command, "all/one", "--lang", "vi"]) == 0
+        texts.append(" ".join(capsys.readouterr().out.split()))
+    for folder in ("all", "all/one"):
+        assert run(["score", folder, "--out", "out.xlsx", "--lang", "vi"]) == 0
+        texts.append(str([list(worksheet.values) for worksheet in load_workbook("out.xlsx")]))
+    assert run(["score", "all/one", "--out", "out.html", "--lang", "vi"]) == 0
+    texts.append(Path("out.html").read_text(encoding="utf-8"))
+
+    for text in texts:
+        assert "chỉ là tạm tính" in text
+        assert ("6 tháng" in text) != themed

@@ -6,9 +6,13 @@ from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import is_half_year
 
 
-def mid_year_notice(stage: str) -> Text | None:
+def mid_year_notice(stage: str, *, themed: bool) -> Text | None:
     """Return the sentence that calls the results of *stage* provisional; None at the year's end."""
-    return word("standings.mid_year") if is_half_year(stage) else None
+    if not is_half_year(stage):
+        return None
+    if themed:  # a movement is reviewed after weeks or years
+        return word("standings.movement_interim")
+    return word("standings.mid_year")
 
 
 def provisional(title: Text, stage: str) -> Text:

@@ -371,10 +371,10 @@ class Year:
     @property
     def interim_notice(self) -> str:
         """The sentence that calls the results provisional, or ""."""
-        notice = mid_year_notice(self.standings.stage)
+        notice = mid_year_notice(self.standings.stage, themed=self.is_movement)
         if notice is None:
             return ""
-        return self.say("movement_interim") if self.is_movement else notice.in_(self.language)
+        return notice.in_(self.language)
 
     def prints(self, template: str, name: str) -> bool:
         """Say whether a template has the field *name*; an office's own may be older than that field."""

@@ -6,11 +6,12 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
 
+from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.folders.results import COLUMNS, FolderRow, ScoredFolder
 from covenant_rules.office.xlsx.writer import LINE_HEIGHT, Book, as_number, fit, page, text
 from covenant_rules.text.diagnostics import ReportError, diagnostic, told
 from covenant_rules.text.language import Language, Text, say
-from covenant_rules.text.stages import is_half_year, stage_name
+from covenant_rules.text.stages import stage_name
 
 MAX_ROWS = 1_048_575  # of a worksheet, below its headers
 NARROW_COLUMNS = ("bloc", "stage", "status", "total", "low", "high", "rank", "themed")
@@ -59,8 +60,10 @@ def _cells(row: FolderRow, scored: ScoredFolder, language: Language) -> Collecti
 def _notes(scored: ScoredFolder, language: Language) -> Iterator[str]:
     if scored.errors:
         yield say("folders.left_out", language)
-    if scored.rows and is_half_year(scored.rows[0].stage):
-        yield say("standings.mid_year", language)
+    if scored.rows:
+        first = scored.rows[0]
+        if notice := mid_year_notice(first.stage, themed=first.themed):
+            yield notice.in_(language)
     if scored.illustrative:
         yield say("standings.illustrative", language)
     yield from told(

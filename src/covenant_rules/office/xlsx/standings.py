@@ -114,7 +114,7 @@ class _Writer:
         points = ranking_table(standings)
         name = f"{self('standings')} {bloc}".strip()
         table = self._unit_rows(name, (self("heading"), self._title()), standings, points, heading)
-        notice = mid_year_notice(standings.stage)
+        notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
         for note in filter(None, (*points.legend(), *notes(standings), notice)):
             table.note(note.in_(self.language))
         self._finish(table)

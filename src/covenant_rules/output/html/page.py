@@ -119,7 +119,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         accounts_apart=None
         if with_accounts
         else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
-        mid_year=mid_year_notice(standings.stage),
+        mid_year=mid_year_notice(standings.stage, themed=standings.covenant.themed),
         tables=tables,
         notes=[
             note

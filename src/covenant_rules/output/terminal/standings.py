@@ -74,7 +74,7 @@ class StandingsTable:
         covenant, language = self.standings.covenant, self.language
         stage = say("standings.stage", language, stage_name(self.standings.stage))
         yield Line(f"{covenant.title.in_(language)} · {stage}", style="italic")
-        if notice := mid_year_notice(self.standings.stage):
+        if notice := mid_year_notice(self.standings.stage, themed=covenant.themed):
             yield Line(notice.in_(language))
         is_large = len(self.standings) > MAX_LAID_OUT
         legend: list[Text] = []

@@ -142,6 +142,6 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
 def _figures(found: Conclusions, language: Language) -> str:
     """Return whose figures the conclusions rest on, such as self-scored ones."""
     stage = found.standings.stage
-    if notice := mid_year_notice(stage):
+    if notice := mid_year_notice(stage, themed=found.standings.covenant.themed):
         return notice.in_(language)
     return say("awards.stage", language, stage_name(stage))
