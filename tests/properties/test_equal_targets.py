@@ -1,4 +1,4 @@
-"""A computed result that equals its target earns what a typed one does, under every shipped rule."""
+"""A computed result and an equal target are read as one number, under every shipped rule."""
 
 from fractions import Fraction
 from itertools import product
