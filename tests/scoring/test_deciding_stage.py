@@ -71,6 +71,12 @@ def test_a_program_goes_on_from_the_results_that_it_gives(tmp_path, make_source,
     assert following.sources["last-year"]["an"].total == total
     assert codes(following) == warnings
 
+    record = cr.record(following)
+    assert cr.verify(record, sources={"last-year": tmp_path / "year"}).standings.covenant.edition == "2027"
+    altered = write_staged_year(tmp_path / "altered", {"final": 97, "standing_body": 90}, CORRECTS)
+    with pytest.raises(cr.CovenantError, match="E474"):
+        cr.verify(record, sources={"last-year": altered})
+
 
 def test_a_correction_is_compared_with_the_year_before_it(tmp_path):
     old = cr.load(write_staged_year(tmp_path / "old", {"final": 96}, {}))

@@ -99,6 +99,7 @@ def _differences(
     assert shape is not None  # the year was loaded from it
     finder = source_finder(Files(None, sources={name: source}), registry)
     expected = bloc.links.extracts[name]
+    finder = evolve(finder, recorded_stage=expected.stage)
     actual, _ = finder.extract(shape, name, problems, with_vetoes=True)
     if actual is not None and bloc.awards is None:  # it may have been loaded without its awards
         actual = evolve(actual, barred=expected.barred)

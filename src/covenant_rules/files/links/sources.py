@@ -94,6 +94,7 @@ class SourceFinder:
         folder: where `links.yaml` stands. Without one, no path in it is ever opened.
         visited: shared by all years of one run, so that each is loaded once.
         load_folder: loads a folder, with or without its awards.
+        recorded_stage: the stage that a record took of the source that is compared with it.
     """
 
     registry: Registry
@@ -101,6 +102,7 @@ class SourceFinder:
     folder: Path | None
     visited: Visited
     load_folder: Callable[[Path, bool], Bloc]
+    recorded_stage: str | None = None
 
     def extract(
         self, shape: Links, name: str, problems: Problems, *, with_vetoes: bool
@@ -182,15 +184,20 @@ class SourceFinder:
         elif isinstance(year, Bloc | Standings):
             _pass_on_warnings(year if isinstance(year, Bloc) else year.bloc, name, problems)
         if isinstance(year, Bloc):
-            # `final` comes before its corrections, since stored records took it.
-            stage = source.stage or find_stage(FINAL, year.stages) or year.deciding_stage
-            year = score(year, stage=stage)
+            year = score(year, stage=source.stage or self._unnamed_stage(year))
         if not isinstance(year, Standings):
             raise TypeError(
                 f"source `{name}` is of type {type(year).__name__}; "
                 "wanted is a Bloc, Standings, a path, or the bytes of a record"
             )
         return year
+
+    def _unnamed_stage(self, year: Bloc) -> str | None:
+        """Return the stage of *year* that a link takes if it names none."""
+        if self.recorded_stage in corrections_of_final(year.stages, year.covenant.corrects):
+            return self.recorded_stage  # the link was given the results of that correction
+        # `final` comes before its corrections, since stored records took it.
+        return find_stage(FINAL, year.stages) or year.deciding_stage
 
     def _open(self, path: Path, name: str, *, concludes: bool) -> Bloc | Recorded:
         # Unlike those of Path, these functions do not raise for a name that is too long.
