@@ -184,7 +184,7 @@ ELSEWHERE = {
     "W573": "speaks of forms for no unit: made in tests/forms",
     "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(
-        ("E562", "E563", "E564", "E565", "E566", "E567", "E568", "E569", "W570", "W571", "W585", "W586"),
+        ("E562", "E563", "E564", "E565", "E566", "E567", "E568", "E569", "W570", "W571", "W585", "W586", "W587"),
         "speaks of papers and their wording: made in tests/output",
     ),
     **dict.fromkeys(

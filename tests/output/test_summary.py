@@ -59,6 +59,15 @@ def test_no_unit_counts_twice():
     assert re.search("“An”.*counted once.\n“Binh”.*as 2 units", text)
 
 
+@pytest.mark.parametrize(("jobs", "warnings"), [(500, 0), (1000, 1)])
+def test_a_second_copy_of_a_bloc_with_other_results_is_named(jobs, warnings, caplog):
+    first = bloc("north", {"An": {}, "Binh": {"jobs": 500}})
+    second = bloc("north", {"An": {}, "Binh": {"jobs": jobs}})
+
+    assert summary(first, second) == summary(first)
+    assert caplog.text.count("W587") == warnings
+
+
 def test_a_unit_without_its_figure_is_named():
     text = summary(bloc("north", {"An": {}, "Binh": {"jobs": None}}), bloc("south", SOUTH))
 

@@ -254,11 +254,17 @@ def _distinct(blocs: Iterable[Year]) -> list[Year]:
         units = frozenset((result.unit, result.title) for result in bloc.standings)
         time = (bloc.years, bloc.dates) if bloc.is_movement else bloc.years
         key = (bloc.standings.covenant.id, bloc.bloc_name, time, bloc.is_interim, units)
-        distinct.setdefault(key, (bloc, labelled))
+        _, first = distinct.setdefault(key, (bloc, labelled))
+        if first is not labelled and _totals_and_ranks(first) != _totals_and_ranks(labelled):
+            bloc.notices.note_other_copy(first.bloc_name, labelled.bloc_name)
     names = Counter(bloc.bloc_name for bloc, _ in distinct.values())
     return [
         bloc if names[bloc.bloc_name] == 1 else labelled for bloc, labelled in distinct.values()
     ]
+
+
+def _totals_and_ranks(bloc: Year) -> dict[str, object]:
+    return {result.unit: (result.card.total, result.rank) for result in bloc.standings}
 
 
 def _members(standings: Standings) -> dict[str, Standings]:

@@ -12,6 +12,7 @@ from covenant_rules.text.language import Text
 
 MEAN_FOR_SUM = "W585"
 NO_MOVEMENTS_IN_TEMPLATE = "W586"
+OTHER_COPY = "W587"
 
 
 class Notices:
@@ -34,6 +35,12 @@ class Notices:
         place = Span(template, 1, 1, path="")
         names = Text.joined("; ", titles)
         self._warnings.append(diagnostic(NO_MOVEMENTS_IN_TEMPLATE, place, movements=names))
+
+    def note_other_copy(self, kept: str, dropped: str) -> None:
+        """Note that a bloc was given twice with different results."""
+        warning = diagnostic(OTHER_COPY, kept=kept, dropped=dropped)
+        if warning not in self._warnings:
+            self._warnings.append(warning)
 
     def take(self) -> list[Diagnostic]:
         """Return the warnings, and forget them."""
