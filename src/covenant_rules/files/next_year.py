@@ -334,7 +334,7 @@ def _unlink_groups(links: Values, awards: Values | None, dropped: set[str]) -> N
 
 
 def _stage_to_name(bloc: Bloc) -> str | None:
-    """Return the appraisal that decided a year. A link finds any other stage, and follows a later one."""
+    """Return the appraisal that decided a year without `final`. A link finds any other stage by itself."""
     if find_stage(FINAL, bloc.stages):
         return None  # to name a correction would refuse the record of `final` that a program gives
     stage = bloc.deciding_stage

@@ -395,7 +395,7 @@ def _committed(_sector: Sector, target: str) -> Committed | None:
 
 
 def read_fingerprints(file: Path) -> dict[str, Any] | None:
-    """Return the entries of a `fingerprints.json`. An absent file has none, and a damaged one gives None."""
+    """Return the entries of a `fingerprints.json`. They are empty if it is absent, and None if it is damaged."""
     try:
         if not file.is_file():
             return {}
