@@ -21,6 +21,7 @@ RELEASES = {
     "3bc47237": 8,
     "a1647b93": 9,
     "33710616": 10,
+    "57331fa9": 11,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
