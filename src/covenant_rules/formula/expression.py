@@ -19,6 +19,7 @@ from fractions import Fraction
 from functools import reduce
 from typing import Any, Never
 
+from covenant_rules.formula.bounds import may_be_zero
 from covenant_rules.formula.bytecode import searched_constants
 from covenant_rules.formula.days import MayBeDays, day_attribute, with_days
 from covenant_rules.formula.facts import is_whole
@@ -28,7 +29,7 @@ from covenant_rules.formula.levels import Level, RespellError, number_of_level
 from covenant_rules.formula.paths import MAX_DECISIONS, current_trace, required_trace
 from covenant_rules.formula.places import author_frame, author_place, is_authors, is_tool_asking
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.formula.ranges import may_be_zero, range_of
+from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
 from covenant_rules.formula.written import DECIMAL_MODES, decimals_like

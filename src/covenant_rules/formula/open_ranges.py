@@ -1,6 +1,6 @@
 """The ranges of what a calculation leaves open, remembered from one unit to the next.
 
-A month that nobody has reported yet has the same range for every unit. So the rules of `ranges` and
+A month that nobody has reported yet has the same range for every unit. So the rules of `bounds` and
 `direction` are applied to a node only for arguments that it has not had before.
 """
 
@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import lru_cache
 
+from covenant_rules.formula.bounds import as_bounds, as_interval, bounds_of_operator, is_exact
 from covenant_rules.formula.direction import (
     FALLING,
     RISING,
@@ -19,8 +20,7 @@ from covenant_rules.formula.direction import (
     tight_ranges,
 )
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.ranges import range_of_operator, sum_of_ends
-from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.rationals import Bounds, Pair
 from covenant_rules.formula.table import Table, rows_allowing
 from covenant_rules.formula.tree import Apply, Calculation, Op, Symbol
 
@@ -38,12 +38,19 @@ def point(pair: Pair) -> Interval:
 class _Open:
     """The range of an open node, and as bits the symbols with which it may rise and may fall."""
 
-    __slots__ = ("falls", "range", "rises")
+    __slots__ = ("_range", "bounds", "falls", "rises")
 
-    def __init__(self, limits: Interval, rises: int, falls: int) -> None:
-        self.range = limits
+    def __init__(self, bounds: Bounds, rises: int, falls: int) -> None:
+        self.bounds = bounds
+        self._range: Interval | None = None
         self.rises = rises
         self.falls = falls
+
+    @property
+    def range(self) -> Interval:
+        if self._range is None:
+            self._range = as_interval(self.bounds)
+        return self._range
 
 
 class OpenRanges:
@@ -95,14 +102,14 @@ class OpenRanges:
                 limits = narrowed.get(node.name)
                 key = (place, limits)
                 states[place] = remembered.get(key) or remembered.setdefault(
-                    key, _Open(limits or node.quantity.range, 1 << place, 0)
+                    key, _Open(as_bounds(limits or node.quantity.range), 1 << place, 0)
                 )
         return states
 
     def _may_be_narrower(self, state: _Open, states: Mapping[int, _Open]) -> bool:
         """Return whether a node both rises and falls with some symbols, which have few enough values to try."""
         turning = state.rises & state.falls
-        if not turning or state.range.exact is not None:
+        if not turning or is_exact(state.bounds):
             return False
         limits = {}
         while turning:
@@ -121,32 +128,12 @@ def _table_key(table: Table, args: Sequence[Pair | _Open]) -> tuple[object, ...]
     return allowed, *(isinstance(arg, _Open) and arg for arg in args)
 
 
-def _add(terms: Sequence[Pair | _Open]) -> _Open:
-    """Return an open sum. Sums differ from unit to unit, so their known terms stay pairs."""
-    known = []
-    lows = []
-    highs = []
-    rises = 0
-    falls = 0
-    for term in terms:
-        if isinstance(term, _Open):
-            lows.append(term.range.low)
-            highs.append(term.range.high)
-            rises |= term.rises
-            falls |= term.falls
-        else:
-            known.append(term)
-    return _Open(Interval(sum_of_ends(lows, known), sum_of_ends(highs, known)), rises, falls)
-
-
 def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
     if node.op is Op.WHEN and len(args) == 1 and isinstance(args[0], _Open):
         return args[0]  # the branch that was chosen
     if node.op is Op.LABEL and isinstance(args[0], _Open):
         return args[0]
-    if node.op is Op.ADD:
-        return _add(args)
-    limits = [arg.range if isinstance(arg, _Open) else point(arg) for arg in args]
+    limits = [arg.bounds if isinstance(arg, _Open) else (arg, arg) for arg in args]
     rises = 0
     falls = 0
     for number, arg in enumerate(args):
@@ -158,4 +145,4 @@ def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
             if direction in (FALLING, UNKNOWN):
                 rises |= arg.falls
                 falls |= arg.rises
-    return _Open(range_of_operator(node, limits), rises, falls)
+    return _Open(bounds_of_operator(node, limits), rises, falls)

@@ -7,6 +7,7 @@ operator takes its arguments and the data of its node, which lets a calculation 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from fractions import Fraction
 from math import gcd
 
 from covenant_rules.formula.rounding import RoundingMode, round_quotient
@@ -15,6 +16,19 @@ Pair = tuple[int, int]
 ZERO: Pair = (0, 1)
 ONE: Pair = (1, 1)
 _TWO = 2  # a value and its limit: a third of all operators, and quicker without a loop
+
+# The low and the high end of a range. An open end has the denominator 0. `add`, `minimum` and `maximum` are
+# right for ends of one side, and `multiply` for any ends but zero.
+Bounds = tuple[Pair, Pair]
+NO_LOW: Pair = (-1, 0)
+NO_HIGH: Pair = (1, 0)
+
+
+def bounds(low: Fraction | None, high: Fraction | None) -> Bounds:
+    """Return two ends as pairs; None is an open end."""
+    least = NO_LOW if low is None else low.as_integer_ratio()
+    most = NO_HIGH if high is None else high.as_integer_ratio()
+    return least, most
 
 
 def add(terms: Sequence[Pair], _: object = None) -> Pair:
