@@ -135,11 +135,9 @@ def expand(
         filling = indicator_lines.with_one_award(filling, indicator, slot, path, scope)
     if filling.combine is not None or not shape.lines:
         problems.idle(shape, ("combine",), path, "idle_ready")
-    # Where a file gives no title, the name stands in for it.
-    is_untitled = shape.title in (None, Text.same(ready.id)) and bool(ready.title.vi)
     expanded = evolve(
         shape,
-        title=ready.title if is_untitled else shape.title,
+        title=title_of(shape, ready),
         lines=_with_further_lines(filling, shape, points, path, problems),
         combine=filling.combine or (shape.combine if shape.lines else None),
         rule=None,
@@ -149,6 +147,13 @@ def expand(
         indicator=signed,
     )
     return expanded, None if shape.use is None else ready
+
+
+def title_of(shape: shapes.Criterion | shapes.Filling, ready: Ready) -> Text | None:
+    """Return the title of a criterion or filling that uses *ready*."""
+    # Where a file gives no title, the name stands in for it.
+    is_untitled = shape.title is None or shape.title == Text.same(ready.id)
+    return ready.title if is_untitled and ready.title.vi else shape.title
 
 
 def _fitted(

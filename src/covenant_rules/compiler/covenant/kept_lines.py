@@ -1,0 +1,284 @@
+"""The compiled lines that a ready criterion keeps, for every bloc that names it with `use`.
+
+They depend on neither the bloc, the id and points of the criterion or slot, nor the target. A later use reads its
+target, binds the rules and proves their limits. A use about which there is anything to say is compiled by itself.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from attrs import evolve, frozen
+
+from covenant_rules.compiled.bloc import Filling
+from covenant_rules.compiled.covenant import Criterion, Line, Source
+from covenant_rules.compiled.no_work import line_formula
+from covenant_rules.compiled.setting_units import Setting
+from covenant_rules.compiled.switches import Role, role_of, switch
+from covenant_rules.compiler.covenant.lines import LineScope, prove_limits
+from covenant_rules.compiler.covenant.ready import expand, find_ready, title_of
+from covenant_rules.compiler.documents.problems import PathKey, Places, Problems
+from covenant_rules.formula.tree import Constant, Symbol
+from covenant_rules.model import covenant as shapes
+from covenant_rules.model.terms import REGISTERED, Combine
+from covenant_rules.model.values import Scalar
+from covenant_rules.rules.indicators import TARGET
+from covenant_rules.rules.ready import Kind, Ready, shared_name
+from covenant_rules.rules.rule import POINTS_SETTING
+from covenant_rules.text.language import Text
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import is_replay
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.covenant.slot_rules import SlotRule
+    from covenant_rules.rules.sector import LoadedSector
+
+MAX_WAYS = 64  # in which one ready criterion is kept
+# These stand for the id and the path of the criterion or slot. No file can hold the character.
+_ANY_ID = "\0"
+_ANY_PATH: PathKey = (_ANY_ID,)
+# With any of these keys, a use has lines or figures of its own.
+_OWN_KEYS = ("rule", "from_", "round_to", "lines", "combine", "indicator")
+_OWN_KEYS_OF_A_CRITERION = ("graded", "like", "registered")
+
+Shape = shapes.Criterion | shapes.Filling
+
+
+@frozen
+class _Use:
+    """One use of a ready criterion, written in *shape* for the criterion or slot *of*; *rule* is the slot's."""
+
+    shape: Shape
+    of: shapes.Criterion | Criterion
+    rule: SlotRule | None
+    path: PathKey
+    scope: LineScope
+
+
+@frozen
+class _KeptLine:
+    """A compiled *line*, as the definition has *written* it, with the names of the settings that take the target."""
+
+    line: Line
+    written: shapes.Line
+    targets: frozenset[str]
+
+    def placed(
+        self, of: shapes.Criterion | Criterion, title: Text, target: Scalar | None, scope: LineScope
+    ) -> Line | None:
+        """Return the line for the criterion or slot *of*, or None with the problem of its *target* added."""
+        line = self.line
+        line_id = line.id.replace(_ANY_ID, of.id)
+        bound = dict(line.bound)
+        del bound[POINTS_SETTING]
+        for name, node in line.bound.items():
+            if name in self.targets and target is not None and target.text != REGISTERED:
+                assert isinstance(node, Constant | Symbol)
+                setting = Setting(line.rule, name, line.bound)
+                number = scope.number(target.text, node.quantity, (), setting, line.sources)
+                if number is None:
+                    return None
+                bound[name] = Constant(number, node.quantity)
+            elif name in self.targets or _is_registered(node):
+                assert isinstance(node, Constant | Symbol)
+                bound[name] = switch(Role.TARGET, line_id, name, quantity=node.quantity)
+        fixed = {name: node.value for name, node in bound.items() if isinstance(node, Constant)}
+        points = of.points if self.written.points is None else line.points
+        bound[POINTS_SETTING] = Constant(points)
+        formula = line_formula(line.rule, line.sources, bound, line.work)
+        prove_limits(line.rule, formula, line.effect, points, (), scope.problems)
+        return evolve(
+            line,
+            id=line_id,
+            title=self.written.title or title,
+            formula=formula,
+            points=points,
+            settings=fixed,
+            bound=bound,
+            made_of=(line.rule, line.sources, fixed, bound, points),
+        )
+
+
+@frozen
+class _KeptLines:
+    """The *lines* of one way to use a ready criterion, and what compiling them added to an empty *scope*."""
+
+    lines: Sequence[_KeptLine]
+    combine: Combine
+    ready: Ready
+    scope: LineScope
+
+    def suits(self, scope: LineScope) -> bool:
+        """Say whether the bloc of *scope* gives the figures of the lines no meaning of its own."""
+        for name in self.scope.used:
+            measure = self.scope.measures.get(name)
+            if scope.measures.get(name, measure) is not measure:
+                return False
+            if name in scope.computed or name in scope.jurors or name in scope.failed:
+                return False
+        # The title of a computed figure may state the scale in which settings are typed.
+        computed = [figure.source for figure in scope.computed.values()]
+        return not computed or not any(source in computed for source in self._sources())
+
+    def _sources(self) -> list[Source]:
+        return [source for kept in self.lines for source in kept.line.sources.values()]
+
+    def placed(self, use: _Use, target: Scalar | None) -> Filling | None:
+        """Return the lines for *use*, and note in its scope what they use; None if there is anything to say."""
+        problems = Problems(self.scope.problems.places)
+        quiet = evolve(self.scope, problems=problems)
+        title = title_of(use.shape, self.ready)
+        lines = [kept.placed(use.of, title or use.of.title, target, quiet) for kept in self.lines]
+        if problems.found:
+            return None
+        self._note(use)
+        return Filling(tuple(filter(None, lines)), title, self.combine, self.ready)
+
+    def _note(self, use: _Use) -> None:
+        scope = use.scope
+        path = use.path
+        find_ready(self.ready.id, Kind.CRITERION, (*path, "use"), scope)
+        for name, measure in self.scope.measures.items():
+            scope.measures.setdefault(name, measure)
+        scope.used.update(self.scope.used)
+        scope.rules_and_profiles.update(self.scope.rules_and_profiles)
+        places = scope.problems.places
+        kept_places = self.scope.problems.places
+        for line_id, place in kept_places.items.items():
+            places.items[line_id.replace(_ANY_ID, use.of.id)] = path + place[1:]
+        for place, written in kept_places.aliases.items():
+            places.aliases[path + place[1:]] = path + written[1:]
+
+
+@frozen
+class _Way:
+    """What was learnt of one way to use a ready criterion with these *sectors*; not all *lines* can be kept."""
+
+    lines: _KeptLines | None
+    sectors: Mapping[str, LoadedSector | None]
+
+
+def kept_lines(
+    shape: Shape, of: shapes.Criterion | Criterion, path: PathKey, scope: LineScope
+) -> Filling | None:
+    """Return the lines that *shape* takes from a sector for the criterion or slot *of*.
+
+    None means that *shape* must be compiled by itself, and that nothing was added to *scope*.
+    """
+    ready = _ready_named(shape, scope)
+    if ready is None or of.points.numerator < 0 or is_replay():
+        return None
+    rule = of.slot.with_ if isinstance(of, Criterion) and of.slot else None
+    use = _Use(shape, of, rule, path, scope)
+    settings = {name: one for name, one in (shape.with_ or {}).items() if isinstance(one, Scalar)}
+    if len(settings) < len(shape.with_ or ()):
+        return None
+    target = _key_of_target(settings, ready, rule)
+    key = _key(use, ready, {**settings, target: None})
+    ways = _ways(ready)
+    way = ways.get(key)
+    if way is None or any(
+        scope.registry.sector(name) is not way.sectors[name] for name in way.sectors
+    ):
+        way = _compile(use, ready, target)
+        if way is None:
+            return None
+        if len(ways) >= MAX_WAYS:
+            ways.clear()
+        ways[key] = way
+    if way.lines is None or not way.lines.suits(scope):
+        return None
+    return way.lines.placed(use, settings.get(target))
+
+
+@once_per_value
+def _ways(_ready: Ready) -> dict[Hashable, _Way]:
+    """Return the cache of a ready criterion. Its entries never change, so threads may share it."""
+    return {}
+
+
+def _ready_named(shape: Shape, scope: LineScope) -> Ready | None:
+    """Return the ready criterion that *shape* uses, if it adds nothing but settings to it."""
+    if shape.use is None:
+        return None
+    keys: tuple[str, ...] = _OWN_KEYS
+    if isinstance(shape, shapes.Criterion):
+        keys += _OWN_KEYS_OF_A_CRITERION
+    if any(getattr(shape, key) is not None for key in keys):
+        return None
+    sector = scope.registry.sector(shape.use.partition(".")[0])
+    ready = None if sector is None else sector.ready.get(shape.use)
+    return ready if ready is not None and ready.kind == Kind.CRITERION else None
+
+
+def _key_of_target(settings: Mapping[str, Scalar], ready: Ready, rule: SlotRule | None) -> str:
+    """Return the key under which the target is written; "" if there is none, or its number may shape the lines."""
+    if rule is not None and rule.get(TARGET, REGISTERED) != REGISTERED:
+        return ""
+    for name, value in settings.items():
+        if shared_name(ready, name) == TARGET and value.text != "0":
+            return name
+    return ""
+
+
+def _key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -> Hashable:
+    """Return all that the lines of *ready* depend on."""
+    return (
+        type(use.shape),
+        None if use.rule is None else tuple(use.rule.items()),
+        tuple(settings.items()),
+        ready.points is None or ready.points == use.of.points,
+        use.of.not_applicable,
+        use.shape.when_missing or use.scope.when_missing,
+        use.shape.when_invalid or use.scope.when_invalid,
+    )
+
+
+def _compile(use: _Use, ready: Ready, target: str) -> _Way | None:
+    """Compile *use* apart from its bloc; None if that finds a problem, which another target may not have."""
+    scope = LineScope(
+        use.scope.registry,
+        Problems(Places("", ())),
+        ready={ready.id: ready},
+        when_missing=use.scope.when_missing,
+        when_invalid=use.scope.when_invalid,
+    )
+    settings = dict(use.shape.with_ or {})
+    if target:
+        # Equal values of a file are one object, and a new one shows where the target ends up.
+        settings[target] = evolve(settings[target])
+    shape = evolve(use.shape, with_=settings)
+    of = Criterion(_ANY_ID, use.of.title, use.of.points, not_applicable=use.of.not_applicable)
+    expanded = expand(shape, of.points, _ANY_PATH, scope, use.rule, of.id)
+    if expanded is None:
+        return None
+    shape, fitted = expanded
+    items = scope.lines(shape, of, _ANY_PATH)
+    if scope.problems.found or fitted is None:
+        return None
+
+    names = {"core", *scope.used, *scope.rules_and_profiles}
+    sector_ids = {name.partition(".")[0] for name in names}
+    sectors = {sector: scope.registry.sector(sector) for sector in sector_ids}
+    lines = []
+    for line, written in zip(items, shape.lines or (), strict=True):
+        if not isinstance(line, Line) or not _can_be_placed(line):
+            return _Way(None, sectors)
+        given = (written.with_ or {}).items()
+        targets = frozenset(name for name, value in given if value is settings.get(target))
+        lines.append(_KeptLine(line, written, targets))
+    # The target may also stand in a table, a cap or a figure.
+    uses = list(scope.problems.places.aliases.values()).count((*_ANY_PATH, "with", target))
+    if scope.computed or uses != sum(len(line.targets) for line in lines):
+        return _Way(None, sectors)
+    return _Way(_KeptLines(lines, shape.combine or Combine.SUM, fitted, scope), sectors)
+
+
+def _can_be_placed(line: Line) -> bool:
+    """Say whether the points and the settings of *line* go into its formula alone, and shape no step."""
+    return line.round_to is None and not any(one.within for one in line.rule.evidence)
+
+
+def _is_registered(node: object) -> bool:
+    return isinstance(node, Symbol) and role_of(node.name)[0] is Role.TARGET
