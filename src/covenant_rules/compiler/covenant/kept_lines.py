@@ -67,7 +67,7 @@ class _KeptLine:
     def placed(
         self, of: shapes.Criterion | Criterion, title: Text, target: Scalar | None, scope: LineScope
     ) -> Line | None:
-        """Return the line for the criterion or slot *of*, or None with the problem of its *target* added."""
+        """Return the line for the criterion or slot *of*, or None with the problem added."""
         line = self.line
         line_id = line.id.replace(_ANY_ID, of.id)
         bound = dict(line.bound)
