@@ -1,0 +1,130 @@
+"""The document of a program's dicts and lists, made in one pass.
+
+Its text, values and places are those that `parse_yaml` makes of what `written` gives. Unusual values are left to
+those two, which also tell what is wrong with them.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.problems import LARGEST_FILE, Document, Mark, PathKey, Places
+from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MOST_VALUES
+from covenant_rules.model.values import Plain, Scalar, scalar_text
+from covenant_rules.text.memo import Remembered
+
+# YAML writes such a text without quotes: it has no sign of YAML at its start, and none that counts inside.
+_BARE = re.compile(r"[^\W_][\w.%/()<=+ -]*(?<! )")
+_INDENT = 2
+# A key of more than 128 bytes is written in another form.
+_MAX_KEY_BYTES = 100
+_LAST_PLAIN_CHARACTER = "\ud7ff"  # YAML escapes some of the later ones
+# A line holds one key and one value, and may begin a list and a mapping.
+_MAX_LINES = MOST_VALUES // 4
+
+
+class _UnusualError(Exception):
+    """A value needs the full writer and reader of YAML."""
+
+
+def plain_document(values: object, shown: str) -> Document | None:
+    """Return *values* as a document; None unless they are dicts and lists of ordinary texts and numbers."""
+    if type(values) is not dict:
+        return None
+    writer = _Writer()
+    try:
+        value = writer.mapping(values, (), "")
+    except (_UnusualError, UnicodeError):
+        return None
+    lines = (*writer.lines, "")
+    text = "\n".join(lines)
+    if len(text.encode()) > LARGEST_FILE:
+        return None
+    places = Places(shown, lines, in_paths=True, values=writer.values, keys=writer.keys)
+    return Document(value, places, text)
+
+
+def _spelling(value: Any) -> tuple[str, Scalar]:
+    """Return how YAML writes a single *value*, and what is read from that."""
+    text = scalar_text(value)
+    if text in ("", "~", "null") or not text.isprintable() or max(text) > _LAST_PLAIN_CHARACTER:
+        raise _UnusualError
+    if _BARE.fullmatch(text):
+        return text, Scalar(text)
+    spelt = written({"key": text}).removeprefix("key: ").removesuffix("\n")
+    if "\n" in spelt:
+        raise _UnusualError
+    return spelt, Scalar(text, quoted=spelt != text)
+
+
+def _key_spelling(key: str) -> str:
+    """Return how YAML writes a *key*."""
+    spelt, scalar = _spelling(key)
+    if scalar.text != key or key != key.strip() or len(spelt.encode()) > _MAX_KEY_BYTES:
+        raise _UnusualError
+    return spelt
+
+
+class _Writer:
+    """Writes block YAML, and notes where each key and each value stands.
+
+    Each method takes the *start* of the first line that it writes: blanks, and a dash for an item of a list.
+    """
+
+    def __init__(self) -> None:
+        self.lines: list[str] = []
+        self.values: dict[PathKey, Mark] = {}
+        self.keys: dict[PathKey, Mark] = {}
+        # Each type has its own spellings, since 1 == 1.0.
+        self._spellings = {kind: Remembered(_spelling) for kind in (str, int, float, bool)}
+        self._key_spellings = Remembered(_key_spelling)
+
+    def mapping(self, values: dict[Any, Any], path: PathKey, start: str) -> Plain:
+        """Write a mapping that is not empty, and return it as it is read."""
+        self._check_size(values, path)
+        indent = " " * len(start)
+        read: dict[str, Plain] = {}
+        for key, value in values.items():
+            if type(key) is not str:
+                raise _UnusualError
+            spelt = self._key_spellings[key]
+            inner = (*path, key)
+            self.keys[inner] = (len(self.lines) + 1, len(start) + 1, len(spelt))
+            if not read:  # a mapping is shown by its first key
+                self.values[path] = self.keys[inner]
+            if type(value) is dict:
+                self.lines.append(f"{start}{spelt}:")
+                read[key] = self.mapping(value, inner, indent + " " * _INDENT)
+            elif type(value) is list:
+                self.lines.append(f"{start}{spelt}:")
+                read[key] = self._list(value, inner, indent)
+            else:
+                read[key] = self._single(value, inner, f"{start}{spelt}: ")
+            start = indent
+        return read
+
+    def _list(self, values: list[Any], path: PathKey, start: str) -> Plain:
+        self._check_size(values, path)
+        self.values[path] = (len(self.lines) + 1, len(start) + 1, 1)
+        read = []
+        for number, value in enumerate(values):
+            if type(value) is dict:
+                read.append(self.mapping(value, (*path, number), f"{start}- "))
+            else:
+                read.append(self._single(value, (*path, number), f"{start}- "))
+        return read
+
+    def _single(self, value: object, path: PathKey, start: str) -> Scalar:
+        spellings = self._spellings.get(type(value))
+        if spellings is None:
+            raise _UnusualError
+        spelt, scalar = spellings[value]
+        self.lines.append(start + spelt)
+        self.values[path] = (len(self.lines), len(start) + 1, len(spelt))
+        return scalar
+
+    def _check_size(self, values: dict[Any, Any] | list[Any], path: PathKey) -> None:
+        if not values or len(path) >= DEEPEST - 1 or len(self.lines) + len(values) > _MAX_LINES:
+            raise _UnusualError
