@@ -10,7 +10,7 @@ from attrs import frozen
 
 from covenant_rules.compiled.bloc import Bloc, Filling, Registration, shared_slots
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.memo import once_per_value, stand_in
 from covenant_rules.text.names import name_key
 
 
@@ -58,7 +58,7 @@ def roster_of(bloc: Bloc) -> Roster:
     latest = _latest_roster(bloc.covenant)
     roster = latest[0]
     if roster.units is not bloc.registrations:
-        roster = Roster(bloc.covenant, bloc.registrations)
+        roster = Roster(stand_in(bloc.covenant), bloc.registrations)
         latest[0] = roster
     return roster
 

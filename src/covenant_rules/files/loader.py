@@ -54,6 +54,7 @@ from covenant_rules.text.diagnostics import (
     in_file_order,
 )
 from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.memo import stand_in
 
 if TYPE_CHECKING:
     from covenant_rules.files.links.sources import SourceFinder
@@ -225,8 +226,9 @@ def _inspected(
     ordered = in_file_order(found)
     warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
     # Nobody else has this bloc yet, and a copy would lose the links that were settled to check it.
-    object.__setattr__(bloc, "warnings", warnings)
-    object.__setattr__(bloc, "texts", FrozenDict(texts))
+    for alike in (bloc, stand_in(bloc)):
+        object.__setattr__(alike, "warnings", warnings)
+        object.__setattr__(alike, "texts", FrozenDict(texts))
     return Loaded(bloc, ordered, definition.places, loading.award_places)
 
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
+from copy import copy
 from functools import wraps
 from typing import Any, TypeVar, cast
+from weakref import ref
 
 F = TypeVar("F", bound=Callable[..., Any])
 Key = TypeVar("Key", bound=Hashable)
@@ -16,22 +18,57 @@ MAX_REMEMBERED = 2**17
 _ABSENT = object()
 
 
+class Memo(dict[object, Any]):
+    """The `_memo` of a value that its own results refer to, as a unit's evidence refers to its bloc.
+
+    That would be a cycle, which only the garbage collector frees, late and slowly. So those results get a
+    `stand_in` for the value.
+    """
+
+    stand_in: Any = None
+
+
+def memo_of(value: Any) -> dict[object, Any]:
+    """Return the cache of *value*. A stand-in that has outlived its original begins a new one."""
+    memo = value._memo  # noqa: SLF001
+    if type(memo) is ref:
+        memo = memo()
+        if memo is None:
+            memo = Memo()
+            object.__setattr__(value, "_memo", memo)
+    return memo  # type: ignore[no-any-return]
+
+
+def stand_in(value: Value) -> Value:
+    """Return a copy of *value* that shares its `Memo` without keeping it alive; a value without one is itself."""
+    memo = memo_of(value)
+    if not isinstance(memo, Memo):
+        return value
+    if memo.stand_in is None:
+        copied = copy(value)
+        object.__setattr__(copied, "_memo", ref(memo))
+        memo.stand_in = copied
+    return cast("Value", memo.stand_in)
+
+
 def once_per_value(function: F) -> F:
     """Cache `function(value, *key)` in the `_memo` of *value*, such as a criterion, a covenant or a bloc.
 
-    Unlike `functools.cache` it never hashes the value, and does not keep it alive.
+    Unlike `functools.cache` it never hashes the value, and does not keep it alive. The function gets its `stand_in`.
     """
 
     @wraps(function)
     def cached(value: Any, *key: object) -> Any:
         memo = value._memo  # noqa: SLF001
+        if type(memo) is ref:
+            memo = memo_of(value)
         results = memo.get(function) or memo.setdefault(function, {})
         result = results.get(key, _ABSENT)
         if result is not _ABSENT:
             return result
         if len(results) >= MAX_RESULTS:
             results.clear()
-        return results.setdefault(key, function(value, *key))
+        return results.setdefault(key, function(stand_in(value), *key))
 
     return cast("F", cached)
 

@@ -18,7 +18,7 @@ from covenant_rules.files.tabular.values import plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.units_of_measure import split_unit, with_unit
 from covenant_rules.text.language import Text
-from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.memo import once_per_value, stand_in
 from covenant_rules.text.names import NameIndex, clean_name
 from covenant_rules.text.semantics import undone
 from covenant_rules.text.unit_names import MAX_NAME_LENGTH, UnitNames, undecorated
@@ -41,7 +41,7 @@ class Vocabulary:
         for vocabulary in recent:
             if vocabulary.registrations is bloc.registrations:
                 return vocabulary
-        vocabulary = cls(bloc.covenant, bloc.registrations)
+        vocabulary = cls(stand_in(bloc.covenant), bloc.registrations)
         recent[:] = [vocabulary]
         return vocabulary
 
