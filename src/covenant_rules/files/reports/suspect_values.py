@@ -1,0 +1,83 @@
+"""A first look at the numbers of a unit, before any check is put into formulas of its own and worded.
+
+Units with slots each have a covenant of their own. What all have in common is prepared once, and only the filled
+slots for each.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from covenant_rules.compiled.bloc import before_filling, filled_slots
+from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.switches import in_period
+from covenant_rules.compiler.target_doubts import FAR, Doubts
+from covenant_rules.files.reports.far_results import targets_in
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.formula.tree import Node
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.value_checks import ValueCheck, checks_in, value_checks
+from covenant_rules.text.memo import once_per_value
+
+
+def is_suspect(evidence: UnitEvidence) -> bool:
+    """Say whether a value of the unit is beyond the limits of its check, or a result is far off its target."""
+    covenant = evidence.shared
+    common = before_filling(covenant)
+    if _look_at_all(common).finds_fault(evidence):
+        return True
+    return common is not covenant and _look_at_slots(covenant).finds_fault(evidence)
+
+
+class _Look:
+    """Some *checks*, and the results and targets of some *criteria* of a covenant, computed together."""
+
+    def __init__(
+        self, checks: Sequence[ValueCheck], criteria: Sequence[Criterion], covenant: Covenant
+    ) -> None:
+        self._checks = checks
+        nodes = [check.node for check in checks]
+        for criterion in criteria:
+            nodes += _results_and_targets(criterion, covenant)
+        self._formulas = Formulas(nodes)
+
+    def finds_fault(self, evidence: UnitEvidence) -> bool:
+        numbers, _ = self._formulas.compute(evidence)
+        values = [numbers[place] for place in self._formulas.calculation.results]
+        for check, value in zip(self._checks, values, strict=False):
+            if value is not None and check.refuses(value):
+                return True
+        compared = values[len(self._checks) :]
+        return any(map(_are_far_apart, compared[::2], compared[1::2]))
+
+
+@once_per_value
+def _look_at_all(covenant: Covenant) -> _Look:
+    return _Look(value_checks(covenant), tuple(covenant.criteria), covenant)
+
+
+@once_per_value
+def _look_at_slots(covenant: Covenant) -> _Look:
+    slots = filled_slots(covenant)
+    return _Look(checks_in(slots, covenant.period_ids), slots, covenant)
+
+
+def _results_and_targets(criterion: Criterion, covenant: Covenant) -> list[Node]:
+    """Return in turn each figure that may be far off a target, and that target."""
+    nodes = []
+    for target in targets_in(criterion):
+        figure = Doubts(target, covenant).promised_figure
+        if figure is not None:
+            for period in covenant.period_ids:
+                nodes += [in_period(figure, period), in_period(target.node, period)]
+    return nodes
+
+
+def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:
+    """Say whether two positive numbers are as far apart as every far result is from its target."""
+    if result is None or target is None:
+        return False
+    one = result[0] * target[1]
+    other = target[0] * result[1]
+    return 0 < FAR * one < other or 0 < FAR * other < one
