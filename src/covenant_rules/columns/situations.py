@@ -17,7 +17,6 @@ from covenant_rules.compiled.switches import at_period, role_of
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Unknown
-from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.gaps import live_lines, why_unclassified
 
@@ -102,5 +101,4 @@ class Situation:
     @cached_property
     def is_unclassified(self) -> bool:
         """Whether the unit has no rank even with all its figures."""
-        compiled = compile_covenant(self.evidence.shared, frozenset())
-        return why_unclassified(compiled, self.evidence) is not None
+        return why_unclassified(self.evidence) is not None

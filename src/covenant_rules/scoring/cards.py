@@ -15,7 +15,6 @@ from collections.abc import Mapping
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.gaps import required_gaps, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.lazy_card import CardDetails, lazy_card
@@ -32,29 +31,27 @@ def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     return tuple(scorecard_of(bloc, unit, stage) for unit in tracked(units, "scores"))
 
 
-def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Scorecard:
-    """Return the scorecard of one registered unit at *stage*; with *keep* the bloc holds it for later calls."""
+def scorecard_of(bloc: Bloc, unit: str, stage: str) -> Scorecard:
+    """Return the scorecard of one registered unit at *stage*; the bloc holds it for later calls."""
     evidence = evidence_of(bloc, stage).of(unit)
     cards = _cards_so_far(bloc, stage)
-    card = cards.get(unit) or _card(evidence)
-    if keep:
-        cards[unit] = card
-    return card
+    if unit not in cards:
+        cards[unit] = _card(evidence)
+    return cards[unit]
 
 
 def _card(evidence: UnitEvidence) -> Scorecard:
     """Evaluate the unit's formula. The points of its contents and criteria are computed when first read."""
     registration = evidence.registration
-    compiled = compile_covenant(evidence.shared, evidence.participation.stated)
-    details = CardDetails(compiled, evidence)
+    details = CardDetails(evidence)
     totals = details.totals()
     vetoes, open_vetoes = _split_vetoes(totals.vetoes)
 
     gaps: tuple[str, ...] = ()
-    because = why_unclassified(compiled, evidence)
+    because = why_unclassified(evidence)
     if because is not None:
         status = Status.NOT_CLASSIFIED
-        gaps = required_gaps(compiled, evidence)
+        gaps = required_gaps(evidence)
     elif not registration.ranked:
         status = Status.EXCLUDED
         because = Text.same(registration.unranked_because or "")

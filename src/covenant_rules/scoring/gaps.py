@@ -26,30 +26,30 @@ def live_lines(evidence: UnitEvidence) -> Iterator[tuple[Line, str | None]]:
                     yield line, period
 
 
-def why_unclassified(compiled: Compiled, evidence: UnitEvidence) -> Text | None:
+def why_unclassified(evidence: UnitEvidence) -> Text | None:
     """Return why a unit has no rank and no class, or None where it may have them."""
     participation = evidence.participation
     if not participation.counting and not undone("nothing-to-assess"):
         return word("standings.nothing_to_assess")
     if participation.lacks_post:
         return word("standings.no_post")
-    blockers = required_gaps(compiled, evidence)
+    blockers = required_gaps(evidence)
     return word("standings.unclassified").filled(", ".join(blockers)) if blockers else None
 
 
-def required_gaps(compiled: Compiled, evidence: UnitEvidence) -> tuple[str, ...]:
+def required_gaps(evidence: UnitEvidence) -> tuple[str, ...]:
     """Return the ids of the lines and slots whose missing figures or registration leave a unit not classified."""
     participation = evidence.participation
     if participation.lacks_post or not (participation.counting or undone("nothing-to-assess")):
         return ()
     blockers = []
-    if compiled.required_lines:
+    if participation.required_lines:
         lacking = {
             line.id
             for line, period in live_lines(evidence)
             if Unknown.NOT_CLASSIFIED in evidence.treatments(line, period)
         }
-        blockers = [line for line in compiled.required_lines if line in lacking]
+        blockers = [line for line in participation.required_lines if line in lacking]
     blockers += [
         criterion.id
         for criterion in participation.open_slots

@@ -14,7 +14,7 @@ from attrs import frozen
 from covenant_rules.compiled.bloc import Registration, Report
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.switches import Role, at_period
-from covenant_rules.model.terms import ALWAYS, Dates
+from covenant_rules.model.terms import ALWAYS, Dates, Unknown
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
 
@@ -66,6 +66,15 @@ class Participation:
     def lines(self) -> Mapping[str, Line]:
         """The lines of the covenant by id."""
         return {line.id: line for line in self.covenant.lines}
+
+    @cached_property
+    def required_lines(self) -> tuple[str, ...]:
+        """The lines without whose evidence a unit is not classified."""
+        strict = Unknown.NOT_CLASSIFIED
+        lines = self.covenant.lines
+        return tuple(
+            [line.id for line in lines if strict in (line.when_missing, line.when_invalid)]
+        )
 
     @cached_property
     def in_force_by_name(self) -> Mapping[str, bool]:

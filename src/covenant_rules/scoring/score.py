@@ -72,8 +72,7 @@ def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorec
     if unit not in roster_of(bloc).registrations:
         units = {one.unit: one.title for one in bloc.registrations}
         raise UnknownUnitError(unknown_unit(str(unit), units))
-    # A card refers to its bloc. If the bloc kept the card, only the garbage collector could free the two.
-    return scorecard_of(bloc, unit, stage, keep=False)
+    return scorecard_of(bloc, unit, stage)
 
 
 def ranked(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:

@@ -1,0 +1,94 @@
+"""A unit's total from the one formula of its bloc, in which a slot is three numbers.
+
+That formula has variables for the award, the bonus and the penalty of each empty slot. A unit whose indicators few
+others chose puts its numbers there, so its own formula of the whole covenant is built only for its details.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from covenant_rules.compiled.bloc import before_filling, filled_slots, shared_slots
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.formula.rationals import ZERO, Pair
+from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.model.terms import ALWAYS, Unknown
+from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.evaluation import Formulas
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.whole import Whole, before_caps, slot_variables
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import is_replay
+
+MANY_ALIKE = 8  # so many units with the same indicators are quicker with a formula of their own
+
+
+def standing_through_slots(evidence: UnitEvidence) -> tuple[Whole, list[Pair]] | None:
+    """Return the bloc's formula with the unit's numbers for ranks; None where the unit needs its own formula."""
+    covenant = evidence.shared
+    common = before_filling(covenant)
+    if common is covenant or covenant.periods or evidence.participation.stated or is_replay():
+        return None
+    if roster_of(evidence.bloc).choices[shared_slots(evidence.registration)] >= MANY_ALIKE:
+        return None
+    given = _numbers_of_slots(evidence)
+    if given is None:
+        return None
+    compiled = compile_covenant(common, frozenset())
+    formulas, sections = compiled.points
+    numbers, _ = formulas.compute(evidence, given=given)
+    standing = [numbers[place] for place in formulas.calculation.results[sections["standing"]]]
+    known = [number for number in standing if number is not None]
+    return (compiled.formula, known) if len(known) == len(standing) else None
+
+
+def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:
+    """Return the unit's number for each variable of its filled slots; None if one is open, or has no variable."""
+    prepared = _slot_formulas(evidence.shared)
+    if prepared is None:
+        return None
+    names, formulas = prepared
+    numbers, _ = formulas.compute(evidence)
+    given = {}
+    for name, place in zip(names, formulas.calculation.results, strict=True):
+        number = numbers[place]
+        if number is None or (name is None and number != ZERO):
+            return None
+        if name is not None:
+            given[name] = number
+    return given
+
+
+@once_per_value
+def _slot_formulas(covenant: Covenant) -> tuple[Sequence[str | None], Formulas] | None:
+    """Return the name of the variable for each number of the filled slots, and the formulas of these numbers."""
+    names: list[str | None] = []
+    roots: list[Node] = []
+    variables = _variables(before_filling(covenant))
+    for slot in filled_slots(covenant):
+        if slot.id not in variables or not _is_three_numbers(slot):
+            return None
+        names += variables[slot.id]
+        roots += before_caps(slot, covenant.rounding)
+    return names, Formulas(roots)
+
+
+@once_per_value
+def _variables(common: Covenant) -> Mapping[str, Sequence[str | None]]:
+    """Return the names of the three variables of each empty slot; None where the formula has 0."""
+    names = {}
+    for criterion in common.criteria:
+        if criterion.slot is not None and not criterion.items:
+            variables = slot_variables(criterion, usual=False)
+            names[criterion.id] = [
+                one.name if isinstance(one, Symbol) else None for one in variables
+            ]
+    return names
+
+
+def _is_three_numbers(slot: Criterion) -> bool:
+    """Say whether a filled slot bears on the total through its award, bonus and penalty alone."""
+    if slot.slot is None or slot.slot.unfilled is Unknown.ZERO:
+        return False
+    return all(line.effect is not Effect.VETO and line.valid == ALWAYS for line in slot.lines)
