@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from hashlib import file_digest
+from hashlib import file_digest, sha256
 from pathlib import Path
+from stat import S_ISREG
 from typing import TYPE_CHECKING
 
 from attrs import frozen
@@ -15,6 +16,8 @@ from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 
 if TYPE_CHECKING:
     pass
+
+SMALL = 2**18  # bytes; `file_digest` fills a buffer of this size for every file
 
 
 @frozen
@@ -55,8 +58,10 @@ def file_fingerprint(path: Path) -> str:
     """Return the hash of a file, or the size and time of a huge one; "" if it cannot be read."""
     try:
         state = path.stat()
-        if not path.is_file() or state.st_size > LARGEST:
+        if not S_ISREG(state.st_mode) or state.st_size > LARGEST:
             return f"{state.st_size} {state.st_mtime_ns}"
+        if state.st_size <= SMALL:
+            return sha256(path.read_bytes()).hexdigest()
         with path.open("rb") as stream:
             return file_digest(stream, "sha256").hexdigest()
     except (OSError, ValueError):

@@ -88,15 +88,25 @@ class _KeptLine:
         bound[POINTS_SETTING] = Constant(points)
         formula = line_formula(line.rule, line.sources, bound, line.work)
         prove_limits(line.rule, formula, line.effect, points, (), scope.problems)
-        return evolve(
-            line,
-            id=line_id,
-            title=self.written.title or title,
-            formula=formula,
-            points=points,
+        return Line(
+            line_id,
+            self.written.title or title,
+            line.rule,
+            line.effect,
+            formula,
+            points,
+            when_missing=line.when_missing,
+            when_invalid=line.when_invalid,
+            at_most=line.at_most,
+            only_if=line.only_if,
+            weight=line.weight,
+            valid=line.valid,
+            sources=line.sources,
             settings=fixed,
             bound=bound,
             made_of=(line.rule, line.sources, fixed, bound, points),
+            work=line.work,
+            is_of_indicator=line.is_of_indicator,
         )
 
 
@@ -127,7 +137,7 @@ class _KeptLines:
     def placed(self, use: _Use, target: Scalar | None) -> Filling | None:
         """Return the lines for *use*, and note in its scope what they use; None if there is anything to say."""
         problems = Problems(self.scope.problems.places)
-        quiet = evolve(self.scope, problems=problems)
+        quiet = self.scope.but(problems=problems)
         title = title_of(use.shape, self.ready)
         lines = [kept.placed(use.of, title or use.of.title, target, quiet) for kept in self.lines]
         if problems.found:
