@@ -6,7 +6,7 @@ operator takes its arguments and the data of its node, which lets a calculation 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from math import gcd
 
@@ -43,6 +43,11 @@ def add(terms: Sequence[Pair], _: object = None) -> Pair:
             bottom *= denominator
     common = gcd(top, bottom)
     return top // common, bottom // common
+
+
+def total(numbers: Iterable[Fraction]) -> Fraction:
+    """Return the sum of fractions."""
+    return Fraction(*add([number.as_integer_ratio() for number in numbers]))
 
 
 def subtract(pairs: Sequence[Pair], _: object = None) -> Pair:

@@ -77,10 +77,10 @@ def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:
 
     Readers refuse such values, but a program can put one into a report. Formulas are proved within the limits only.
     """
-    limits = _whole_limits(bloc.covenant)
     for unit, report in bloc.at(stage).items():
         if is_checked(report, bloc.covenant):
             continue
+        limits = _whole_limits(bloc.covenant)
         for name, value in report.values.items():
             if name not in limits:
                 continue

@@ -61,10 +61,9 @@ def also_accepts(translate: Callable[[Arguments, Keywords], Arguments]) -> Calla
 def refuse_written(name: str, args: Arguments, keywords: Keywords, own_keys: set[str]) -> None:
     """Raise TypeError where a compiled class is called as its namesake in the model, which alone has *own_keys*."""
     values = [*args, *keywords.values()]
-    values += [item for value in values if isinstance(value, list | tuple) for item in value[:1]]
-    has_written_part = any(
-        type(value).__module__ == "covenant_rules.model.covenant" for value in values
-    )
+    values += [value[0] for value in values if isinstance(value, (list, tuple)) and value]
+    modules = {kind.__module__ for kind in set(map(type, values))}
+    has_written_part = "covenant_rules.model.covenant" in modules
     if has_written_part or own_keys & keywords.keys():
         raise TypeError(
             f"`covenant_rules.{name}` is what `load` returns; to write one, use `covenant_rules.model.{name}`"

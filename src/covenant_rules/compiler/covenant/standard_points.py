@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from fractions import Fraction
 from typing import TYPE_CHECKING, TypeVar
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Item, Line
+from covenant_rules.formula import rationals
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.model.terms import Combine
 from covenant_rules.text.diagnostics import NumberError
@@ -69,10 +70,10 @@ def _combined(
     parts: Sequence[_Part], combine: Combine, amount: Callable[[_Part], Fraction]
 ) -> Fraction:
     """Return the weighted mean of an *amount* of *parts* under `mean`, and otherwise its sum."""
-    weights = _sum(part.weight for part in parts)
+    weights = rationals.total(part.weight for part in parts)
     if combine is Combine.MEAN and weights:
-        return _sum(part.weight * amount(part) for part in parts) / weights
-    return _sum(map(amount, parts))
+        return rationals.total(part.weight * amount(part) for part in parts) / weights
+    return rationals.total(map(amount, parts))
 
 
 def _bonuses_in_scale(covenant: Covenant) -> list[Fraction]:
@@ -106,7 +107,9 @@ def _bonus_of_criterion(criterion: Criterion) -> Fraction:
             return ANY.read(criterion.slot.with_.get(_MOST, "0"))
         except NumberError:  # reported where the slot is compiled
             return _NOTHING
-    return _sum(_stated_limit(item) for item in criterion.items if item.effect is Effect.BONUS)
+    return rationals.total(
+        _stated_limit(item) for item in criterion.items if item.effect is Effect.BONUS
+    )
 
 
 def _stated_limit(item: Item) -> Fraction:
@@ -114,7 +117,3 @@ def _stated_limit(item: Item) -> Fraction:
     if isinstance(item, Line):
         limits.append(item.settings.get(_MOST))
     return min((limit for limit in limits if limit is not None), default=_NOTHING)
-
-
-def _sum(amounts: Iterable[Fraction]) -> Fraction:
-    return sum(amounts, _NOTHING)

@@ -208,9 +208,9 @@ class Asked:
 
 def _asked(value: Any, kind: Any, path: PathKey) -> Iterator[Asked]:
     """Yield every name in *value* that stands for something else, as the types say."""
-    inner = [one for one in get_args(kind) if one is not type(None)]
     if value is None:
         return
+    inner = [one for one in get_args(kind) if one is not type(None)]
     if isinstance(value, conditions.Condition):
         yield from _of_condition(value, path)
     elif isinstance(value, Base):
