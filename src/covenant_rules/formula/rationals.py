@@ -17,8 +17,8 @@ ZERO: Pair = (0, 1)
 ONE: Pair = (1, 1)
 _TWO = 2  # a value and its limit: a third of all operators, and quicker without a loop
 
-# The low and the high end of a range. An open end has the denominator 0. `add`, `minimum` and `maximum` are
-# right for ends of one side, and `multiply` for any ends but zero.
+# The low and the high end of a range. An open end has the denominator 0. Ends of the same side are added
+# and compared like any other pairs.
 Bounds = tuple[Pair, Pair]
 NO_LOW: Pair = (-1, 0)
 NO_HIGH: Pair = (1, 0)

@@ -93,7 +93,9 @@ class Participation:
                 for content in self.covenant.contents
                 if not self.is_exempt(content.id, period)
                 for criterion in content.criteria
-                if is_marked(self.stated, content.id, period) or self._applies(criterion, period)
+                if criterion.not_applicable is None
+                or is_marked(self.stated, content.id, period)
+                or self._applies(criterion, period)
             )
             for period in self.covenant.period_ids
         }
@@ -103,7 +105,7 @@ class Participation:
         return is_marked(self.exempt, node, period) and not is_marked(self.stated, node, period)
 
     def _applies(self, criterion: Criterion, period: str | None) -> bool:
-        if criterion.not_applicable is None or is_marked(self.stated, criterion.id, period):
+        if is_marked(self.stated, criterion.id, period):
             return True
         awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
         if awards and not any(self.in_force_by_name[line.id] for line in awards):
@@ -151,6 +153,8 @@ class Participation:
         periods = self.counting
         if undone("nothing-to-assess"):
             periods = periods or self.covenant.period_ids
+        if not given:
+            return dict.fromkeys(periods, tuple(self.covenant.criteria))
         return {
             period: tuple(
                 criterion

@@ -39,17 +39,15 @@ class Comparison:
 def own_targets(covenant: Covenant) -> Iterator[tuple[Criterion, Target]]:
     """Yield the targets that a unit's own figures are held against, each with its criterion."""
     for criterion in covenant.criteria:
-        for target in targets_in(criterion):
+        for target in _targets_in(criterion):
             yield criterion, target
 
 
-def targets_in(criterion: Criterion) -> Iterator[Target]:
-    """Yield the targets of one criterion that a unit's own figures are held against."""
+def _targets_in(criterion: Criterion) -> Iterator[Target]:
     for line in criterion.lines:
-        for target in targets_of(line):
-            # The figures of other units are no promise of this one.
-            if not any(role is Role.BLOC for role, _ in line.roles):
-                yield target
+        # The figures of other units are no promise of this one.
+        if not any(role is Role.BLOC for role, _ in line.roles):
+            yield from targets_of(line)
 
 
 @once_per_value
@@ -73,7 +71,7 @@ def _comparisons_so_far(_criterion: Criterion) -> dict[Hashable, tuple[Compariso
 
 
 def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Comparison]:
-    for target in targets_in(criterion):
+    for target in _targets_in(criterion):
         is_far = Doubts(target, covenant).far_result()
         if range_of(is_far).exact is not None or target.figure is None:
             continue

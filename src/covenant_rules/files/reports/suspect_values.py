@@ -10,11 +10,11 @@ from collections.abc import Sequence
 
 from covenant_rules.compiled.bloc import before_filling, filled_slots
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.switches import in_period
+from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.target_doubts import FAR, Doubts
-from covenant_rules.files.reports.far_results import targets_in
 from covenant_rules.formula.rationals import Pair
-from covenant_rules.formula.tree import Node
+from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.value_checks import ValueCheck, checks_in, value_checks
@@ -66,12 +66,19 @@ def _look_at_slots(covenant: Covenant) -> _Look:
 def _results_and_targets(criterion: Criterion, covenant: Covenant) -> list[Node]:
     """Return in turn each figure that may be far off a target, and that target."""
     nodes = []
-    for target in targets_in(criterion):
-        figure = Doubts(target, covenant).promised_figure
-        if figure is not None:
+    for line in criterion.lines:
+        for target in targets_of(line):
+            figure = Doubts(target, covenant).promised_figure
+            # A figure of the whole bloc is no promise of one unit, and is dear to compute.
+            if figure is None or _is_of_bloc(figure) or _is_of_bloc(target.node):
+                continue
             for period in covenant.period_ids:
                 nodes += [in_period(figure, period), in_period(target.node, period)]
     return nodes
+
+
+def _is_of_bloc(node: Node) -> bool:
+    return any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
 
 
 def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:
