@@ -1,0 +1,144 @@
+"""Loading and scoring give the same without their quick ways.
+
+These are the kept lines of ready criteria, the ranges that nodes keep, slots as three numbers, and the first look at a
+unit's numbers.
+"""
+
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from random import Random
+from unittest.mock import patch
+
+import pytest
+from tests.properties import test_own_targets as own_targets
+from tests.properties.effort import examples
+from tests.properties.test_history import desk
+from tests.support.years import year_of
+
+import covenant_rules as cr
+from covenant_rules.compiler.covenant import kept_lines
+from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
+from covenant_rules.text.semantics import undoing
+
+HEAD = {
+    "covenant": "own",
+    "edition": "2026",
+    "title": "Own",
+    "rounding": {"decimals": 2, "mode": "half_up", "at": "criterion"},
+    "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+    "when_missing": "pending",
+}
+WAYS = [{}, {"each": 1}, {"below": "proportion", "each": 1, "per": 2, "most": 3}, {"each": 2, "counted": "relative"}]
+TARGETS = [80, 62.5, 0, 0.75, "95%", "registered", -1, "1.200"]
+READY = [ready.id for ready in cr.Registry.discover().ready_criteria]
+
+
+@contextmanager
+def ordinary_ways():
+    """A replay takes no quick way, and one that undoes no real correction changes nothing else."""
+    with undoing(["no-such-correction"]), patch("covenant_rules.files.reports.failed_checks.is_suspect", return_value=True):
+        yield
+
+
+def outcome(load):
+    RECENT_DEFINITIONS.clear()
+    try:
+        bloc = load()
+    except cr.CovenantError as error:
+        return error.diagnostics
+    fillings = [filling for unit in bloc.registrations for filling in unit.slots.values()]
+    lines = [line for part in (bloc.covenant, *fillings) for line in part.lines]
+    uncompared = [(line.bound, line.work, line.is_of_indicator) for line in lines]
+    cards = [result.card for result in cr.score(bloc)]
+    return bloc.covenant, list(bloc.covenant.measures), bloc.registrations, uncompared, bloc.warnings, cards
+
+
+def assert_same_in_both_ways(load):
+    quick = outcome(load)
+    with ordinary_ways():
+        assert quick == outcome(load)
+
+
+def covenant_of(*criteria, **more):
+    numbered = [{"id": f"c{number}", **criterion} for number, criterion in enumerate(criteria)]
+    content = {"id": "k", "title": "Tasks", "points": sum(one["points"] for one in criteria), "criteria": numbered}
+    return HEAD | {"contents": [content], **more}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(300)))
+def test_a_drawn_year_needs_no_quick_way(seed):
+    assert_same_in_both_ways(year_of(seed, complete=seed % 3 > 0).load)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(200)))
+def test_units_with_own_indicators_need_no_quick_way(seed):
+    rules, slots, figures = own_targets.drawn(seed)
+    rows = [{"unit": unit, "rate": 0.9, "fires": 2, "revenue": 42 * 10**6, **own} for unit, own in figures.items()]
+    assert_same_in_both_ways(lambda: cr.load(rules, registrations=own_targets.registrations(slots), reports=rows))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", READY)
+def test_kept_lines_are_those_that_a_use_compiles_to(name):
+    dice = Random(name)
+    way = dice.choice(WAYS)
+    for target in (70, *dice.sample(TARGETS, 2)):
+        points = dice.choice([5, 10, 40])
+        alone = {"use": name, "points": points, "with": way | {"target": target}}
+        alike = {"like": "c0", "title": "Alike", "points": points}
+        assert_same_in_both_ways(lambda: cr.load(covenant_of(alone, alike)))
+
+        slot = {"title": "Slot", "points": points, "registered": {"unfilled": "pending", "with": way}}
+        unit = {"unit": "a", "title": "A", "slots": {"c0": {"use": name, "with": {"target": target}}}}
+        registrations = {"covenant": "own", "units": [unit]}
+        assert_same_in_both_ways(lambda: cr.load(covenant_of(slot), registrations=registrations))
+
+
+def by_rate(target, registry, **more):
+    criterion = {"use": "desk.by_rate", "points": 10, "with": {"target": target, "below": "proportion"}}
+    return cr.load(covenant_of(criterion, **more), reports=[{"unit": "a", "desk.rate": 40}], registry=registry)
+
+
+def test_a_second_bloc_compiles_no_line_of_the_indicator():
+    registry = desk()
+    by_rate(80, registry)
+    with patch.object(kept_lines, "expand", side_effect=AssertionError), patch("covenant_rules.compiler.covenant.builder.expand", side_effect=AssertionError):
+        assert cr.score(by_rate(50, registry))["a"].total == 8
+
+
+def test_kept_lines_do_not_outlive_their_sector():
+    first = desk(rate="First")
+    by_rate(80, first)
+    second = desk(rate="Second")
+    # The changed sector has the very same ready criteria, as one that only changes a measure may have.
+    object.__setattr__(second.sector("desk"), "ready", first.sector("desk").ready)
+
+    assert by_rate(50, second).covenant.measures["desk.rate"].title.en == "Second"
+
+
+def test_a_covenants_own_measure_is_not_replaced_by_a_kept_one():
+    registry = desk()
+    by_rate(80, registry)
+    own = {"desk.rate": {"title": "Own", "unit": "percent", "low": 0, "high": 60}}
+
+    (line,) = by_rate(50, registry, measures=own).covenant.lines
+
+    assert line.sources["actual"].quantity.high == 60
+
+
+def test_threads_share_a_bounded_number_of_ways(monkeypatch):
+    monkeypatch.setattr(kept_lines, "MAX_WAYS", 3)
+    registry = desk()
+
+    def bonus(each):
+        criterion = {"use": "desk.by_rate", "points": 10, "with": {"target": 30, "each": each}}
+        bloc = cr.load(covenant_of(criterion), reports=[{"unit": "a", "desk.rate": 40}], registry=registry)
+        return cr.score(bloc)["a"].total
+
+    with ThreadPoolExecutor(4) as pool:
+        totals = list(pool.map(bonus, range(1, 21)))
+
+    assert totals == [10 + 10 * each for each in range(1, 21)]
+    assert len(kept_lines._ways(registry.ready("desk.by_rate"))) <= 3 + 4
