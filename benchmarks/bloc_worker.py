@@ -16,7 +16,11 @@ import covenant_rules as cr
 
 def conclude(arguments: dict) -> dict[str, tuple[int, int, bool]]:
     """Return each unit's total in hundredths, its rank, and whether it has the flag."""
-    standings = cr.score(cr.load(**arguments))
+    bloc = cr.load(**arguments)
+    for warning in bloc.warnings:  # as the manual tells programs to
+        if warning.affects_results:
+            print(warning, file=sys.stderr)  # noqa: T201
+    standings = cr.score(bloc)
     flags = {award.unit for award in cr.conclude(standings).awards if award.name == "flag"}
     return {
         result.unit: (int(result.total * 100), result.rank, result.unit in flags)

@@ -18,6 +18,7 @@ from functools import partial
 from importlib.util import find_spec
 from pathlib import Path
 from statistics import median
+from tempfile import TemporaryDirectory
 from time import process_time
 
 import yaml
@@ -30,6 +31,7 @@ from benchmarks.timing import METER, Comparison, Timing, rounds_for, scaled, tim
 
 BLOCS = 500
 PUBLICODES = ROOT / "benchmarks/node_modules/publicodes"
+FROM_FILES = "from YAML and CSV"
 FIRST_TOTAL = "import sys, covenant_rules as cr; next(iter(cr.score(cr.load(sys.argv[1])))).total"
 
 
@@ -56,13 +58,10 @@ def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
             for peer, score in peers.items():
                 answers[peer].append(score(bloc))
     waited, by_command = _by_command(folder, count)
-    calls = {
-        f"`covenant-rules score` of {count} blocs, from folders to one CSV file": by_command,
-        "the same blocs in one Python process, from dicts to awards": answers["dicts"],
-    }
-    for call, ours in calls.items():
-        for peer in peers:
-            yield _compare(call, ours, peer, answers[peer])
+    command = f"`covenant-rules score` of {count} blocs, from folders to one CSV file"
+    for peer in peers:
+        yield _compare(command, by_command, peer, answers[peer])
+    yield from _compare_dicts(answers, [peer for peer in peers if not peer.endswith(FROM_FILES)])
     yield Timing("that command by the clock, on all cores", waited)
     tenth = scaled(count, 0.1)
     yield Timing(
@@ -70,6 +69,16 @@ def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
     )
     starts = [_first_total(folder / "1") for _ in range(rounds_for(scale))]
     yield Timing("a new process to the first total of one bloc with slots", median(starts))
+
+
+def _compare_dicts(answers: Mapping[str, Sequence[Answer]], peers: Sequence[str]) -> Iterator[Comparison]:
+    """Compare all blocs with each peer, and those without and with slots with the first."""
+    ours = answers["dicts"]
+    for peer in peers:
+        yield _compare("the same blocs in one Python process, from dicts to awards", ours, peer, answers[peer])
+    theirs = answers[peers[0]]
+    yield _compare("those of them without slots", ours[::2], peers[0], theirs[::2])
+    yield _compare("those of them with slots", ours[1::2], peers[0], theirs[1::2])
 
 
 def _by_command(folder: Path, count: int) -> tuple[float, list[Answer]]:
@@ -116,11 +125,13 @@ def _peers(stack: ExitStack) -> dict[str, Callable[[DrawnBloc], Answer]]:
     peers = {}
     if PUBLICODES.exists():
         release = json.loads((PUBLICODES / "package.json").read_bytes())["version"]
-        worker = _start(stack, "node", "benchmarks/peers/with_publicodes.mjs")
         node = subprocess.check_output(["node", "--version"], text=True).strip()  # noqa: S607
-        peers[f"publicodes {release}, Node {node.removeprefix('v')}"] = partial(
-            _by_publicodes, worker
-        )
+        name = f"publicodes {release}, Node {node.removeprefix('v')}"
+        # Each way has a process of its own, so that neither warms the other.
+        command = ("node", "benchmarks/peers/with_publicodes.mjs")
+        peers[name] = partial(_by_publicodes, _start(stack, *command))
+        folder = Path(stack.enter_context(TemporaryDirectory()))
+        peers[f"{name}, {FROM_FILES}"] = partial(_by_publicodes_from_files, _start(stack, *command), folder)
     if find_spec("zen"):
         peers["zen-engine, decision"] = _by_zen
     peers[f"{SCRIPT}, as a floor"] = _by_script
@@ -129,6 +140,19 @@ def _peers(stack: ExitStack) -> dict[str, Callable[[DrawnBloc], Answer]]:
 
 def _by_publicodes(worker: subprocess.Popen, bloc: DrawnBloc) -> Answer:
     answer = _ask(worker, drawn_rules.for_publicodes(bloc))
+    return Answer(answer["seconds"], _ranked(answer["totals"]))
+
+
+def _by_publicodes_from_files(worker: subprocess.Popen, folder: Path, bloc: DrawnBloc) -> Answer:
+    request = drawn_rules.for_publicodes(bloc)
+    rules = yaml.dump(request["rules"], Dumper=yaml.CSafeDumper, sort_keys=False, default_flow_style=None)
+    (folder / "rules.yaml").write_text(rules, encoding="utf-8")
+    with (folder / "figures.csv").open("w", newline="", encoding="utf-8") as file:
+        writer = csv.writer(file, lineterminator="\n")
+        writer.writerow(["unit", "measure", "value"])
+        for unit, figures in request["figures"].items():
+            writer.writerows((unit, measure, value) for measure, value in figures.items())
+    answer = _ask(worker, {"folder": str(folder), "half": request["half"]})
     return Answer(answer["seconds"], _ranked(answer["totals"]))
 
 

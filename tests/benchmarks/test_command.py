@@ -33,7 +33,7 @@ def test_a_peer_with_other_results_is_noticed(tmp_path, monkeypatch):
 def test_a_bloc_with_other_results_is_noticed(tmp_path, monkeypatch):
     monkeypatch.setattr("benchmarks.peers.drawn_rules._points", lambda rule, _: rule.points)
     results = [row.results for row in own_covenants(tmp_path, 0) if "script" in getattr(row, "peer", "")]
-    assert results == ["3 differ", "3 differ"]
+    assert results[:2] == ["3 differ", "3 differ"]
 
 
 def test_the_families_lead_with_their_median_and_worst():
