@@ -260,7 +260,7 @@ def _compile(use: _Use, ready: Ready, target: str) -> _Way | None:
         settings[target] = evolve(settings[target])
     shape = evolve(use.shape, with_=settings)
     of = Criterion(_ANY_ID, use.of.title, use.of.points, not_applicable=use.of.not_applicable)
-    expanded = expand(shape, of.points, _ANY_PATH, scope, use.rule, of.id)
+    expanded = expand(shape, of.points, _ANY_PATH, scope, use.rule, of.id)  # type: ignore[type-var]
     if expanded is None:
         return None
     shape, fitted = expanded

@@ -137,7 +137,7 @@ def expand(
         problems.idle(shape, ("combine",), path, "idle_ready")
     expanded = evolve(
         shape,
-        title=title_of(shape, ready),
+        title=title_of(shape, ready),  # type: ignore[arg-type]  # a criterion has one
         lines=_with_further_lines(filling, shape, points, path, problems),
         combine=filling.combine or (shape.combine if shape.lines else None),
         rule=None,

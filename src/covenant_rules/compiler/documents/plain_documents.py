@@ -78,7 +78,8 @@ class _Writer:
         self.values: dict[PathKey, Mark] = {}
         self.keys: dict[PathKey, Mark] = {}
         # Each type has its own spellings, since 1 == 1.0.
-        self._spellings = {kind: Remembered(_spelling) for kind in (str, int, float, bool)}
+        kinds: tuple[type, ...] = (str, int, float, bool)
+        self._spellings = {kind: Remembered(_spelling) for kind in kinds}
         self._key_spellings = Remembered(_key_spelling)
 
     def mapping(self, values: dict[Any, Any], path: PathKey, start: str) -> Plain:
