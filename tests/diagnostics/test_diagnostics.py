@@ -67,7 +67,10 @@ ELSEWHERE = {
     **dict.fromkeys(("W470", "W471", "W542"), "made in tests/scoring/test_deciding_stage.py"),
     **dict.fromkeys(("W321", "W657"), "made in tests/scoring/test_standard_points.py"),
     "E419": "made in tests/drafting/test_adding_up.py",
-    **dict.fromkeys(("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_command.py"),
+    **dict.fromkeys(
+        ("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_command.py"
+    ),
+    **dict.fromkeys(("W596", "W597", "W598"), "made in tests/folders/test_contents.py"),
     "W778": "made in tests/files/test_lost_units.py",
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(
@@ -184,7 +187,21 @@ ELSEWHERE = {
     "W573": "speaks of forms for no unit: made in tests/forms",
     "W572": "needs forms of an earlier run: made in tests/forms",
     **dict.fromkeys(
-        ("E562", "E563", "E564", "E565", "E566", "E567", "E568", "E569", "W570", "W571", "W585", "W586", "W587"),
+        (
+            "E562",
+            "E563",
+            "E564",
+            "E565",
+            "E566",
+            "E567",
+            "E568",
+            "E569",
+            "W570",
+            "W571",
+            "W585",
+            "W586",
+            "W587",
+        ),
         "speaks of papers and their wording: made in tests/output",
     ),
     **dict.fromkeys(
@@ -334,7 +351,9 @@ def expected(name: str) -> list[str]:
 
 @pytest.mark.bulk
 @pytest.mark.parametrize("name", CASES)
-def test_a_folder_gives_exactly_its_diagnostics(name: str, tmp_path: Path, pytestconfig: pytest.Config) -> None:
+def test_a_folder_gives_exactly_its_diagnostics(
+    name: str, tmp_path: Path, pytestconfig: pytest.Config
+) -> None:
     """Each fault is found once, at the very word that is wrong, and nothing else is found.
 
     What an official reads has no open blanks in either language. A folder shows the code in its name and no other, or is called `many`.
@@ -343,7 +362,9 @@ def test_a_folder_gives_exactly_its_diagnostics(name: str, tmp_path: Path, pytes
     folder = case.write(tmp_path)
     found = check(folder, registry=CORE)
     assert sorted(shown(one, folder) for one in found) == sorted(expected(name))
-    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(f"{tmp_path}/", "")
+    message = "".join("".join(map(visible, one.message("en"))) + "\n" for one in found).replace(
+        f"{tmp_path}/", ""
+    )
     if pytestconfig.getoption("--update-golden"):
         case.store_message(message)
     else:
@@ -364,7 +385,9 @@ def test_every_code_has_a_folder_or_a_reason() -> None:
 
 
 @pytest.mark.slow
-def test_the_command_line_prints_every_place(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_command_line_prints_every_place(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     """`check` of a folder of folders names every error of all of them in one run, and fails."""
     for case in CASES.values():
         case.write(tmp_path)

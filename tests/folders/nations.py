@@ -46,6 +46,8 @@ def rows_of(bloc, folder):
             "undecided_classes": decided(row["unit"], "class", "open"),
             "undecided_awards": decided(row["unit"], "award", "open"),
             "themed": bloc.covenant.themed,
+            "edition": bloc.covenant.edition,
+            "covenant_title": bloc.covenant.title.vi,
         }
         for row in standings.to_rows()
     ]

@@ -5,6 +5,7 @@ import json
 import os
 from codecs import BOM_UTF8
 from pathlib import Path
+from shutil import copytree
 
 import pytest
 from openpyxl import load_workbook
@@ -13,12 +14,12 @@ from tests.support.percent_years import write_year
 from covenant_rules.cli import run, workers
 
 TABLE = """\
-folder,bloc,unit,title,stage,status,total,low,high,rank,class,awards,undecided_classes,undecided_awards,themed
-a/1,,'=1+1,'=1+1,appraised,final,75.00,75.00,75.00,1,,flag,,,false
-a/2,,an,an,final,final,90.00,90.00,90.00,1,,,,flag,true
-a/2,,binh,binh,final,final,90.00,90.00,90.00,1,,,,flag,true
-b,,an,an,half_year,final,45.00,45.00,45.00,,,,,flag,false
-b,,binh,binh,half_year,pending,,0.00,100.00,,,,,flag,false
+folder,bloc,unit,title,stage,status,total,low,high,rank,class,awards,undecided_classes,undecided_awards,themed,edition,covenant_title
+a/1,,'=1+1,'=1+1,appraised,final,75.00,75.00,75.00,1,,flag,,,false,2026,Year
+a/2,,an,an,final,final,90.00,90.00,90.00,1,,,,flag,true,2026,Year
+a/2,,binh,binh,final,final,90.00,90.00,90.00,1,,,,flag,true,2026,Year
+b,,an,an,half_year,final,45.00,45.00,45.00,,,,,flag,false,2026,Year
+b,,binh,binh,half_year,pending,,0.00,100.00,,,,,flag,false,2026,Year
 """
 
 
@@ -155,6 +156,43 @@ def test_no_folder_is_lost_in_silence(nation, monkeypatch, capsys):
     assert "Faulty, not scored: 2 (locked; unsigned)." in screen.err
     assert "waiting for figures: 1 (b)." in screen.err
     assert all(code in screen.err for code in ("E590", "W591", "E101"))
+
+
+def test_a_copy_and_what_gave_nothing_are_named_on_the_screen_and_in_the_notes(nation, capsys):
+    copytree(nation / "a/1", nation / "a/1 - Copy")
+    (nation / "a/3.zip").touch()
+    (nation / "c").mkdir()
+
+    assert score("--out", "out.xlsx") == 0
+
+    assert "With warnings: 3 (a/1 - Copy; a/3.zip; c)." in capsys.readouterr().err
+    results, notes = load_workbook("out.xlsx")
+    assert [row[0] for row in results.values][1:3] == ["a/1", "a/1 - Copy"]
+    for place, code in {"a/1 - Copy": "W596", "a/3.zip": "W598", "c": "W597"}.items():
+        assert any(folder == place and code in note for folder, note in notes.values)
+
+
+@pytest.mark.skipif(os.name != "posix", reason="symbolic links")
+def test_a_folder_of_links_alone_fails(nation, capsys):
+    Path("links").mkdir()
+    Path("links/a").symlink_to(nation.absolute())
+
+    assert run(["score", "links"]) == run(["check", "links"]) == 1
+    assert capsys.readouterr().err.count("W591") == 2
+
+
+@pytest.mark.parametrize("name", ["covenant (1).yaml", "Covenant.xlsx.xlsx", "covenant.yml"])
+@pytest.mark.parametrize("command", ["check", "score"])
+def test_check_and_score_find_the_same_faults(nation, command, name, capsys):
+    (nation / "b/covenant.yaml").rename(nation / "b" / name)
+    (nation / "a/3.rar").touch()
+    (nation / "c").mkdir()
+
+    assert run([command, "2026", "--lang", "en"]) == 1
+
+    screen = capsys.readouterr()
+    told = screen.out + screen.err
+    assert all(text in told for text in ("E101", f"`{name}` is not read", "W597", "W598"))
 
 
 @pytest.mark.parametrize(("quota", "cores"), [("max 100000", 8), ("250000 100000", 3)])

@@ -11,7 +11,6 @@ from tests.support.percent_years import write_year
 
 import covenant_rules as cr
 from covenant_rules.cli.workers import worker_pool
-from covenant_rules.files.folder_search import bloc_years as covenants_under
 from covenant_rules.files.folder_search import folders_under
 from covenant_rules.folders import scoring
 from covenant_rules.testing import bloc_years
@@ -92,4 +91,4 @@ def test_the_search_has_no_limit(tmp_path, monkeypatch):
     places = [(tmp_path / str(number), [], ["covenant.yaml"]) for number in range(5001)]
     monkeypatch.setattr("os.walk", lambda *_, **__: places)
 
-    assert len(folders_under(tmp_path)) == len(list(covenants_under(tmp_path))) == len(places)
+    assert len(folders_under(tmp_path)) == len(places)

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Literal
 
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.folder_search import bloc_years, named_under
+from covenant_rules.files.folder_search import covenant_beside, folders_under, named_under
 from covenant_rules.files.loader import all_diagnostics, inspect
-from covenant_rules.files.year_files import Files
+from covenant_rules.files.year_files import Files, covenant_in
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order
@@ -47,14 +47,11 @@ def check_command(
     language, registry = language_of(lang), installed_rules()
     covenant_files: list[Path] = []
     audits: list[Path] = []
+    problems: list[Diagnostic] = []
     for path in paths or (Path(),):
         figures = [path] if path.name == AUDIT else named_under(path, AUDIT)
         audits += figures
-        for covenant_file in bloc_years(path):
-            # Printed figures need no covenant beside them.
-            if covenant_file not in figures and (covenant_file.exists() or not figures):
-                covenant_files.append(covenant_file)  # noqa: PERF401
-    problems: list[Diagnostic] = []
+        covenant_files += _covenant_files(path, figures, problems)
     bloc = None
     for covenant_file in tracked(covenant_files, "covenants"):
         loaded = inspect(Files.of(covenant_file), registry)
@@ -77,6 +74,25 @@ def check_command(
         if bloc is not None and bloc.reports:
             _show_reports(bloc, language)
     return ERRORS if any(d.severity is Severity.ERROR for d in found) else CLEAN
+
+
+def _covenant_files(
+    path: Path, figures: Sequence[Path], problems: list[Diagnostic]
+) -> Iterator[Path]:
+    """Yield the covenants that *path* means. Files of printed *figures* need no covenant beside them."""
+    if not path.is_dir():
+        covenant_file = covenant_beside(path)
+        if covenant_file not in figures:
+            yield covenant_file
+        return
+    for folder in folders_under(path):
+        has_figures = any(folder.path in file.parents for file in figures)
+        if has_figures and not covenant_in(folder.path).exists():
+            continue
+        if folder.obstacle is None:
+            yield covenant_in(folder.path)
+        else:
+            problems.append(folder.obstacle)
 
 
 def _show_reports(bloc: Bloc, language: Language) -> None:

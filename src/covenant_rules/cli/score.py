@@ -63,7 +63,8 @@ def _folders_inside(path: Path) -> list[Folder]:
     """Return the folders to score if *path* is a folder of folders, and none if it is one bloc-year."""
     if not path.is_dir() or covenant_in(path).exists():
         return []
-    return [folder for folder in folders_under(path) if folder.path != path]
+    folders = folders_under(path)
+    return [] if [folder.path for folder in folders] == [path] else folders
 
 
 def _refused_options(

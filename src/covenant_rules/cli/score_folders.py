@@ -16,6 +16,7 @@ from covenant_rules.cli import screen
 from covenant_rules.cli.folder_summary import Summary, leader_lines
 from covenant_rules.cli.workers import usable_cores, worker_pool
 from covenant_rules.files.folder_search import Folder
+from covenant_rules.folders.copies import warn_of_copies
 from covenant_rules.folders.results import ScoredFolder
 from covenant_rules.folders.scoring import map_in_order, score_folder
 from covenant_rules.folders.tables import csv_pieces, json_pieces
@@ -49,7 +50,7 @@ def score_many(
     summary = Summary(language, stage)
     try:
         with _scoring(folders, stage, jobs or usable_cores()) as results:
-            scored = summary.follow(tracked(results, "folders", len(folders)))
+            scored = summary.follow(tracked(warn_of_copies(results), "folders", len(folders)))
             if out is None:
                 _print(scored, printed_format, language)
             elif out.suffix.lower() == ".xlsx":

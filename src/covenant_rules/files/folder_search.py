@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from unicodedata import normalize
 
 from attrs import frozen
 
@@ -19,9 +21,19 @@ from covenant_rules.files.year_files import (
     WORKBOOK,
     covenant_in,
 )
-from covenant_rules.text.diagnostics import Diagnostic, diagnostic, system_reason
+from covenant_rules.text.diagnostics import Diagnostic, Severity, diagnostic, system_reason
+
+NOTHING_FOUND = "W597"
+UNOPENED_ARCHIVE = "W598"
+ARCHIVES = (".zip", ".rar", ".7z")
 
 _BESIDE = (REGISTRATIONS, REPORTS, AWARDS, LINKS)
+# Neither a workbook that was replaced nor what a Mac adds to a zip file is a bloc-year.
+_SKIPPED = (BACKUPS, "__MACOSX")
+# Tones do not count. A mark sorts after z, so đ follows d; the breve is moved down, so that ă precedes â.
+_ALPHABET = str.maketrans(
+    {"đ": "d\u0300", "\u0306": "\u0300"} | dict.fromkeys("\u0300\u0301\u0303\u0309\u0323")
+)
 
 
 @frozen
@@ -42,25 +54,36 @@ def named_under(folder: Path, name: str) -> list[Path]:
     return sorted(path for path in paths if not path.is_symlink())
 
 
-def bloc_years(path: Path) -> Iterator[Path]:
-    """Yield every covenant under *path*: the file itself, the folder's, or those of folders inside.
-
-    A file that belongs to a covenant stands for the covenant beside it.
-    """
-    if not path.is_dir():
-        yield covenant_in(path.parent) if path.name in _BESIDE else path
-        return
-    covenants = [file for name in (COVENANT, WORKBOOK) for file in named_under(path, name)]
-    yield from sorted({file.parent: file for file in covenants}.values()) or [path / COVENANT]
-
-
 def folders_under(root: Path) -> list[Folder]:
-    """Return the folders of bloc-years in *root*, by path, and those where one may have been missed.
+    """Return the folders of bloc-years in *root*, by path, and the places where one may have been missed.
 
-    These are links, unreadable folders, and folders with reports or units but without a covenant.
+    These are links, archives, unreadable folders, folders with reports or units but without a covenant,
+    and the root's own folders that gave nothing. If there is no folder to load, the root is returned
+    too, so that loading it names the missing covenant.
     """
+    found = _search(root) if root.is_dir() else {}
+    if all(obstacle and obstacle.severity is Severity.WARNING for obstacle in found.values()):
+        found[root] = None
+    names = {path: path_text(path.relative_to(root)) for path in found}
+    ordered = sorted(found, key=lambda path: [_alphabetical(part) for part in path.parts])
+    return [Folder(path, names[path], found[path]) for path in ordered]
+
+
+def covenant_beside(file: Path) -> Path:
+    """Return the covenant to which *file* belongs, or *file* itself if it is no part of a bloc-year."""
+    return covenant_in(file.parent) if file.name in _BESIDE else file
+
+
+def path_text(path: Path) -> str:
+    """Return *path* as a table can hold it, also where its bytes are not UTF-8."""
+    return path.as_posix().encode(errors="backslashreplace").decode()
+
+
+def _search(root: Path) -> dict[Path, Diagnostic | None]:
+    """Return each place that `folders_under` lists, with its obstacle."""
     years: set[Path] = set()
     missed: dict[Path, Diagnostic | None] = {}
+    top_folders: list[Path] = []
 
     def note_unreadable(error: OSError) -> None:
         obstacle = diagnostic("E590", folder=error.filename, reason=system_reason(error))
@@ -70,6 +93,10 @@ def folders_under(root: Path) -> list[Folder]:
         if COVENANT in files or WORKBOOK in files:
             years.add(place)
             continue
+        if place == root:
+            top_folders = [root / child for child in children if not child.startswith(".")]
+        for archive in _unopened_archives(place, children, files):
+            missed[archive] = diagnostic(UNOPENED_ARCHIVE, file=archive, folder=archive.stem)
         try:
             if _looks_like_a_year(place, files):
                 missed[place] = None  # loading it names the missing covenant
@@ -79,20 +106,44 @@ def folders_under(root: Path) -> list[Folder]:
         except OSError as error:
             missed[place] = diagnostic("E590", folder=place, reason=system_reason(error))
 
+    found = _with_missed_places(years, missed)
+    if found and root not in found:
+        fruitful = {place for path in found for place in (path, *path.parents)}
+        for folder in set(top_folders) - fruitful:
+            found[folder] = diagnostic(NOTHING_FOUND, folder=folder)
+    return found
+
+
+def _with_missed_places(
+    years: set[Path], missed: dict[Path, Diagnostic | None]
+) -> dict[Path, Diagnostic | None]:
+    """Return the *years*, and those *missed* places that lie neither in a year nor around one."""
     around_years = {parent for year in years for parent in year.parents}
-    paths = set(years)
+    found: dict[Path, Diagnostic | None] = dict.fromkeys(years)
     for path in sorted(missed):
         # What lies inside a year, such as its folder of reports, is that year's own affair.
-        if path not in around_years and paths.isdisjoint(path.parents):
-            paths.add(path)
-    # Paths themselves sort otherwise on Windows.
-    ordered = sorted(paths, key=lambda path: path.parts)
-    return [Folder(path, path_text(path.relative_to(root)), missed.get(path)) for path in ordered]
+        if path not in around_years and found.keys().isdisjoint(path.parents):
+            found[path] = missed[path]
+    return found
 
 
-def path_text(path: Path) -> str:
-    """Return *path* as a table can hold it, also where its bytes are not UTF-8."""
-    return path.as_posix().encode(errors="backslashreplace").decode()
+def _unopened_archives(place: Path, folders: list[str], files: list[str]) -> Iterator[Path]:
+    """Yield the archives among *files* that have no folder of their name beside them."""
+    archives = [place / name for name in files if name.lower().endswith(ARCHIVES)]
+    if not archives:
+        return
+    unpacked = {normalize("NFC", name).casefold() for name in folders}
+    for archive in archives:
+        is_hidden = archive.name.startswith(".")
+        if not is_hidden and normalize("NFC", archive.stem).casefold() not in unpacked:
+            yield archive
+
+
+def _alphabetical(name: str) -> tuple[list[str | int], str]:
+    """Return a key for the order of a Vietnamese list: Đà Nẵng before Hà Nội, and cum-2 before cum-10."""
+    letters = normalize("NFD", name.casefold()).translate(_ALPHABET)
+    pieces = re.split("([0-9]+)", letters)
+    return [int(piece) if index % 2 else piece for index, piece in enumerate(pieces)], name
 
 
 def _looks_like_a_year(folder: Path, files: list[str]) -> bool:
@@ -103,6 +154,5 @@ def _walk(
     root: Path, on_error: Callable[[OSError], None] | None = None
 ) -> Iterator[tuple[Path, list[str], list[str]]]:
     for place, folders, files in os.walk(root, onerror=on_error):
-        if BACKUPS in folders:
-            folders.remove(BACKUPS)  # a workbook that was replaced is no bloc-year
+        folders[:] = [name for name in folders if name not in _SKIPPED]
         yield Path(place), folders, files

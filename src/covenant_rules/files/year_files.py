@@ -90,10 +90,13 @@ class Files:
         there = {REPORTS: reports, REGISTRATIONS: self.registrations}
         there |= {AWARDS: self.awards, LINKS: self.links}
         missing = {_stem(name): name for name, found in there.items() if not found}
-        if not missing:
+        lacks_covenant = self.covenant.name == COVENANT and not self.covenant.exists()
+        if not missing and not lacks_covenant:
             return
         for path in sorted(folder.iterdir()):
             wanted = missing.get(_stem(path.name))
+            if lacks_covenant and path.name.casefold().startswith(_stem(COVENANT)):
+                wanted = WORKBOOK if is_workbook(path) else COVENANT
             if wanted not in (None, path.name):
                 yield diagnostic("W506", Span(str(path), 1, 1), file=path.name, wanted=wanted)
 

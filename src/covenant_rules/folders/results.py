@@ -8,13 +8,14 @@ from typing import Any
 
 from attrs import astuple, field, fields, frozen
 
+from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, errors_among
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
 
 
 @frozen
-class FolderRow:
+class FolderRow(AddedFields):
     """One unit in the table of many folders. What is still open is None.
 
     Attributes:
@@ -23,6 +24,7 @@ class FolderRow:
         class_, awards: the ids of what is given.
         undecided_classes, undecided_awards: the ids of what the unit may still get.
         themed: whether the folder is a themed movement.
+        edition, covenant_title: those of the folder's covenant, which tell two years of a bloc apart.
 
     >>> import covenant_rules as cr
     >>> row = next(cr.score_folders("specs/nghe-an/du-thao")).rows[0]
@@ -45,6 +47,8 @@ class FolderRow:
     undecided_classes: tuple[str, ...]
     undecided_awards: tuple[str, ...]
     themed: bool
+    edition: str = ""
+    covenant_title: str = ""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the row by the names of the table's columns, in which `class_` is `class`."""
@@ -55,7 +59,15 @@ COLUMNS = tuple(column.name.removesuffix("_") for column in fields(FolderRow))
 
 
 @frozen
-class ScoredFolder:
+class Fingerprint:
+    """Hashes of a folder: of its covenant and units, and of their *totals* once somebody has reported."""
+
+    bloc: bytes
+    totals: bytes | None
+
+
+@frozen
+class ScoredFolder(AddedFields):
     """The rows of one folder, best first, and its diagnostics. A faulty folder has no rows.
 
     Attributes:
@@ -75,6 +87,9 @@ class ScoredFolder:
     class_titles: Mapping[str, Text] = field(factory=FrozenDict, hash=False, repr=False)
     award_titles: Mapping[str, Text] = field(factory=FrozenDict, hash=False, repr=False)
     illustrative: bool = False
+    _fingerprint: Fingerprint | None = field(
+        default=None, alias="_fingerprint", kw_only=True, eq=False, repr=False
+    )
 
     @property
     def errors(self) -> tuple[Diagnostic, ...]:

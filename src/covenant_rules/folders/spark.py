@@ -21,7 +21,7 @@ SCHEMA = """
     folder string, bloc string, unit string, title string, stage string, status string,
     total decimal(38, 18), low decimal(38, 18), high decimal(38, 18), rank int,
     class string, awards array<string>, undecided_classes array<string>, undecided_awards array<string>,
-    themed boolean, warnings array<string>, errors string
+    themed boolean, warnings array<string>, errors string, edition string, covenant_title string
 """
 
 

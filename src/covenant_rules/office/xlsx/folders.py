@@ -14,7 +14,7 @@ from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import stage_name
 
 MAX_ROWS = 1_048_575  # of a worksheet, below its headers
-NARROW_COLUMNS = ("bloc", "stage", "status", "total", "low", "high", "rank", "themed")
+NARROW_COLUMNS = ("bloc", "stage", "status", "total", "low", "high", "rank", "themed", "edition")
 
 
 def workbook(folders: Iterable[ScoredFolder], language: Language) -> bytes:

@@ -1,0 +1,60 @@
+"""Second copies of a bloc among many folders, such as `cum-1 - Copy` or a province unpacked twice."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from hashlib import blake2b
+from pathlib import PurePosixPath
+
+from attrs import evolve
+
+from covenant_rules.folders.results import Fingerprint, FolderRow, ScoredFolder
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.diagnostics import diagnostic
+
+SECOND_COPY = "W596"
+
+
+def fingerprint(standings: Standings, rows: Iterable[FolderRow]) -> Fingerprint:
+    """Return the hashes by which a copy of these standings is recognised."""
+    covenant = standings.covenant
+    ordered = sorted(rows, key=lambda row: row.unit)
+    # One bloc may hold the same movement twice in a year.
+    dates = covenant.year if covenant.themed else None
+    units = [(row.unit, row.title) for row in ordered]
+    bloc = _hash(covenant.id, covenant.edition, dates, units)
+    reports = standings.bloc.at(standings.stage).values()
+    if not any(report.values or report.stated for report in reports):
+        # Before anybody has reported, all signers of one model covenant have the same totals.
+        return Fingerprint(bloc, totals=None)
+    return Fingerprint(bloc, totals=_hash([(row.low, row.high) for row in ordered]))
+
+
+def warn_of_copies(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
+    """Yield *folders*, with a warning for each that repeats the bloc of an earlier one.
+
+    Provinces may sign one model covenant for units of the same names. So a folder counts as a copy
+    only if it lies beside or in the earlier one, or has the same totals.
+    """
+    earlier: dict[tuple[bytes, PurePosixPath | bytes], str] = {}
+    for scored in folders:
+        hashes = scored._fingerprint  # noqa: SLF001  (it is private to this package)
+        if hashes is None:
+            yield scored
+            continue
+        path = PurePosixPath(scored.folder)
+        keys: list[tuple[bytes, PurePosixPath | bytes]] = [(hashes.bloc, path.parent)]
+        if hashes.totals is not None:
+            keys.append((hashes.bloc, hashes.totals))
+        first = next((earlier[key] for key in keys if key in earlier), None)
+        for key in (*keys, (hashes.bloc, path)):
+            earlier.setdefault(key, scored.folder)
+        if first is None:
+            yield scored
+        else:
+            warning = diagnostic(SECOND_COPY, folder=scored.folder, first=first)
+            yield evolve(scored, diagnostics=(*scored.diagnostics, warning))
+
+
+def _hash(*values: object) -> bytes:
+    return blake2b(ascii(values).encode(), digest_size=16).digest()
