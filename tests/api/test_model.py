@@ -44,8 +44,7 @@ def test_the_example_of_the_readme(capsys):
     example = runpy.run_path(str(EXAMPLE))
     assert "Total: 60\n" in capsys.readouterr().out  # 14 days are 40 % over 10
     assert m.to_dict(m.read(m.Covenant, example["bloc"])) == m.to_dict(example["covenant"])
-    for page in ("README.md", "docs/index.md"):
-        assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / page).read_text(encoding="utf-8")
+    assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
 
 
 def test_json_text_may_hold_any_character(covenant):

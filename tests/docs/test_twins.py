@@ -7,7 +7,8 @@ import pytest
 from .pages import DOCS, blocks
 
 ENGLISH_ONLY = """
-    api architecture benchmarks changelog evidence json-and-http large-tables legacy limits plugins proofs python reference security
+    api architecture benchmarks changelog editing evidence exact-rules json-and-http large-tables legacy limits plugins proofs
+    python reference security why
 """
 ALONE = {*ENGLISH_ONLY.split(), "vi/index"}
 SHORTER_IN_VIETNAMESE = {"covenant", "awards", "glossary"}
@@ -79,6 +80,8 @@ def written(block):
     text = re.sub(r"(^|\s+)#(?!\w).*", "", block.text)
     if ">>>" in text:
         text = "\n".join(re.findall(r"^(?:>>>|\.\.\.) .*", text, re.MULTILINE))
+    if block.language == "python":  # a title begins with a capital, and may be translated
+        text = re.sub(r'"([^"\n]*)"', lambda string: "TITLE" if string[1][:1].isupper() else string[0], text)
     return re.sub(r"(?<=says)\.(?:en|vi)\b|\"(?:en|vi)\"", "LANGUAGE", text)
 
 
