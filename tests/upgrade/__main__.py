@@ -43,6 +43,9 @@ def main(arguments=None):
         action="store_true",
         help="also another author's plugin that builds on ours; since 0.7.0",
     )
+    parser.add_argument(
+        "--corrected", action="store_true", help="also the years written for the latest corrections"
+    )
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--keep", type=Path, metavar="FOLDER")
     parser.add_argument("--again", nargs="+", metavar=("FOLDER", "WORD"))
@@ -72,6 +75,7 @@ def _write(options, code, folder):
         words=options.ready,
         one_in=options.one_in,
         seed=options.seed,
+        corrected=options.corrected,
     )
     print(f"{options.release} itself refused: {_counts(Counter(refused.values()))}", flush=True)
     if options.server:

@@ -1,7 +1,7 @@
 """The share of the upgrade trial that CI runs; `python -m tests.upgrade --help` tells of more."""
 
 import pytest
-from tests.upgrade import releases, routes
+from tests.upgrade import corrected_years, releases, routes
 from tests.upgrade.after import check_case, check_database, check_third_party
 from tests.upgrade.releases import LAST, RELEASES
 from tests.upgrade.writing import write_cases, write_database, write_third_party
@@ -10,6 +10,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationW
 
 LAST_WITH_FORMER_PROFILES = "1f958e12"
 FIRST_WITH_SLOT_RULES = "3bc47237"
+BEFORE_THE_CORRECTED_YEARS = "57331fa9"
 
 
 def store(release, folder, **choice):
@@ -44,6 +45,15 @@ def test_drawn_years_are_left_alone(tmp_path):
 
 def test_ready_definitions_are_left_alone(tmp_path):
     assert len(sound_cases(LAST, tmp_path, words=[], one_in=18)) > 30
+
+
+def test_a_correction_changes_its_own_years_and_not_their_neighbours(tmp_path):
+    store(BEFORE_THE_CORRECTED_YEARS, tmp_path, corrected=True)
+
+    for name, (correction, _) in corrected_years.YEARS.items():
+        outcome = check_case(tmp_path / "cases" / name, RELEASES[BEFORE_THE_CORRECTED_YEARS])
+        assert (outcome.failures, outcome.corrections) == ({}, {correction} - {None}), name
+        assert any(step.startswith("verify") for step in outcome.steps), name
 
 
 def test_a_server_goes_on_with_its_database(tmp_path):

@@ -6,7 +6,7 @@ from fnmatch import fnmatch
 from random import Random
 from typing import get_args
 
-from tests.upgrade import releases, routes
+from tests.upgrade import corrected_years, releases, routes
 
 import covenant_rules as cr
 from covenant_rules.testing.years.drawing import Feature
@@ -18,13 +18,14 @@ LINKS_SINCE = 4  # releases of earlier semantics pass over a links.yaml
 DRAWS_FOR_A_YEAR = 60  # the first releases know few of today's keys
 
 
-def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0):
+def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0, corrected=False):
     """Let *release*, unpacked in *code*, write a folder for each year; return why it refused the others.
 
     Args:
         years: how many drawn years it shall take.
         words: parts of the names of the ready years; all of them if empty, and none if None.
         one_in: the share of the ready years that is tried.
+        corrected: whether to add the years that are written for the latest corrections.
     """
     refused = {}
     with releases.start(release, code, "tests.upgrade.before") as process:
@@ -39,6 +40,10 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0)
 
         for name in _chosen(json.loads(process.stdout.readline()), words, one_in, seed):
             offer(folder / name)
+        if corrected:
+            for name in corrected_years.YEARS:
+                corrected_years.write(name, folder / name)
+                offer(folder / name)
         taken = 0
         for number in range(seed, seed + years * DRAWS_FOR_A_YEAR):
             case = folder / f"drawn-{number}"

@@ -10,7 +10,7 @@ Each gets its best and worst possible one.
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from itertools import groupby
@@ -200,7 +200,7 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
     surely_ahead = [_count_above(lows, high) for _, high in bounds]
     if ranking.method is not Method.DENSE:
         return [1 + units for units in surely_ahead]
-    # The units ahead may all tie and take one dense rank, unless they have finished with different keys.
+    # The units ahead may all tie and take one dense rank, unless their keys cannot meet.
     ranks = []
     for units, taken in zip(surely_ahead, _dense_ranks_taken(bounds), strict=True):
         if units:
@@ -211,12 +211,30 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
-    """Return for each unit how many dense ranks are surely taken by better units whose results are complete."""
+    """Return for each unit how many dense ranks are surely taken by better units."""
     if undone("finished-totals-take-places"):
         return [0] * len(bounds)
-    keys = sorted({low for low, high in bounds if low == high})
-    totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
-    return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
+    if undone("separate-ranges-take-places"):
+        keys = sorted({low for low, high in bounds if low == high})
+        totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
+        return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
+    keys = _fewest_keys(bounds)
+    # Units whose tie-breakers are known and differ never share a rank, even if their totals meet.
+    by_tie_breakers = defaultdict(list)
+    for low, high in bounds:
+        if low[1:] == high[1:]:
+            by_tie_breakers[low[1:]].append((low, high))
+    parted = sorted(key for alike in by_tie_breakers.values() for key in _fewest_keys(alike))
+    return [max(_count_above(keys, high), _count_above(parted, high)) for _, high in bounds]
+
+
+def _fewest_keys(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
+    """Return the fewest and lowest keys, in rising order, of which every unit can end at one."""
+    keys: list[KeyBound] = []
+    for low, high in sorted(bounds, reverse=True):
+        if not keys or high < keys[-1]:
+            keys.append(low)
+    return keys[::-1]
 
 
 def _worst_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -> list[int]:
