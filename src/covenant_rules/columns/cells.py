@@ -19,18 +19,15 @@ from attrs import evolve, frozen
 
 from covenant_rules.columns.names import MARKS, Kind, Word
 from covenant_rules.columns.results import LARGEST, only
-from covenant_rules.files.reports.builder import (
-    READ_AS_DECIMAL,
-    VALUE_TOO_LONG,
-    borrowed_mark_warning,
-)
+from covenant_rules.files.reports.builder import VALUE_TOO_LONG, borrowed_mark_warning
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
 from covenant_rules.files.tabular.values import may_be_thousands, parse_points
 from covenant_rules.formula.computed_numbers import SURE_DIGITS, TYPED_DECIMALS
-from covenant_rules.formula.quantity import GROUP, PLAIN_DECIMALS, Unit, unmistakable_text
+from covenant_rules.formula.quantity import GROUP, PLAIN_DECIMALS, Unit
+from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.text import language
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
@@ -286,17 +283,9 @@ def _warning(
     if word.kind in MARKS and not is_clear_answer(word.kind, cell):
         answer = language.word("ledger.yes" if value else "ledger.no")
         return diagnostic(UNCLEAR_ANSWER, value=cell, measure=word.name, answer=answer)
-    thousands = value * 10**GROUP
-    quantity = word.quantity
-    if (
-        not decimal_mark
-        and (quantity.decimals or 0) >= GROUP
-        and quantity.range.contains(thousands)
-    ):
-        return diagnostic(
-            READ_AS_DECIMAL, value=cell, grouped=thousands, decimal=unmistakable_text(value)
-        )
-    return None
+    if decimal_mark:
+        return None
+    return thousands_warning(cell, value, word.quantity)
 
 
 def _plain(cells: pl.Series, word: Word) -> pl.Series:

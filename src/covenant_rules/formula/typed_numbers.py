@@ -15,16 +15,18 @@ from covenant_rules.formula.quantity import (
     unmistakable_text,
     without_float_noise,
 )
-from covenant_rules.formula.units_of_measure import conversion_factor, is_currency
-from covenant_rules.text.diagnostics import NumberError, diagnostic
+from covenant_rules.formula.units_of_measure import InUnit, conversion_factor, is_currency
+from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.names import clean_text
 from covenant_rules.text.semantics import undone
 
 TWO_READINGS = "E160"
 OTHER_UNIT_OF_MEASURE = "E162"
+READ_AS_DECIMAL = "W164"
 EXPONENT = "E166"
 PERCENT_FOR_NUMBER = "E922"
 _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
+_DOT_BEFORE_THREE_DIGITS = re.compile(r"[^0-9]*?([+-]?[1-9][0-9]{0,2}\.[0-9]{3})[^0-9]*")
 
 
 def read_typed(
@@ -55,6 +57,23 @@ def read_typed(
             raise
         number = max(readings.values(), key=abs)  # the đồng has no thousandths
     return scaled(number, factor)
+
+
+def thousands_warning(typed: object, number: Fraction, quantity: Quantity) -> Diagnostic | None:
+    """Return a warning if *typed* was read as the decimal *number*, and thousands would fit too.
+
+    >>> thousands_warning("1.200", Fraction("1.2"), Quantity("money", decimals=3)).message("en")
+    '`1.200` is read as a decimal number, not as 1200'
+    """
+    text = typed.value if isinstance(typed, InUnit) else typed
+    match = _DOT_BEFORE_THREE_DIGITS.fullmatch(text) if isinstance(text, str) else None
+    if match is None or number != Fraction(match[1]):
+        return None
+    thousands = number * 10**GROUP
+    if not quantity.range.contains(thousands):
+        return None
+    decimal = f"{match[1]}0"
+    return diagnostic(READ_AS_DECIMAL, value=match[1], grouped=thousands, decimal=decimal)
 
 
 def has_percent_sign(text: str) -> bool:

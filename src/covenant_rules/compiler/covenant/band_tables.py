@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, fitted
+from covenant_rules.formula.quantity import IN_WORDS, Quantity, fitted, unmistakable_text
 from covenant_rules.formula.reading import Shape
 from covenant_rules.formula.table import EVERYTHING, MOST_PROBES, Band, Row, Table, Values, coverage
+from covenant_rules.formula.typed_numbers import READ_AS_DECIMAL
 from covenant_rules.text.language import Language, Text
 from covenant_rules.text.semantics import undone
 
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import PathKey, Problems
     from covenant_rules.model.values import Plain
 
+TABLE_LEFT_OUT = "W334"
 OTHERWISE = "otherwise"
 MOST_NAMED = 4
 
@@ -43,7 +45,7 @@ def table(
     before = len(problems.found)
     read = _decision if shape is Shape.DECISION else _bands
     rows, otherwise = read(value, path, columns, problems, gives)
-    if len(problems.found) > before:
+    if any(one.code != READ_AS_DECIMAL for one in problems.found[before:]):
         return None
     if not rows:
         problems.add("E334", path, key=True)
@@ -89,7 +91,12 @@ def _cell(
 ) -> Fraction | None:
     """Return what a row gives: a number, or a level, an answer or a day in words."""
     if gives is None or gives.unit not in IN_WORDS or isinstance(value, dict | list):
-        return problems.number(value, path)
+        before = len(problems.found)
+        number = problems.number(value, path)
+        if number is not None and len(problems.found) > before:
+            # Signed years were scored without such a table, so using it would take a named correction.
+            problems.add(TABLE_LEFT_OUT, path, decimal=unmistakable_text(number))
+        return number
     with problems.taking(path):
         return gives.read(value.text)
     return None
@@ -156,10 +163,15 @@ def _decision(
 
 
 def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> Band | None:
-    with problems.taking(path, key=True):
+    def read_limit(limit: str) -> Fraction:
+        number = quantity.read(limit)
+        problems.warn_of_thousands(limit, number, quantity, path, key=True)
         if undone("computed-number-is-its-fraction"):
-            return Band.parse(text, quantity.read)
-        return Band.parse(text, lambda limit: fitted(quantity.read(limit), quantity))
+            return number
+        return fitted(number, quantity)
+
+    with problems.taking(path, key=True):
+        return Band.parse(text, read_limit)
     return None
 
 

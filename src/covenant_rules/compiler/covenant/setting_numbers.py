@@ -39,6 +39,7 @@ def read_setting(
         return like_figure if quantity.range.contains(like_figure) else number
     with problems.taking(path):
         number = read_typed(text)
+        problems.warn_of_thousands(text, number, quantity, path)
         # A target may lie between the values that a report can give, so only its range counts.
         if not quantity.range.contains(number):
             quantity.check(number)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from fractions import Fraction
 from functools import partial
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 
 NAME_AND_POSITION = "W877"
+POSITION_IN_ANOTHER_NAME = "W878"
 
 
 def with_numeric_limits(
@@ -74,8 +76,21 @@ class _Reader:
         try:
             level = quantity.read(text)
         except NumberError:
+            self._check_position(quantity, path, text.strip(), number)
             return number
         if level != number and number in range(len(quantity.names)):
             other = quantity.names[int(number)]
             self.problems.add(NAME_AND_POSITION, path, name=text.strip(), other=other)
         return level
+
+    def _check_position(
+        self, quantity: Quantity, path: PathKey, text: str, position: Fraction
+    ) -> None:
+        """Warn of a position that is the number in another level's name, as 2 is in `mức 2`."""
+        named = {
+            index: name
+            for index, name in enumerate(quantity.names)
+            if position in map(Fraction, re.findall(r"[0-9]+(?:\.[0-9]+)?", name))
+        }
+        if named and position not in named:
+            self.problems.add(POSITION_IN_ANOTHER_NAME, path, number=text, name=named[min(named)])

@@ -56,7 +56,8 @@ from covenant_rules.files.tabular.values import (
     shown_decimal_mark,
 )
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import GROUP, Quantity, unmistakable_text
+from covenant_rules.formula.quantity import Quantity, unmistakable_text
+from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.formula.units_of_measure import InUnit
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.possible_points import limits_of_evidence
@@ -78,7 +79,6 @@ VALUE_TOO_LONG = "E152"
 COMPUTED_MEASURE = "E514"
 UNKNOWN_TASK_LIST = "E524"
 REPORTED_IN_TWO_FILES = "E930"
-READ_AS_DECIMAL = "W164"
 READ_LIKE_OTHER_UNITS = "W168"
 REASON_WITHOUT_ANSWER = "W501"
 TASK_COUNTED_AGAIN = "W511"
@@ -428,17 +428,12 @@ class _Builder:
                 continue
             measure = self.measures[cell.measure]
             quantity = measure.quantity
-            thousands = number * 10**GROUP
-            warning = None
             if decimal_mark:
                 warning = borrowed_mark_warning(
                     cell.value, quantity, measure.title.vi, decimal_mark
                 )
-            elif (quantity.decimals or 0) >= GROUP and quantity.range.contains(thousands):
-                decimal = unmistakable_text(number)
-                warning = diagnostic(
-                    READ_AS_DECIMAL, value=cell.value, grouped=thousands, decimal=decimal
-                )
+            else:
+                warning = thousands_warning(cell.value, number, quantity)
             if warning is not None:
                 warned.add(cell.measure)
                 self.problems.append(evolve(warning, span=cell.at))
