@@ -8,7 +8,7 @@ from itertools import permutations
 import openpyxl
 import pytest
 from attrs import evolve
-from tests.output.provinces import bloc, prose, report, summary
+from tests.output.provinces import bloc, indicator, prose, report, summary
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -77,7 +77,9 @@ def test_a_unit_without_its_figure_is_named():
 
 def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    covenant = cr.covenant_of("Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")])
+    covenant = cr.covenant_of(
+        "Communes", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")]
+    )
     for name in ("north", "south"):
         (tmp_path / name).mkdir()
         (tmp_path / name / "covenant.yaml").write_text(model.to_yaml(covenant), encoding="utf-8")
@@ -85,7 +87,9 @@ def test_blocs_of_one_covenant_have_their_own_names(tmp_path, monkeypatch):
     (tmp_path / "north/office.yaml").write_text("name: Highlands", encoding="utf-8")
 
     assert run(["papers", "north", "south", "--only", "tong-hop", "--out", "out"]) == 0
-    assert re.findall(r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())) == ["Highlands", "south"]
+    assert re.findall(
+        r"\d\. (\w+) \(đợt", prose((tmp_path / "out/tong-hop.docx").read_bytes())
+    ) == ["Highlands", "south"]
 
 
 @pytest.mark.slow
@@ -97,7 +101,8 @@ def test_a_province_stands_for_its_blocs():
 
 def test_a_years_ceiling_is_not_met_after_six_months():
     units = {"An": {"faults": 14}, "Binh": {"faults": 21}}
-    bodies = report(bloc("north", units, stage="half_year", in_slots=True))
+    registered = {"An": {"slots": {"1": indicator("Order", "faults", "lower", 20)}}}
+    bodies = report(bloc("north", units, stage="half_year", in_slots=True, registered=registered))
 
     assert "\nAfter six months, 1/2 units are still within" in report(
         bloc("north", units, stage="half_year")

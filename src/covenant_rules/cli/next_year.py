@@ -52,8 +52,9 @@ def next_year_command(
         raise CovenantError(diagnostic(NOT_EMPTY, folder=out))
     files = Files.of(path)
     folder = path if path.is_dir() else path.parent
+    warnings: list[Diagnostic] = []
     with opened(files, language=language) as bloc:
-        parts = next_year(bloc, edition)
+        parts = next_year(bloc, edition, warnings=warnings)
     sources = parts["links"]["sources"] if parts["links"] else {}
     if LAST_YEAR in sources:
         sources[LAST_YEAR]["path"] = _path_from(out, folder)
@@ -83,7 +84,8 @@ def next_year_command(
         write(f"{out / name}\n")
     for notice in notices:
         write(fitted(notice + "\n"))
-    if warnings := list(_warnings(bloc, is_linked=LAST_YEAR in sources)):
+    warnings += _warnings(bloc, is_linked=LAST_YEAR in sources)
+    if warnings:
         show(warnings, language)
     return CLEAN
 

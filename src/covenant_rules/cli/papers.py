@@ -18,6 +18,7 @@ from covenant_rules.cli.screen import CLEAN, backing_up, document_language, lang
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.disk import Backups
+from covenant_rules.files.links.movements import began_before
 from covenant_rules.files.loader import inspect
 from covenant_rules.files.office import office_beside, read_office
 from covenant_rules.files.year_files import Files
@@ -84,29 +85,32 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     # The command shows the warnings itself, in its own language.
     logging.getLogger(paper_writers.__module__).addHandler(logging.NullHandler())
 
-    def scored(
-        folder: Path, other_reports: Path | None = None, *, after: Standings | None = None
-    ) -> Standings:
+    def loaded(folder: Path, other_reports: Path | None = None) -> Bloc:
         files = Files.of(folder, reports=other_reports)
         snapshot = Seen.of(files)
-        loaded = inspect(files, installed_rules(), doubts=False)
-        bloc = ready(loaded, language_of(lang))
-        wanted = stage if after is None else _stage_before(bloc, after.stage)
-        part = period
-        if others and bloc.covenant.themed:  # it has its own calendar, and may be over at mid-year
-            part = None
-            if wanted and find_stage(wanted, bloc.stages) is None:
-                wanted = None
-        standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=part)
+        bloc = ready(inspect(files, installed_rules(), doubts=False), language_of(lang))
         snapshot.check()
+        return bloc
+
+    def scored(folder: Path, bloc: Bloc, wanted: str | None, beside: list[Bloc]) -> Standings:
+        part = period
+        if others and bloc.covenant.themed:
+            part = None
+            wanted = _stage_of_movement(bloc, wanted, beside)
+        standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=part)
         if not only.startswith("giao"):  # the covenant holds no results
             _warn_of_gaps(standings, folder, language_of(lang))
         return standings
 
-    years = [scored(path, reports), *map(scored, others)]
+    blocs = [loaded(path, reports), *map(loaded, others)]
+    years = [
+        scored(folder, bloc, stage, blocs)
+        for folder, bloc in zip((path, *others), blocs, strict=True)
+    ]
     earlier = []
     for folder, year in zip(previous, _compared_years(years, len(previous)), strict=False):
-        earlier.append(scored(folder, after=year))
+        last_year = loaded(folder)
+        earlier.append(scored(folder, last_year, _stage_before(last_year, year.stage), []))
     compared: Standings | list[Standings] | None = earlier or None
     if len(earlier) == 1:
         compared = earlier[0]
@@ -185,6 +189,16 @@ def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:
     except ReportError as error:
         place = Span(str(folder), 1, 1, path="")
         raise ReportError([evolve(problem, span=place) for problem in error.diagnostics]) from None
+
+
+def _stage_of_movement(movement: Bloc, wanted: str | None, blocs: list[Bloc]) -> str | None:
+    """Return the stage of a movement in the papers of *blocs*; None stands for its latest one."""
+    if wanted is None or find_stage(wanted, movement.stages) is None:
+        return None  # it has its own calendar, and may be over at mid-year
+    year = next((bloc.covenant for bloc in blocs if not bloc.covenant.themed), None)
+    if year is not None and began_before(movement.covenant, year):
+        return movement.deciding_stage or wanted
+    return wanted
 
 
 def _stage_before(last_year: Bloc, stage: str) -> str:

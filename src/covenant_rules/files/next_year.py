@@ -16,7 +16,11 @@ from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.structuring import IDENTIFIER, keys
 from covenant_rules.files.definition import definition
 from covenant_rules.files.links.meaning import whole_year_links
-from covenant_rules.files.links.movements import ended_movements, running_movements
+from covenant_rules.files.links.movements import (
+    ended_movements,
+    lasts_several_years,
+    running_movements,
+)
 from covenant_rules.files.links.structuring import LAST_YEAR, THIS_YEAR, YEAR
 from covenant_rules.formula.amounts import compound_amount, split_amount
 from covenant_rules.formula.quantity import parse_date
@@ -28,12 +32,15 @@ from covenant_rules.model.policy import Facts
 from covenant_rules.model.terms import REGISTERED, Dates
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, placeholders, shared_name
-from covenant_rules.text.diagnostics import NumberError, SpecError, diagnostic
+from covenant_rules.text.diagnostics import Diagnostic, NumberError, SpecError, diagnostic
+from covenant_rules.text.language import Text
 from covenant_rules.text.names import distinct_ids
 from covenant_rules.text.stages import FINAL, SELF, find_stage, stage_key, year_end_stages
 from covenant_rules.text.unit_names import UnitNames
+from covenant_rules.wording.methods import span_text
 
 NO_YEAR_IN_EDITION = "E476"
+PROLONGED = "W590"
 
 DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
 # Prose, and the days from which a line is in force.
@@ -42,7 +49,9 @@ UNDATED_KEYS = ("id", "title", "source", "because", "owner", "valid")
 Values = dict[str, Any]
 
 
-def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
+def next_year(
+    bloc: Bloc, edition: str | None = None, *, warnings: list[Diagnostic] | None = None
+) -> dict[str, Any]:
     """Return the parts of the following year, as `definition` does.
 
     Dates move by a year. Targets, those in slots too, ballots, violations and units that have ended are left behind.
@@ -52,6 +61,7 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
     If a stage corrects `final`, give its standings or record as that source; the bloc gives `final`, with a warning.
     A themed movement that is still running stays linked. One that has ended is dropped, so its figures are open.
     Other sources lose their paths, since those are of the old year.
+    A movement of several years has no following year: *warnings* is told that the new dates would prolong it.
 
     Raises:
         SpecError: no *edition* is given, and the old one names no year.
@@ -67,6 +77,9 @@ def next_year(bloc: Bloc, edition: str | None = None) -> dict[str, Any]:
     old_years = [int(year) for year in re.findall(YEAR, bloc.covenant.edition)]
     if edition is None and not old_years:
         raise SpecError(diagnostic(NO_YEAR_IN_EDITION, edition=bloc.covenant.edition))
+    if warnings is not None and lasts_several_years(bloc.covenant):
+        days = Text.each(partial(span_text, bloc.covenant.year))
+        warnings.append(diagnostic(PROLONGED, days=days))
     covenant = _move_dates(parts["covenant"])
     covenant["edition"] = edition or _move_years(bloc.covenant.edition, old_years)
     covenant["title"] = _move_years(covenant["title"], old_years)

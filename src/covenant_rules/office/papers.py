@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import UTC, datetime
 from functools import partial
 from os import PathLike
 from pathlib import Path
@@ -12,6 +13,7 @@ from pathlib import Path
 from attrs import evolve
 
 from covenant_rules.compiler.documents.problems import read_data
+from covenant_rules.files.links.movements import lasts_several_years
 from covenant_rules.files.office import Body, OfficeSource, read_office
 from covenant_rules.office.docx.account import write_account
 from covenant_rules.office.docx.covenant import write_covenant
@@ -41,7 +43,7 @@ Writers = dict[str, Callable[[], bytes]]
 YearsBefore = Mapping[int, Standings]  # by the `id` of this year's bloc, which is slow to hash
 
 
-def papers(
+def papers(  # noqa: PLR0913  (all but the first are optional keywords)
     standings: Standings | Sequence[Standings],
     *,
     office: str | PathLike[str] | Mapping[str, object] | None = None,
@@ -49,6 +51,8 @@ def papers(
     templates: str | PathLike[str] | None = None,
     language: Language = "vi",
     unpublished: Sequence[str] = (),
+    outdated: Sequence[str] = (),
+    warnings: list[Diagnostic] | None = None,
 ) -> Mapping[str, bytes]:
     """Return the papers of a year by file name; each is written when it is looked up.
 
@@ -56,6 +60,7 @@ def papers(
 
     Args:
         standings: what `score` returned. Those of several covenants give the province's summary and proposal.
+            A themed movement that outlasts the year is provisional there, and stays out of the proposal.
         office: the heading and the signers: `office.yaml`, the folder that holds it, or its values.
         previous: the standings of the year before, which the report compares with; by default the linked one.
             For several standings, or for the blocs of a province, give one or None for each, in their order;
@@ -63,6 +68,8 @@ def papers(
         templates: a folder of Word templates that replace those of the same name.
         language: `vi` or `en`.
         unpublished: the names of blocs that have no results yet, which the summary says it lacks.
+        outdated: the names of blocs whose results rest on a source that has been replaced, as the summary says.
+        warnings: receives the warnings about a paper when it is looked up; they are then not logged.
 
     Raises:
         SpecError: the office cannot be read.
@@ -76,7 +83,6 @@ def papers(
     >>> files["to-trinh.docx"][:2]
     b'PK'
     """
-    names = [unpublished] if isinstance(unpublished, str) else list(unpublished)
     notices = Notices()
     writers = paper_writers(
         standings,
@@ -85,9 +91,13 @@ def papers(
         templates=templates,
         language=language,
         notices=notices,
-        unpublished=names,
+        caveats={"unpublished": _names(unpublished), "outdated": _names(outdated)},
     )
-    return _Papers(writers, notices)
+    return _Papers(writers, notices, _log if warnings is None else warnings.extend)
+
+
+def _names(given: Sequence[str]) -> list[str]:
+    return [given] if isinstance(given, str) else list(given)
 
 
 def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command adds)
@@ -99,9 +109,13 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     language: Language,
     notices: Notices,
     labels: Sequence[str] = (),
-    unpublished: Sequence[str] = (),
+    caveats: Mapping[str, Sequence[str]] | None = None,
 ) -> Writers:
-    """Return what writes each of `papers`; blocs whose covenants have the same title are called by their *labels*."""
+    """Return what writes each of `papers`.
+
+    Blocs whose covenants have the same title are called by their *labels*. *caveats* has the names for each
+    sentence of the summary about missing or outdated results, by the key of that sentence.
+    """
     several = list(standings) if isinstance(standings, Sequence) else [standings]
     if not several:
         raise ValueError("`standings` is empty; wanted is what `score` returned")
@@ -120,16 +134,35 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     years = [_compared(year, earlier) for year in years]
     years.sort(key=lambda year: year.is_movement)  # the first one dates the papers
     first = years[0]
+    if first.is_movement:
+        _note_early_ends(years)
+    else:
+        years = [evolve(one, beside=first.standings) if one.is_movement else one for one in years]
+    notes = [first.say(key, "; ".join(names)) for key, names in (caveats or {}).items() if names]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
     writers = _year_writers(first, blocs) if isinstance(standings, Standings) else {}
     if not writers or (len(blocs) > 1 and first.body is not Body.STAFF):
         council = evolve(first, office=evolve(issuer, kind=Body.COUNCIL))
-        writers["tong-hop.docx"] = partial(_write_summary, council, years, earlier, unpublished)
+        writers["tong-hop.docx"] = partial(_write_summary, council, years, earlier, notes)
         if not council.is_interim:
             writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
     elif _members(first.standings) or issuer.kind is Body.COUNCIL:
-        writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, unpublished)
+        writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, notes)
     return writers
+
+
+def _note_early_ends(movements: Sequence[Year]) -> None:
+    """Warn of final papers for a movement whose last year is still to come.
+
+    Without a bloc's year beside it, only the clock can tell that. So this is only a warning:
+    a paper must read the same on any day.
+    """
+    for movement in movements:
+        covenant = movement.standings.covenant
+        if lasts_several_years(covenant) and not movement.is_interim:
+            assert covenant.year.last is not None
+            if datetime.now(UTC).year < covenant.year.last.year:
+                movement.notices.note_not_over(movement.title)
 
 
 def _years_before(
@@ -276,7 +309,7 @@ def _members(standings: Standings) -> dict[str, Standings]:
 
 
 def _write_summary(
-    council: Year, years: Sequence[Year], earlier: YearsBefore, unpublished: Sequence[str]
+    council: Year, years: Sequence[Year], earlier: YearsBefore, caveats: Sequence[str]
 ) -> bytes:
     """Return the summary of *years*, in which a province stands for its blocs."""
     covenants = []
@@ -295,7 +328,7 @@ def _write_summary(
             covenants.append(_compared(evolve(year, standings=member, label=name), earlier))
     blocs = _distinct(bloc for year in covenants if not year.is_movement for bloc in _blocs(year))
     movements = _distinct(year for year in covenants if year.is_movement)
-    return write_summary(council, blocs, _distinct(provinces), movements, unpublished)
+    return write_summary(council, blocs, _distinct(provinces), movements, caveats)
 
 
 def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
@@ -347,13 +380,16 @@ def _write_earlier_report(stage: str, year: Year) -> bytes:
 class _Papers(Mapping[str, bytes]):
     """Keeps no file: an agency may have ten thousand."""
 
-    def __init__(self, writers: Writers, notices: Notices) -> None:
+    def __init__(
+        self, writers: Writers, notices: Notices, warn: Callable[[Sequence[Diagnostic]], None]
+    ) -> None:
+        self._warn = warn
         self._notices = notices
         self._writers = writers
 
     def __getitem__(self, name: str) -> bytes:
         paper = self._writers[name]()
-        _log(self._notices.take())
+        self._warn(self._notices.take())
         return paper
 
     def __contains__(self, name: object) -> bool:

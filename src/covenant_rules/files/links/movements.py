@@ -1,15 +1,19 @@
-"""The themed movements among a year's sources: those that run during it, and those that run on after it."""
+"""Themed movements beside a year: those that began before it, run during it, and run on after it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.links.meaning import year_of
 from covenant_rules.files.links.structuring import LAST_YEAR
+from covenant_rules.model.terms import Dates
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.stages import is_half_year
+
+HALF_A_YEAR = timedelta(days=180)  # from 1 January to 30 June
 
 
 def movements_during(covenant: Covenant, sources: Mapping[str, Standings]) -> set[str]:
@@ -23,18 +27,47 @@ def movements_during(covenant: Covenant, sources: Mapping[str, Standings]) -> se
 
 def running_movements(bloc: Bloc) -> set[str]:
     """Return the names of the linked movements whose dates go beyond the year of *bloc*."""
-    last_day = bloc.covenant.year.last
-    if last_day is None:
-        year = year_of(None, bloc.covenant.edition)
-        last_day = date.max if year is None else date(year, 12, 31)
+    last_day = _days(bloc.covenant).last
+    return {name for name in _movements(bloc) if _outlasts(bloc.sources[name].covenant, last_day)}
 
-    running = set()
-    for name in _movements(bloc):
-        days = bloc.sources[name].covenant.year
-        has_dates = days.first is not None or days.last is not None
-        if has_dates and (days.last is None or days.last > last_day):
-            running.add(name)
-    return running
+
+def began_before(movement: Covenant, year: Covenant) -> bool:
+    """Say whether a *movement* began before *year*, so that its stages are not those of that year."""
+    return _days(year).after(movement.year.first)
+
+
+def is_running(movement: Covenant, year: Standings) -> bool:
+    """Say whether a *movement* goes on after the time that the results of *year* cover."""
+    days = _days(year.covenant)
+    is_mid_year = is_half_year(year.stage) or any(not one.weight for one in year.covenant.periods)
+    # A movement of this year has a mid-year stage of its own, which says whether it was over by then.
+    if is_mid_year and days.first is not None and began_before(movement, year.covenant):
+        return _outlasts(movement, days.first + HALF_A_YEAR)
+    return _outlasts(movement, days.last)
+
+
+def lasts_several_years(covenant: Covenant) -> bool:
+    """Say whether *covenant* is a movement that is still running a year after its first day."""
+    first = covenant.year.first
+    last = covenant.year.last
+    if not covenant.themed or first is None or last is None:
+        return False
+    return (last.year, last.month, last.day) >= (first.year + 1, first.month, first.day)
+
+
+def _days(covenant: Covenant) -> Dates:
+    """Return the days of a year; those that it does not state are taken from its edition."""
+    year = year_of(None, covenant.edition)
+    if year is None:
+        return covenant.year
+    return Dates(covenant.year.first or date(year, 1, 1), covenant.year.last or date(year, 12, 31))
+
+
+def _outlasts(movement: Covenant, last_day: date | None) -> bool:
+    days = movement.year
+    if days.last is None:
+        return days.first is not None
+    return last_day is not None and days.last > last_day
 
 
 def ended_movements(bloc: Bloc) -> set[str]:

@@ -13,6 +13,8 @@ from covenant_rules.text.language import Text
 MEAN_FOR_SUM = "W585"
 NO_MOVEMENTS_IN_TEMPLATE = "W586"
 OTHER_COPY = "W587"
+NOT_PROPOSED = "W588"
+NOT_OVER = "W589"
 
 
 class Notices:
@@ -38,7 +40,18 @@ class Notices:
 
     def note_other_copy(self, kept: str, dropped: str) -> None:
         """Note that a bloc was given twice with different results."""
-        warning = diagnostic(OTHER_COPY, kept=kept, dropped=dropped)
+        self.note(diagnostic(OTHER_COPY, kept=kept, dropped=dropped))
+
+    def note_running(self, movement: str) -> None:
+        """Note that the proposal leaves out a movement that is still running."""
+        self.note(diagnostic(NOT_PROPOSED, movement=movement))
+
+    def note_not_over(self, movement: str) -> None:
+        """Note that a movement's own papers close it before its last year."""
+        self.note(diagnostic(NOT_OVER, movement=movement))
+
+    def note(self, warning: Diagnostic) -> None:
+        """Note a warning, unless it is noted already."""
         if warning not in self._warnings:
             self._warnings.append(warning)
 

@@ -25,8 +25,12 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
     """Return the proposal of *issuer* for its own units, or for those of several *blocs*.
 
     An award that is not decided has a blank for the name. A year without a policy has the results of its first
-    unit, under a blank for the award.
+    unit, under a blank for the award. A movement that is still running is left out.
     """
+    for year in blocs:
+        if year.is_running:
+            issuer.notices.note_running(year.title)
+    blocs = [year for year in blocs if not year.is_running]
     nominees: dict[str, list[dict[str, object]]] = {}
     undecided = set()
     is_joint = any(year.standings.bloc is not issuer.standings.bloc for year in blocs)
@@ -36,6 +40,8 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
             title = year.say("blank_award") if rule is None else year.decision_title(rule)
             if year.is_movement and is_joint:
                 title = f"{title} – {year.title}"
+            if year.began_earlier:
+                title = year.say("by_figures_of", title, year.stage)
             nominees.setdefault(title, [])
             for who in given:
                 nominees[title].append(

@@ -64,8 +64,9 @@ def _registered(year: Year) -> Iterator[str]:
 def _content(year: Year, overview: Overview, content: Content) -> dict[str, Any]:
     language = year.language
     highlights = Highlights(overview)
+    outline = [(headings, overview.as_common(content, one)) for headings, one in content.outline()]
     # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
-    slots = [one for one in content.criteria if one.slot is not None and not one.headings]
+    slots = [one for _, one in outline if one.slot is not None and not one.headings]
     if len(year.standings) > MAX_LISTED:
         slots = []
     slot_ids = {slot.id for slot in slots}
@@ -76,8 +77,12 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, Any]
         summary = highlights.of_unit(card, slots)
         targets.append({"name": year.names[unit], "summary": summary, "results": results})
         tables.append(unit_table(overview, card, slots))
+    # Bodies that are listed one by one may still share an indicator, even in different slots.
+    totals = overview.sums(slots)
+    year.notices.note_means(totals)
+    sums = [overview.sum_words(total).of_units() for total in totals]
     criteria = []
-    for headings, criterion in content.outline():
+    for headings, criterion in outline:
         texts = overview.of_criterion(content, criterion)
         year.notices.note_means(texts.totals)
         leaders = ""
@@ -107,7 +112,7 @@ def _content(year: Year, overview: Overview, content: Content) -> dict[str, Any]
         "title": content.title.in_(language),
         "points": format_points(content.points, language),
         "bonus": format_points(bonus, language) if bonus else "",
-        "summary": overview.of_content(content),
+        "summary": " ".join([overview.of_content(content), *sums]),
         "criteria": criteria,
         "common_criteria": [one for one in criteria if one["id"] not in slot_ids],
         "targets": targets,

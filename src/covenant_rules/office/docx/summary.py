@@ -18,7 +18,6 @@ from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.text.language import key_for_count, say
-from covenant_rules.text.stages import stage_name
 
 TEMPLATE = "tong-hop"
 MAX_WORDS = 2000  # outside tables
@@ -33,9 +32,12 @@ def write_summary(
     blocs: Sequence[Year],
     provinces: Sequence[Year],
     movements: Sequence[Year],
-    unpublished: Sequence[str],
+    caveats: Sequence[str],
 ) -> bytes:
-    """Return the summary of *blocs* and *movements* that *council* issues; *provinces* have awards of their own."""
+    """Return the summary of *blocs* and *movements* that *council* issues.
+
+    *provinces* have awards of their own, and *caveats* say which results are missing or out of date.
+    """
     if movements and not council.prints(TEMPLATE, "movements"):
         _, file = council.templates[TEMPLATE]
         council.notices.note_lost_movements(
@@ -46,9 +48,7 @@ def write_summary(
         sections = {movement: _movement(movement) for movement in movements}
     seats = seats_of(blocs)
     results = results_of(council, seats)
-    notes = list(results.notes)
-    if unpublished:
-        notes.append(council.say("unpublished", "; ".join(unpublished)))
+    notes = [*results.notes, *caveats]
     of_movements = {movement: results_of(council, seats_of([movement])) for movement in sections}
     for movement, section in sections.items():
         section["sum_notes"] = list(of_movements[movement].notes)
@@ -118,11 +118,14 @@ def _movement(movement: Year) -> dict[str, object]:
             )
     key = "movement_expects" if movement.is_interim else "movement_proposes"
     name = movement.standings.covenant.title.in_(movement.language)
+    notice = movement.interim_notice
+    if movement.began_earlier or movement.is_running:
+        notice = f"{movement.say('latest_figures', movement.stage)} {notice}".strip()
     return {
         "name": f"{name} ({movement.label})" if movement.label else name,
         "dates": movement.dates,
         "unit_count": len(movement.standings),
-        "mid_year": movement.interim_notice,
+        "mid_year": notice,
         "proposed": movement.say(key, ", ".join(counts)).strip(),
         "awards": _own_awards(movement),
     }
@@ -151,8 +154,7 @@ def _details(bloc: Year) -> dict[str, object]:
     awards = list(bloc.awards_in_brief())
     if not bloc.bloc:  # else the share is not of this bloc alone
         awards += bloc.missed_shares()
-    stage = stage_name(bloc.standings.stage).in_(bloc.language)
-    return {"name": bloc.bloc_name, "stage": stage, "awards": awards, **ranking_values(bloc)}
+    return {"name": bloc.bloc_name, "stage": bloc.stage, "awards": awards, **ranking_values(bloc)}
 
 
 def _own_awards(province: Year) -> list[str]:

@@ -126,7 +126,8 @@ def _keyed_blocs(seats: Sequence[Seat]) -> list[KeyedBloc]:
     blocs: list[KeyedBloc] = []
     for bloc, of_units in keys.items():
         own = predecessors[bloc.whole or bloc]
-        blocs.append((Overview(bloc.standings, bloc.language, bloc.previous, own), of_units))
+        overview = Overview(bloc.standings, bloc.language, bloc.previous, own, bloc.is_running)
+        blocs.append((overview, of_units))
     return blocs
 
 

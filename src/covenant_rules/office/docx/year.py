@@ -16,6 +16,7 @@ from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration, fill
 from covenant_rules.compiled.covenant import Covenant, Effect, Line
 from covenant_rules.compiled.titles import upper_first
+from covenant_rules.files.links.movements import began_before, is_running
 from covenant_rules.files.office import BLANK_OFFICE, Body, Member, Office
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.office.docx.notices import Notices
@@ -47,6 +48,7 @@ class Year:
         templates: the office's own, each with the name of its file.
         bloc: the name of this bloc, where it is one of several that *whole* holds.
         label: its name among blocs whose covenants have the same title.
+        beside: for a movement, the year in whose papers it stands.
     """
 
     standings: Standings
@@ -58,11 +60,29 @@ class Year:
     whole: Year | None = None
     label: str = ""
     notices: Notices = field(factory=Notices)
+    beside: Standings | None = None
 
     @property
     def is_movement(self) -> bool:
         """Whether this is a themed movement, and no bloc's year."""
         return self.standings.covenant.themed
+
+    @property
+    def is_running(self) -> bool:
+        """Whether this is a movement that goes on after the time that the papers cover."""
+        return self.beside is not None and is_running(self.standings.covenant, self.beside)
+
+    @property
+    def began_earlier(self) -> bool:
+        """Whether this is a movement that began before the year of the papers."""
+        if self.beside is None:
+            return False
+        return began_before(self.standings.covenant, self.beside.covenant)
+
+    @property
+    def stage(self) -> str:
+        """The name of the stage whose figures are printed."""
+        return stage_name(self.standings.stage).in_(self.language)
 
     @property
     def dates(self) -> str:
@@ -156,8 +176,8 @@ class Year:
 
     @property
     def is_interim(self) -> bool:
-        """Whether the year is not over."""
-        return self.is_partial or is_half_year(self.standings.stage)
+        """Whether the year or the movement is not over."""
+        return self.is_partial or is_half_year(self.standings.stage) or self.is_running
 
     @property
     def is_illustrative(self) -> bool:
@@ -222,6 +242,8 @@ class Year:
             title = word("minutes.class").filled(title)
         elif rule.elected:
             return title.in_(self.language)
+        if self.is_running:
+            return self.say("while_running", title)
         return provisional(title, self.standings.stage).in_(self.language)
 
     def decisions(self, kind: str) -> list[str]:
@@ -371,6 +393,8 @@ class Year:
     @property
     def interim_notice(self) -> str:
         """The sentence that calls the results provisional, or ""."""
+        if self.is_running:
+            return self.say("movement_running")
         notice = mid_year_notice(self.standings.stage, themed=self.is_movement)
         if notice is None:
             return ""
@@ -408,7 +432,7 @@ class Year:
             "title": covenant.title.in_(self.language),
             "title_with_year": self.title,
             "year": self.years or "………",
-            "stage": stage_name(standings.stage).in_(self.language),
+            "stage": self.stage,
             "interim": self.is_interim,
             "themed": self.is_movement,
             "staff": self.body is Body.STAFF,

@@ -17,10 +17,10 @@ from covenant_rules.output.wording.overview import Overview, goals_of, verdict_o
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import say
-from covenant_rules.text.stages import is_half_year
 
 # A bloc, and for each of its units a key that is the same in every bloc in which the unit sits.
 KeyedBloc = tuple[Overview, Mapping[str, str]]
+Position = tuple[int, int]  # of a bloc among those of the paper, and of a criterion in its covenant
 
 
 @frozen(eq=False)
@@ -32,7 +32,7 @@ class JointResult:
     title: str
     cell: str
     has_target: bool
-    position: int
+    position: Position
     total: Sum | None = None
 
 
@@ -45,7 +45,7 @@ class _Entry:
     card: Scorecard
     criterion: Criterion
     outcomes: Sequence[Outcome]
-    position: int
+    position: Position
 
     @property
     def title(self) -> str:
@@ -86,7 +86,7 @@ class _Entry:
 
 
 def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
-    """Return the results of *blocs*, which are of the same months, in the order of their covenants."""
+    """Return the results of *blocs*, which are of the same months, bloc by bloc in the order of its covenant."""
     addends = [
         evolve(addend, unit=keys[addend.unit])
         for overview, keys in blocs
@@ -96,13 +96,10 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
     targets = _targets(blocs)
     titles = Counter(entries[0].title for entries in targets)
     beside_sum = defaultdict[Subject, dict[str, _Entry]](dict)
-    positions: dict[str, int] = {}
     told_in_full = set()
     results = []
     for entries in targets:
         first = entries[0]
-        for measure in first.measures:
-            positions.setdefault(measure.id, first.position)
         units = {entry.key: entry for entry in entries}
         subject = _only_subject(entries)
         if subject is not None and subject in sums and beside_sum[subject].keys().isdisjoint(units):
@@ -111,32 +108,54 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
         results.append(_counted(entries, is_ambiguous=titles[first.title] > 1))
         if len(entries) == 1:
             told_in_full.update(first.subjects)
-    last = max(positions.values(), default=0)
+    positions = _positions(blocs, targets)
     for subject, total in sums.items():
         entries = list(beside_sum[subject].values())
         says_more = entries or len(total.addends) > 1 or any(total.comparisons())
         if says_more or subject not in told_in_full:
-            position = positions.get(subject.figure.name.partition("@")[0], last)
+            name = subject.figure.name.partition("@")[0]
+            unit = total.addends[0].unit
+            position = positions.get((unit, name), positions[unit, None])
             results.append(_summed(blocs[0][0], total, entries, position))
     return sorted(results, key=lambda result: result.position)
+
+
+def _positions(
+    blocs: Sequence[KeyedBloc], targets: Sequence[Sequence[_Entry]]
+) -> dict[tuple[str, str | None], Position]:
+    """Return where each unit's measures stand, since blocs may use one id for different things.
+
+    None stands for the measures of no target, which come at the end of the unit's bloc.
+    """
+    positions: dict[tuple[str, str | None], Position] = {}
+    for number, (overview, keys) in enumerate(blocs):
+        end = sum(len(content.criteria) for content in overview.standings.covenant.contents)
+        for key in keys.values():
+            positions.setdefault((key, None), (number, end))
+    for entries in targets:
+        for entry in entries:
+            for measure in entry.measures:
+                positions.setdefault((entry.key, measure.id), entries[0].position)
+    return positions
 
 
 def _targets(blocs: Sequence[KeyedBloc]) -> list[list[_Entry]]:
     """Return the entries of each target. Units share one if its title and its figures are the same."""
     targets = defaultdict[object, dict[str, _Entry]](dict)
-    for overview, keys in blocs:
+    for number, (overview, keys) in enumerate(blocs):
         repeats = Counter[object]()  # a unit may have two targets that read alike
-        for entry in _entries(overview, keys):
+        for entry in _entries(overview, keys, number):
             name = (entry.title.casefold(), entry.figures.casefold(), entry.has_goal)
             repeats[entry.key, name] += 1
             targets[name, repeats[entry.key, name]].setdefault(entry.key, entry)
     return [list(entries.values()) for entries in targets.values()]
 
 
-def _entries(overview: Overview, keys: Mapping[str, str]) -> Iterator[_Entry]:
+def _entries(overview: Overview, keys: Mapping[str, str], bloc_number: int) -> Iterator[_Entry]:
     contents = overview.standings.covenant.contents
     criteria = [(content, criterion) for content in contents for criterion in content.criteria]
-    for position, (content, criterion) in enumerate(criteria):
+    for number, (content, criterion) in enumerate(criteria):
+        position = (bloc_number, number)
         for card in overview.scored_in(content, criterion):
             outcomes = overview.outcomes(card, criterion)
             if card.status is not Status.EXCLUDED and _is_result(criterion, outcomes):
@@ -161,7 +180,7 @@ def _only_subject(entries: Sequence[_Entry]) -> Subject | None:
 
 
 def _summed(
-    overview: Overview, total: Sum, entries: Sequence[_Entry], position: int
+    overview: Overview, total: Sum, entries: Sequence[_Entry], position: Position
 ) -> JointResult:
     words = overview.sum_words(total)
     units = {addend.unit for addend in total.addends} | {entry.key for entry in entries}
@@ -221,6 +240,6 @@ def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
 
 def _own_verdict(entry: _Entry) -> Iterator[str]:
     """Yield whether a single body met its target, once the year is over."""
-    if entry.has_goal and entry.verdict is not None and not is_half_year(entry.card.stage):
+    if entry.has_goal and entry.verdict is not None and not entry.overview.is_interim:
         key = "overview.body_missed" if entry.verdict < 0 else "overview.body_met"
         yield say(key, entry.overview.language)

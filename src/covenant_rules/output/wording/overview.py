@@ -8,7 +8,7 @@ from fractions import Fraction
 from functools import cached_property
 from itertools import groupby
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.account.outcomes import Outcome, outcomes_of
 from covenant_rules.account.phrases import Phrases
@@ -21,12 +21,14 @@ from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, ad
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
 from covenant_rules.output.wording.sum_words import SumWords
+from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import is_half_year
+from covenant_rules.wording.indicators import Basis
 from covenant_rules.wording.line_clauses import GRADED
 
 MAX_LISTED = 15  # units whose results are all named
@@ -51,12 +53,19 @@ class Overview:
     """Sentences about the units of *standings*; *previous* are those of the year before.
 
     A paper about several blocs gives the *predecessors*, since a unit may come from another.
+    A movement that *is_running* has not had the time to meet its targets, whatever its stage is called.
     """
 
     standings: Standings
     language: Language
     previous: Standings | None = None
     predecessors: Predecessors | None = None
+    is_running: bool = False
+
+    @property
+    def is_interim(self) -> bool:
+        """Whether some of the time for the targets is still to come."""
+        return self.is_running or is_half_year(self.standings.stage)
 
     @cached_property
     def last_year(self) -> LastYear:
@@ -111,7 +120,7 @@ class Overview:
             if not criterion.points:  # only the few that gained or lost are named
                 return CriterionTexts(" ".join([*sentences, *points]))
             return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
-        totals = [] if criterion.slot is not None else self._sums(criterion)
+        totals = self.sums([criterion])
         heading = bare_title(criterion.title.in_(self.language))
         sums = [self.sum_words(total).sentence(heading) for total in totals]
         if not self.standings.covenant.periods:
@@ -127,6 +136,29 @@ class Overview:
             results.insert(0, self._say("highest_follow", HIGHEST_LISTED))
         has_figures = bool(self.standings.covenant.periods) or not _is_mark(criterion)
         return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
+
+    def as_common(self, content: Content, criterion: Criterion) -> Criterion:
+        """Return a slot that all units fill with the same indicator as an ordinary criterion, else *criterion*."""
+        if criterion.slot is None:
+            return criterion
+        cards = self.scored_in(content, criterion)
+        fillings = {self._filling(card, criterion) for card in cards}
+        if len(cards) <= 1 or len(fillings) > 1 or None in fillings:
+            return criterion
+        signed = next(one for one in cards[0].filled.criteria if one.id == criterion.id)
+        return evolve(signed, slot=None)
+
+    def _filling(self, card: Scorecard, slot: Criterion) -> tuple[str, frozenset[object]] | None:
+        """Return the title of a unit's indicator, with its figures and their directions; None if it has none."""
+        figures = set[object]()
+        for outcome in self.outcomes(card, slot):
+            for figure in outcome.figures:
+                measure = measure_of(self.standings, card.unit, figure.name)
+                name = figure.name if measure is None else measure.id
+                figures.add((name, outcome.indicator.direction))
+        if not figures:
+            return None
+        return card.filled.nodes[slot.id].title.vi.casefold(), frozenset(figures)
 
     def of_targets(self, content: Content, slots: Sequence[Criterion]) -> dict[str, list[str]]:
         """Return the results of each unit in the *slots* of a content, in the order of rank."""
@@ -151,7 +183,7 @@ class Overview:
 
     def is_under_ceiling_so_far(self, outcomes: Sequence[Outcome]) -> bool:
         """Say whether a target seems met only because half of the year's cases are still to come."""
-        if not is_half_year(self.standings.stage) or verdict_of(outcomes) not in (0, 1):
+        if not self.is_interim or verdict_of(outcomes) not in (0, 1):
             return False
         return any(map(is_yearly_ceiling, goals_of(outcomes)))
 
@@ -368,18 +400,32 @@ class Overview:
         exceeded = verdicts.count(1)
         met = exceeded + verdicts.count(0)
         # Nobody is expected to meet the target of a year in six months.
-        is_too_early = (
-            not met and is_half_year(self.standings.stage) and not any(map(is_over_ceiling, units))
+        is_too_early = not met and self.is_interim and not any(map(is_over_ceiling, units))
+        if verdicts.count(None) == len(units) or is_too_early:
+            return
+        goals = [goal.indicator for outcomes in units for goal in goals_of(outcomes)]
+        # "Vượt" says both that a target was bettered and that a limit was broken, so no ceiling gets that word.
+        ceilings = [goal for goal in goals if goal.direction < 0]
+        are_limits = len(ceilings) == len(goals) and all(
+            goal.basis is not Basis.BEFORE for goal in goals
         )
-        if verdicts.count(None) < len(units) and not is_too_early:
-            key = "met" if met else "none_met"
-            if any(map(self.is_under_ceiling_so_far, units)):
-                key = "within_movement" if self.standings.covenant.themed else "within_so_far"
-            elif exceeded:
-                key = "all_exceeded" if exceeded == met else "exceeded"
+        if any(map(self.is_under_ceiling_so_far, units)):
+            key = "within_movement" if self.standings.covenant.themed else "within_so_far"
+            yield self._say(key, met, len(units))
+        elif are_limits:
+            if met:
+                yield self._say("within", met, len(units))
+            if -1 in verdicts:
+                yield self._say("beyond", verdicts.count(-1), len(units))
+        elif not exceeded:
+            yield self._say("met" if met else "none_met", met, len(units))
+        elif ceilings:
+            yield self._say("did_better", met, len(units), exceeded)
+        else:
+            key = "all_exceeded" if exceeded == met else "exceeded"
             yield self._say(key, met, len(units), exceeded)
-            if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
-                yield self._say("in_every_period")
+        if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
+            yield self._say("in_every_period")
 
     def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
         """Yield what the ranked units give to the sums of *criteria*, period by period."""
@@ -409,12 +455,13 @@ class Overview:
             if self.applies(card, criterion) and not card.contents[content.id].stated
         ]
 
-    def _sums(self, criterion: Criterion) -> list[Sum]:
-        return [total for total in add_up(self.addends([criterion])) if len(total.addends) > 1]
+    def sums(self, criteria: Iterable[Criterion]) -> list[Sum]:
+        """Return the sums and means of the figures that several units report in *criteria*."""
+        return [total for total in add_up(self.addends(criteria)) if len(total.addends) > 1]
 
     def sum_words(self, total: Sum) -> SumWords:
         """Return the words for a sum of these months."""
-        return SumWords(total, self.language, is_half_year(self.standings.stage))
+        return SumWords(total, self.language, self.is_interim)
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
         """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
