@@ -7,10 +7,11 @@ import os
 import re
 import subprocess
 import sys
+import time
 import venv
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -52,6 +53,7 @@ PACKAGES = {
 EXAMPLE_YEAR = "specs/kien-giang/khoi-1/2017-illustration"
 UNSHRUNK = "unshrunk"  # a profile of tests/conftest.py
 OLDEST_PYTHON = (3, 11)
+PROGRESS_SECONDS = 10
 
 
 def run_module(*arguments: str | Path, folder: Path = ROOT) -> None:
@@ -100,19 +102,29 @@ class Suite:
     arguments: Sequence[str]
     variables: Mapping[str, str] = field(default_factory=dict)
     profile: str = UNSHRUNK
+    output: bytearray = field(default_factory=bytearray, init=False)
 
-    def run(self) -> subprocess.CompletedProcess[bytes]:
-        """Run it with seeded examples, and keep what it prints."""
+    def run(self) -> int:
+        """Run it with seeded examples, add what it prints to `output`, and return the exit code."""
         profile = f"--hypothesis-profile={self.profile}"
         command = [str(PYTHON), "-m", "pytest", profile, *self.arguments]
-        return subprocess.run(  # noqa: S603
+        with subprocess.Popen(  # noqa: S603
             command,
             cwd=ROOT,
             env={**os.environ, **self.variables},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
-            check=False,
-        )
+        ) as process:
+            for line in process.stdout or ():
+                self.output.extend(line)
+        return process.returncode
+
+    def progress(self) -> str:
+        """Return its title and the last percentage that pytest printed, such as "library 32%"."""
+        percentages = re.findall(r"\[ *(\d+%)\]", self.output.decode(errors="replace"))
+        if not percentages:
+            return f"{self.title} 0%"
+        return f"{self.title} {percentages[-1]}"
 
 
 def suites(library_options: Sequence[str]) -> list[Suite]:
@@ -139,20 +151,25 @@ def count_outcomes(output: bytes) -> Counter[str]:
 
 
 def run_tests(library_options: Sequence[str]) -> int:
-    """Run the suites side by side, print each as it ends and then the total, and return the exit code."""
+    """Run the suites side by side, print their progress, each result and the total; return the exit code."""
     total: Counter[str] = Counter()
     failed_suites = []
     sys.stderr.write("Đang chạy kiểm thử / running the tests\n")
     with ThreadPoolExecutor(max_workers=(os.cpu_count() or 1) + 1) as pool:
         running = {pool.submit(suite.run): suite for suite in suites(library_options)}
-        for future in as_completed(running):
-            title = running[future].title
-            process = future.result()
-            sys.stdout.buffer.write(f"# {title}\n".encode() + process.stdout + b"\n")
-            sys.stdout.buffer.flush()
-            total += count_outcomes(process.stdout)
-            if process.returncode:
-                failed_suites.append(title)
+        started = time.monotonic()
+        while running:
+            ended, _ = wait(running, timeout=PROGRESS_SECONDS, return_when=FIRST_COMPLETED)
+            for future in ended:
+                suite = running.pop(future)
+                sys.stdout.buffer.write(f"# {suite.title}\n".encode() + suite.output + b"\n")
+                sys.stdout.buffer.flush()
+                total += count_outcomes(bytes(suite.output))
+                if future.result():
+                    failed_suites.append(suite.title)
+            if not ended:
+                progress = "; ".join(suite.progress() for suite in running.values())
+                sys.stderr.write(f"{time.monotonic() - started:3.0f} s: {progress}\n")
     if failed_suites:
         sys.stdout.write(f"FAILED: {', '.join(failed_suites)}\n")
     failures = max(total["failed"] + total["error"], len(failed_suites))  # a crash prints no count
