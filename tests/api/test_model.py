@@ -42,7 +42,7 @@ def assert_round_trips(value):
 
 def test_the_example_of_the_readme(capsys):
     example = runpy.run_path(str(EXAMPLE))
-    assert "Total: 60\n" in capsys.readouterr().out  # 14 days are 40 % over 10
+    assert "For 14 days: 60\n" in capsys.readouterr().out  # 14 days are 40 % over 10
     assert m.to_dict(m.read(m.Covenant, example["bloc"])) == m.to_dict(example["covenant"])
     assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
 

@@ -1,32 +1,44 @@
-"""Draws the README's picture of the demo's report: `python -m tests.docs.report_picture`.
+"""Draws each README's picture of the demo's report: `python -m tests.docs.report_picture`.
 
-It needs Playwright and Chromium.
+It needs Playwright, Chromium and the font Noto Sans, which Debian has in fonts-noto-core.
 """
 
 import shutil
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from playwright.sync_api import sync_playwright
+from tests.output.conftest import FLAGS, NAMES
 
-from covenant_rules.cli import run
+import covenant_rules as cr
 
-from .pages import DOCS
+from .pages import DOCS, ROOT
 
-PICTURE = DOCS / "report.png"
+YEAR = ROOT / "specs/kien-giang/khoi-1/2017-illustration"
+PICTURES = {"en": DOCS / "report.png", "vi": DOCS / "vi/bao-cao.png"}
+# The demo's own title takes three lines to say what is made up. The READMEs say that under the picture.
+TITLE = {"vi": "Khối thi đua số 1 tỉnh Kiên Giang, 2017 (minh họa)", "en": "Emulation bloc 1 of Kiên Giang, 2017 (an illustration)"}
 WIDTH = 1100  # pixels
+# Fails without the font. A browser would otherwise take the accented letters from a second font.
+REQUIRE_FONT = "new FontFace('required', 'local(\"Noto Sans Bold\")').load()"
+
+
+def standings():
+    parts = cr.definition(cr.load(YEAR))
+    covenant = parts.pop("covenant") | {"title": TITLE}
+    return cr.score(cr.load(covenant, reports=YEAR / "reports.csv", **parts))
 
 
 def draw():
-    with TemporaryDirectory() as name, sync_playwright() as playwright:
-        report = Path(name) / "demo.html"
-        run(["demo", "--out", str(report), "--lang", "vi"])
-        browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
-        page = browser.new_page(viewport={"width": WIDTH, "height": WIDTH})
-        page.goto(report.as_uri())
-        # The picture ends where the section after the standings begins.
-        height = page.locator("h2").nth(1).bounding_box()["y"]
-        page.screenshot(path=PICTURE, clip={"x": 0, "y": 0, "width": WIDTH, "height": height}, full_page=True)
+    results = standings()
+    chromium = next(filter(None, map(shutil.which, NAMES)), None)
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=chromium, args=FLAGS)
+        for language, picture in PICTURES.items():
+            page = browser.new_page(viewport={"width": WIDTH, "height": WIDTH})
+            page.set_content(cr.render(results, "html", language=language).decode())
+            page.evaluate(REQUIRE_FONT)
+            # The picture ends where the section after the standings begins.
+            height = page.locator("h2:visible").nth(1).bounding_box()["y"]
+            page.screenshot(path=picture, clip={"x": 0, "y": 0, "width": WIDTH, "height": height}, full_page=True)
         browser.close()
 
 

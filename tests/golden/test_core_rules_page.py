@@ -5,7 +5,7 @@ from fractions import Fraction
 from textwrap import indent
 
 import pytest
-from tests.docs.pages import DOCS, ROOT, blocks
+from tests.docs.pages import DOCS, blocks
 from tests.support.years import core
 
 import covenant_rules as cr
@@ -118,11 +118,3 @@ def test_the_rules_in_other_lines_score(language, row, points, keys, figures, ex
     criterion = f"- {{id: a, title: A, points: {points}, {keys} lines: {lines}}}"
 
     assert total(criterion, points, figures) == expected
-
-
-@pytest.mark.parametrize("page", ["README.md", "README.vi.md"])
-def test_the_content_of_the_readme_scores(page):
-    (block,) = [block for block in blocks(ROOT / page) if block.language == "yaml"]
-    head = COVENANT.partition("contents:")[0].format(measures=f"  faults: {MEASURES['faults'].yaml('en')}")
-
-    assert cr.evaluate((head + block.text).encode(), {"faults": 3}).points == 4

@@ -1,4 +1,4 @@
-"""The first script of the README."""
+"""The README's script with a rule in Python."""
 
 from typing import Annotated
 
@@ -15,12 +15,8 @@ def reply_time(days: Days, /, *, points: Points) -> Points:
     return points * max(2 - days / 10, 0)
 
 reply = cr.Criterion("1.1", "Days to reply", 100, rule=reply_time)
-petitions = cr.Content("1", "Petitions", 100, [reply])
-covenant = cr.covenant_of("Covenant of 2026", [petitions])
-rows: list[dict[str, object]] = [{"unit": "An Bình", "1.1": 14}, {"unit": "Hòa Lợi", "1.1": None}]
-bloc = cr.load(covenant, reports=rows)
-standings = cr.score(bloc)
+covenant = cr.covenant_of("Covenant of 2026", [reply])
+bloc = cr.load(covenant)
 
 print(cr.rule_in_words(bloc, "1.1", language="en"))
-print(standings["An Bình"].ledger.text("en"))
-print("Hòa Lợi, without its figure:", standings["Hòa Lợi"].card.total)
+print("For 14 days:", cr.evaluate(bloc, {"1.1": 14}).points)
