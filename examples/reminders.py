@@ -1,11 +1,10 @@
 """React to reports with your own durable-rules ruleset. It needs the extra `durable`."""
 
 import sys
-from contextlib import suppress
 from typing import Any
 
-from durable.engine import MessageNotHandledException
-from durable.lang import m, post, ruleset, when_all
+from durable.engine import MessageNotHandledException, MessageObservedException
+from durable.lang import assert_fact, m, ruleset, when_all
 
 import covenant_rules as cr
 from covenant_rules import model
@@ -25,17 +24,28 @@ with ruleset("office"):
         print(f"  the flag is certain: {context.m.unit}")
 
 
-def events_of(standings: cr.Standings) -> list[dict[str, object]]:
+def announce(fact: dict[str, object]) -> None:
+    """Fire every rule that matches a new fact. `post` would fire only the first one."""
+    try:
+        state = assert_fact("office", fact)
+    except (MessageNotHandledException, MessageObservedException):
+        return  # no rule is about this fact, or it is known already
+    # durable-rules catches whatever a rule raises, and keeps only its text.
+    if state and "exception" in state:
+        raise RuntimeError(state["exception"])
+
+
+def facts_of(standings: cr.Standings) -> list[dict[str, object]]:
     """Return the totals and awards that no missing report can change."""
-    events: list[dict[str, object]] = []
+    facts: list[dict[str, object]] = []
     for result in standings:
         if result.total is None:
             continue
         # durable-rules takes no fractions, and would compare text letter by letter.
-        events.append({"unit": result.unit, "total": float(result.total)})
+        facts.append({"unit": result.unit, "total": float(result.total)})
     awarded = cr.conclude(standings).awards
-    events.extend({"unit": award.unit, "award": award.name} for award in awarded)
-    return events
+    facts.extend({"unit": award.unit, "award": award.name} for award in awarded)
+    return facts
 
 
 on_time = cr.Criterion("on_time", "Files on time", 100, rule="core.percentage")
@@ -46,15 +56,11 @@ awards = cr.Awards(covenant.covenant, "rounded", awards=[flag])
 arriving = {"an-binh": 96, "hoa-loi": 62.5, "tan-phu": 88}
 # Every unit has a row from the start, so that the flag waits for those yet to report.
 rows: dict[str, dict[str, object]] = {unit: {"unit": unit, "on_time": None} for unit in arriving}
-posted = []
 for unit, figure in arriving.items():
     print(f"{unit} reports")
     rows[unit] = {"unit": unit, "on_time": figure}
     bloc = cr.load(covenant, reports=rows.values(), awards=awards)
     for warning in bloc.warnings:
         print(warning, file=sys.stderr)
-    for event in events_of(cr.score(bloc)):
-        if event not in posted:
-            posted.append(event)
-            with suppress(MessageNotHandledException):  # no rule is about this event
-                post("office", event)
+    for fact in facts_of(cr.score(bloc)):
+        announce(fact)
