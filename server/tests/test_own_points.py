@@ -35,6 +35,25 @@ def test_the_appraiser_enters_agreed_points(bloc):
     assert bloc.total("xa-c") == TOTAL + 15
 
 
+def test_the_appraiser_types_no_to_withdraw_agreed_points(bloc):
+    appraiser = bloc.enter("@appraiser")
+    appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+    appraiser.fill("xa-c", {"agreed:1.1": "Không"}, "rút lại")
+    assert bloc.total("xa-c") == TOTAL
+
+
+@pytest.mark.parametrize(("row", "total"), [("agreed:1.1,no", TOTAL), ("points:1.1,không", TOTAL), ("rate,70", TOTAL + 15)])
+def test_a_file_withdraws_agreed_points_or_is_told_that_they_stay(bloc, row, total):
+    appraiser = bloc.enter("@appraiser")
+    appraiser.fill("xa-c", {"agreed:1.1": "50"}, "họp khối")
+
+    page = appraiser.post("units/xa-c/upload", {"report": upload("sua.csv", f"unit,measure,value\nxa-c,{row}")})
+    appraiser.fill("xa-c", page=page)
+
+    assert bloc.total("xa-c") == total
+    assert ("vẫn được giữ" in page.text) == (total > TOTAL)
+
+
 def test_a_file_cannot_choose_its_stage(bloc):
     clerk = bloc.enter("xa-c")
     report = upload("so-lieu.csv", "unit,stage,rate\nxa-c,final,80")

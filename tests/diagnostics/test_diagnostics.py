@@ -71,6 +71,7 @@ ELSEWHERE = {
         ("E590", "W591", "E592", "E593", "E594", "E595"), "made in tests/folders/test_command.py"
     ),
     **dict.fromkeys(("W596", "W597", "W598"), "made in tests/folders/test_contents.py"),
+    **dict.fromkeys(("W658", "W659"), "made in tests/scoring/test_withdrawals.py"),
     "W778": "made in tests/files/test_lost_units.py",
     "E598": "made in tests/plugins/test_user_invariants.py",
     **dict.fromkeys(

@@ -320,6 +320,58 @@ def by_corrections(run):
         assert_same(run.outcome, Run(evolve(run.year, rows=rows, tasks=[])).outcome, "corrected stage differs")
 
 
+def corrections_equal_one_stage(run, tape):
+    """A correction that changes and withdraws rows gives what the same year gives when it is written as one stage."""
+    year = evolve(run.year, covenant=run.year.covenant | {"corrects": {"council": "final"}})
+    decisions = [row for row in year.rows if ":" in row["measure"] and not row["measure"].startswith("self_score:")]
+    withdrawn = [row for row in decisions if tape.chance(2)]
+    expected = run_if_valid(evolve(year, rows=[row for row in year.rows if row not in withdrawn]))
+    if expected is None:  # stated points may have needed the waiver beside them
+        expected, withdrawn = run, []
+    slips = other_figures(run, tape)
+    mistaken = agreed_by_mistake(run, tape)
+    first = with_rows(year, *slips, *mistaken)
+    if run_if_valid(first) is None:
+        first, slips = with_rows(year, *mistaken), []
+    changed = {(row["unit"], row["measure"]) for row in slips}
+    correction = [row for row in year.rows if (row["unit"], row["measure"]) in changed]
+    correction += [row | {"value": tape.of(("no", "Không")), "note": ""} for row in (*withdrawn, *mistaken)]
+    if not correction:
+        return
+    both = evolve(first, rows=[*(row | {"stage": "final"} for row in first.rows), *(row | {"stage": "council"} for row in correction)], tasks=[row | {"stage": "final"} for row in year.tasks])
+    corrected = Run(both, stage="council")
+    assert_same(expected.outcome, corrected.outcome, "correction differs")
+
+    inheriting = {row["unit"] for row in decisions if row not in withdrawn} & {row["unit"] for row in correction}
+    told = {warning.values["unit"].vi for warning in corrected.bloc.warnings if warning.code == "W658"}
+    assert told == inheriting, f"inherited rows are not told: {told} {inheriting}"
+    written = load_without_lints(evolve(year, rows=list(cr.read_entries(corrected.bloc).figures), tasks=[]))
+    assert_same(expected.outcome, Run(year, written, "council").outcome, "written correction differs")
+
+
+def run_if_valid(year):
+    try:
+        return Run(year)
+    except cr.CovenantError:
+        return None
+
+
+def other_figures(run, tape):
+    """Return some rows with the figure of another unit. Rejected figures stay, since a new one ends the rejection."""
+    figures = [row for row in run.year.rows if ":" not in row["measure"] and row["value"] != ""]
+    rejected = {(row["unit"], row["measure"].removeprefix("invalid:")) for row in run.year.rows if row["measure"].startswith("invalid:")}
+    last = {row["measure"]: row["value"] for row in figures}
+    return [row | {"value": last[row["measure"]]} for row in figures if (row["unit"], row["measure"]) not in rejected and tape.chance(4)]
+
+
+def agreed_by_mistake(run, tape):
+    """Return agreed points for a content, for some units that have no special row of it."""
+    content = tape.of(run.year.covenant["contents"])["id"]
+    marked = {row["unit"] for row in run.year.rows if row["measure"].partition(":")[2].partition("@")[0] == content}
+    units = [unit["unit"] for unit in assessed_units(run) if unit["unit"] not in marked and "merged_from" not in unit]
+    return [report_row(unit, f"agreed:{content}", "1", "họp khối") for unit in units if tape.chance(2)]
+
+
 def by_bloc_column(run):
     year = run.year
     blocs = {unit["unit"]: unit.get("bloc", "Cụm 1") for unit in run.units}
@@ -551,4 +603,5 @@ INVARIANTS = (
     exemptions_are_neutral,
     filled_forms_decide_all,
     stages_stay_apart,
+    corrections_equal_one_stage,
 )

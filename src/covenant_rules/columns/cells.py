@@ -17,13 +17,13 @@ import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
-from covenant_rules.columns.names import MARKS, Kind, Word
+from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
 from covenant_rules.columns.results import LARGEST, only
 from covenant_rules.files.reports.builder import VALUE_TOO_LONG, borrowed_mark_warning
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
-from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
+from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark, withdraws_points
 from covenant_rules.files.tabular.values import may_be_thousands, parse_points
 from covenant_rules.formula.computed_numbers import SURE_DIGITS, TYPED_DECIMALS
 from covenant_rules.formula.quantity import GROUP, PLAIN_DECIMALS, Unit
@@ -264,6 +264,8 @@ def _meaning(cell: object, word: Word, decimal_mark: str | None) -> Fraction | N
     if word.kind in MARKS:
         return Fraction(parse_mark(word.kind, cell))
     if word.kind is Kind.STATED:
+        if withdraws_points(cell):
+            raise NotPlainError  # the readers of a folder know whether its stage corrects another
         return parse_points(cell, word.standard, decimal_mark)
     return word.number(cell, decimal_mark)
 

@@ -16,7 +16,7 @@ from covenant_rules_server.state import tasks
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.ready_indicators import ready_indicators
-from covenant_rules_server.state.reports import answers_in
+from covenant_rules_server.state.reports import answers_in, is_no
 from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
 from covenant_rules_server.state.targets import AMOUNT, WAYS, own_title, slot_key
 from covenant_rules_server.wording import written
@@ -92,6 +92,8 @@ class FiguresForm(RowsForm):
             shown = shown_value(question, stored.value)
             value = _typed_tasks(data, name, shown) if question.kind == "tasks" else data.get(f"value:{name}", shown)
             note = data.get(f"note:{name}", stored.note)
+            if parsed.is_special and is_no(value) and not _is_same(value, shown):
+                value = ""
             if _is_same(value, shown) or value == stored.value:
                 if _is_same(note, stored.note):
                     continue

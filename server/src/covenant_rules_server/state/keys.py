@@ -57,6 +57,11 @@ class Key:
         return in_period(text, self.period)
 
     @property
+    def is_special(self) -> bool:
+        """Whether the key is of a special row, which a no withdraws."""
+        return self.mark in (Mark.POINTS, Mark.AGREED, Mark.NOT_APPLICABLE, Mark.INVALID, Mark.WAIVER)
+
+    @property
     def subject(self) -> str:
         """The key without its period."""
         return str(evolve(self, period=""))

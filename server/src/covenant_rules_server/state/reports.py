@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.advice import explain
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.caching import MAX_UNITS, cached
+from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers
 
@@ -83,11 +84,23 @@ def try_changes(
     return read(accepted), problems
 
 
+def is_no(value: str) -> bool:
+    """Say whether the value of a special row withdraws it. The server stores that as an empty value."""
+    return cr.read_value(value).casefold() in ("không", "khong", "no")
+
+
 def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[str, Answer]]]:
     """Return what a file says, by stage, unit and key. The self-scores come first, and the deciding stage last."""
     stages: dict[str, dict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for row in entries.figures:
-        stages[row["stage"]][row["unit"]][row["measure"]] = Answer(row["value"], row["note"])
+        said = stages[row["stage"]][row["unit"]]
+        key = Key.parse(row["measure"])
+        is_withdrawn = key.is_special and is_no(row["value"])
+        said[row["measure"]] = Answer("" if is_withdrawn else row["value"], row["note"])
+        if is_withdrawn and key.mark in (Mark.POINTS, Mark.AGREED):
+            # A form has one row for both kinds of points.
+            said.setdefault(str(evolve(key, mark=Mark.POINTS)), Answer())
+            said.setdefault(str(evolve(key, mark=Mark.AGREED)), Answer())
     lists = defaultdict(list)
     for row in entries.tasks:
         lists[row["stage"], row["unit"], tasks.task_key(row["list"], row["period"])].append(row)

@@ -80,6 +80,13 @@ def upload(request: Request, unit: str) -> HttpResponse:
     if skipped:
         message = _("{} mục trong tệp không ghi được ở phiếu này: {}.")
         messages.warning(request, message.format(len(skipped), "; ".join(skipped[:MAX_KEYS_NAMED])))
+    said = form.cleaned_data["report"]
+    kept = [key for key, answer in counted.items() if answer.value and Key.parse(key).is_special and key not in said]
+    if kept:
+        message = _(
+            "Ô để trống trong tệp không rút lại gì. Các mục sau vẫn được giữ; muốn rút lại thì xóa ở phiếu này: {}."
+        )
+        messages.warning(request, message.format("; ".join(key_title(snapshot.rules, key) for key in kept)))
     if form.warnings:
         messages.warning(request, form.warnings)
     return render_form(request, snapshot, unit, unsaved, {})

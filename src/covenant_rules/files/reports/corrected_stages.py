@@ -6,11 +6,13 @@ from collections.abc import Iterable
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.reports.drafts import Draft
+from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.tabular.cells import AGREED, INVALID, NOT_APPLICABLE, STATED, WAIVER
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.stages import corrected_stages, stage_key
 
 NOTHING_TO_CORRECT = "W656"
+INHERITED_DECISIONS = "W658"
 _PARTS = {
     "": ("values",),
     STATED: ("stated",),
@@ -40,16 +42,32 @@ def complete_corrections(
                 diagnostic(NOTHING_TO_CORRECT, at, stage=first.stage, earlier=chains[stage][0])
             )
         for unit, original in earlier.items():
-            _inherit(stages[stage].setdefault(unit, Draft(unit, first.stage)), original)
+            draft = stages[stage].setdefault(unit, Draft(unit, first.stage))
+            own_cell = next(iter(draft.cells.values()), None)
+            inherited = _inherit(draft, original)
+            if own_cell is not None and inherited:
+                problems.append(
+                    diagnostic(
+                        INHERITED_DECISIONS,
+                        own_cell.at,
+                        unit=unit,
+                        stage=draft.stage,
+                        earlier=original.stage,
+                        rows=", ".join(f"`{key}`" for key in inherited),
+                    )
+                )
     return [draft for units in stages.values() for draft in units.values()]
 
 
-def _inherit(draft: Draft, original: Draft) -> None:
+def _inherit(draft: Draft, original: Draft) -> list[str]:
+    """Complete *draft* from *original*, and return the keys of the special rows that it took over."""
     replaced = set(draft.cells)
-    replaced.update(
-        f"{INVALID}:{measure}" for measure in draft.values
-    )  # another figure was rejected
-    replaced.update(f"{mark}:{node}" for node in draft.stated for mark in (STATED, AGREED))
+    # A rejection was about the earlier figure.
+    replaced.update(f"{INVALID}:{measure}" for measure in draft.values)
+    for key in draft.cells:
+        mark, _, node = key.partition(":")
+        if mark in (STATED, AGREED):
+            replaced.update((f"{STATED}:{node}", f"{AGREED}:{node}"))
     draft.bloc = draft.bloc or original.bloc
     for key, cell in original.cells.items():
         mark, _, name = key.rpartition(":")
@@ -61,3 +79,4 @@ def _inherit(draft: Draft, original: Draft) -> None:
         for part in _PARTS[mark]:
             if name in getattr(original, part):
                 getattr(draft, part)[name] = getattr(original, part)[name]
+    return [key for key in special_keys(original) if key not in replaced]

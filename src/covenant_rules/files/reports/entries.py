@@ -15,7 +15,8 @@ from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.reports.absent_zeros import without_other_units
 from covenant_rules.files.reports.builder import take_reports
-from covenant_rules.files.reports.form_layout import answers
+from covenant_rules.files.reports.form_layout import NO, Kind, answers, kind_of
+from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.reports.readers import read_reports, report_files
 from covenant_rules.files.tabular.cells import Cell, unbundled
 from covenant_rules.files.tabular.labels import TASK_NUMBERS
@@ -42,6 +43,7 @@ class Entries:
 
     Attributes:
         figures: rows with `unit`, `stage`, `measure`, `value` and `note`, without the sums of *tasks*.
+            A special row that is withdrawn has the value `không`.
         tasks: rows with `unit`, `stage`, `list`, `period`, `task` and the five numbers of a task.
         warnings: the warnings from reading.
 
@@ -125,7 +127,7 @@ def read_entries(
     }
     figures = (
         row
-        for row in _figure_rows(filled)
+        for row in _figure_rows(filled, tells_every_no=True)
         if (row["unit"], row["stage"], row["measure"]) not in sums
     )
     return Entries(tuple(figures), tasks, without_other_units(problems, units))
@@ -144,9 +146,16 @@ def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:
     return unmistakable_text(value)
 
 
-def _figure_rows(bloc: Bloc) -> Iterator[dict[str, str]]:
+def _figure_rows(bloc: Bloc, *, tells_every_no: bool = False) -> Iterator[dict[str, str]]:
     for report in bloc.reports:
-        for key, (value, note) in answers(report).items():
+        said = answers(report, bloc)
+        if tells_every_no:
+            # A file may correct figures that only the caller has stored.
+            holding = set(special_keys(report))
+            for key in report.places:
+                if kind_of(key) is not Kind.MEASURE and key not in holding:
+                    said[key] = (NO, report.notes.get(key, ""))
+        for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             yield {
                 "unit": report.unit,

@@ -36,6 +36,7 @@ from covenant_rules.compiled.covenant import (
 from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.compiled.switches import at_period, role_of
 from covenant_rules.compiled.titles import states_points, wording_text
+from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -48,7 +49,7 @@ from covenant_rules.text.language import Language, Text, number_text, say, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.reprs import brief_repr
-from covenant_rules.text.stages import FINAL, is_half_year
+from covenant_rules.text.stages import FINAL, corrected_stages, is_half_year, stage_key
 from covenant_rules.wording.methods import Method, stands_alone
 from covenant_rules.wording.slot_rules import slot_rule_texts
 
@@ -59,6 +60,7 @@ PRINTED = 5  # the first of them are printed on every row, the rest are filled i
 HOW, SCORED = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
 SAYS = "#"
 YES = "có"
+NO = "không"
 # The rule of each line that is told beside its measure, and the rest of a criterion's method.
 RuleTexts = tuple[Mapping[str, str], Sequence[str]]
 
@@ -311,8 +313,11 @@ def kind_of(key: str) -> Kind:
     return Kind(mark) if separator and mark in ASKED else Kind.MEASURE
 
 
-def answers(report: Report) -> dict[str, tuple[Fraction | str | None, str]]:
-    """Return everything that *report* says by its key: the value, or by whom it is waived, and the note."""
+def answers(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str | None, str]]:
+    """Return everything that *report* says by its key: the value, or by whom it is waived, and the note.
+
+    A special row that a correction withdrew has the value `NO`, since an empty cell would inherit it again.
+    """
     found: dict[str, tuple[Fraction | str | None, str]] = {
         **{key: (value, "") for key, value in report.values.items()},
         **{
@@ -325,8 +330,35 @@ def answers(report: Report) -> dict[str, tuple[Fraction | str | None, str]]:
     for kind, said in zip(CHOICES, (report.not_applicable, report.invalid), strict=True):
         found |= {f"{kind}:{name}": (YES, why) for name, why in said.items()}
     for key, note in report.notes.items():
-        found[key] = (found[key][0] if key in found else None, note)
+        if key in found:
+            found[key] = (found[key][0], note)
+        elif kind_of(key) in (*CHOICES, Kind.WAIVER):
+            found[key] = (NO, note)  # a reason without an answer would be read as a yes
+        else:
+            found[key] = (None, note)
+    for key in _withdrawn(report, bloc):
+        found[key] = (NO, report.notes.get(key, ""))
     return found
+
+
+def _withdrawn(report: Report, bloc: Bloc) -> Iterator[str]:
+    """Yield the special rows of the stages that *report* corrects, which it neither has nor replaces."""
+    stages = corrected_stages(report.stage, bloc.covenant.corrects)
+    if not stages:
+        return
+    holding = set(special_keys(report))
+    replacing = {Kind.POINTS: report.stated, Kind.INVALID: report.values}
+    for stage in stages:
+        earlier = _by_unit_and_stage(bloc).get((report.unit, stage))
+        for key in special_keys(earlier) if earlier else ():
+            is_replaced = key.partition(":")[2] in replacing.get(kind_of(key), ())
+            if key not in holding and not is_replaced:
+                yield key
+
+
+@once_per_value
+def _by_unit_and_stage(bloc: Bloc) -> dict[tuple[str, str], Report]:
+    return {(report.unit, stage_key(report.stage)): report for report in bloc.reports}
 
 
 @frozen

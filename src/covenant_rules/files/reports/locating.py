@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from typing import TYPE_CHECKING
 
 from covenant_rules.compiled.bloc import Report
-from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED, WAIVER
+from covenant_rules.files.tabular.cells import AGREED, INVALID, NOT_APPLICABLE, STATED, WAIVER
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.diagnostics import Span
+
+if TYPE_CHECKING:
+    from covenant_rules.files.reports.drafts import Draft
 
 # From unit, stage, and a key such as `rate@h1` or `agreed:1.2`.
 Locate = Callable[[str, str, str], Span | None]
@@ -16,6 +20,17 @@ Locate = Callable[[str, str, str], Span | None]
 def keys_of(report: Report) -> Iterator[str]:
     """Yield the keys of the figures, points, waivers and exemptions of *report*."""
     yield from report.values
+    yield from _decisions(report)
+
+
+def special_keys(report: Report | Draft) -> Iterator[str]:
+    """Yield the keys of the special rows that hold in *report*, which a correction can withdraw."""
+    yield from _decisions(report)
+    for measure in report.invalid:
+        yield f"{INVALID}:{measure}"
+
+
+def _decisions(report: Report | Draft) -> Iterator[str]:
     for node in report.stated:
         yield f"{AGREED if node in report.agreed else STATED}:{node}"
     for line in report.waivers:

@@ -6,6 +6,8 @@
 `not_applicable:ID` that a content or criterion does not apply, the note giving the reason;
 `invalid:MEASURE` that reported evidence was rejected, the note giving the reason;
 `self_score:ID` the points that the unit gives itself for a criterion, which are compared and never counted.
+
+The value `no` says that a row other than a self-score does not hold, so a correction does not inherit it.
 """
 
 from __future__ import annotations
@@ -28,7 +30,7 @@ from covenant_rules.files.tabular.cells import (
     Cell,
 )
 from covenant_rules.files.tabular.grid import cell_text
-from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark
+from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark, withdraws_points
 from covenant_rules.files.tabular.values import parse_points
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.model.terms import ALWAYS
@@ -40,6 +42,7 @@ from covenant_rules.text.diagnostics import (
     unknown,
 )
 from covenant_rules.text.language import word
+from covenant_rules.text.stages import corrected_stages
 
 REPORTED_TWICE = "E511"
 UNKNOWN_MARK = "E512"
@@ -54,6 +57,7 @@ PERIOD_WITHOUT_DATES = "E525"
 UNKNOWN_PERIOD = "E617"
 SELF_SCORE_IS_NO_NUMBER = "W508"
 UNCLEAR_ANSWER = "W619"
+NO_IS_NOT_ZERO = "W659"
 
 
 def _holds_its_reason(mark: str, cell: Cell) -> bool:
@@ -82,7 +86,9 @@ class MarkReader:
             NOT_APPLICABLE: self._not_applicable,
             INVALID: self._invalid,
         }
-        if mark in (STATED, AGREED):
+        if mark in (STATED, AGREED) and withdraws_points(cell.value):
+            self._no_points(cell, name, draft)
+        elif mark in (STATED, AGREED):
             self._points(cell, draft, decimal_mark)
         elif mark == SELF_SCORE:
             self._self_score(cell, name, draft)
@@ -125,6 +131,17 @@ class MarkReader:
             draft.stated[name] = parse_points(cell.value, node.points, decimal_mark)
             if mark == AGREED:
                 draft.agreed[name] = cell.note
+
+    def _no_points(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Check a no in place of points. `không` also means zero, which only a correction or a form rules out."""
+        if self._node(cell, name) is None or cell.origin.may_agree:
+            return
+        if not corrected_stages(draft.stage, self.vocabulary.covenant.corrects):
+            self.problems.append(
+                diagnostic(
+                    NO_IS_NOT_ZERO, cell.at, value=cell_text(cell.value), measure=cell.measure
+                )
+            )
 
     def _self_score(self, cell: Cell, name: str, draft: Draft) -> None:
         """Take a self-score; it is no evidence, so a mistake in it stops nothing."""

@@ -76,5 +76,14 @@ def is_clear_answer(mark: str, value: object) -> bool:
     return mark == WAIVER or any(answer.fullmatch(words) for answer in answers)
 
 
+def withdraws_points(value: object) -> bool:
+    """Say whether *value* is a plain no in place of stated or agreed points. A 0 is a number of points.
+
+    >>> withdraws_points("Không"), withdraws_points(0)
+    (True, False)
+    """
+    return value is False or (isinstance(value, str) and _bare(value) in ("no", "khong", "false"))
+
+
 def _bare(value: object) -> str:
     return unmarked(clean_name(cell_text(value))).strip(" .-–—")

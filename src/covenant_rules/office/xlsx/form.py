@@ -17,6 +17,7 @@ from covenant_rules.files.office import BLANK_OFFICE, Body
 from covenant_rules.files.reports.form_layout import (
     CHOICES,
     COLUMNS,
+    NO,
     PRINTED,
     SAYS,
     SCORED,
@@ -45,7 +46,7 @@ from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.text.diagnostics import column_letters
 from covenant_rules.text.language import Language, exact_text, key_for_count, say
 from covenant_rules.text.names import UnitKey, unit_id
-from covenant_rules.text.stages import stage_name
+from covenant_rules.text.stages import corrected_stages, stage_name
 
 if TYPE_CHECKING:
     from xlsxwriter.worksheet import Worksheet
@@ -89,7 +90,7 @@ def form(
     """
     units = tuple(Vocabulary.of(bloc).reporters) if unit is None else (known_reporter(bloc, unit),)
     reports = {} if prefill is None else bloc.at(choose_stage(bloc, prefill))
-    said = {one: answers(report) for one, report in reports.items()}
+    said = {one: answers(report, bloc) for one, report in reports.items()}
     title = text(bloc.covenant.title.in_(language))
     return _Writer(bloc, units, stage, language, said, title, Book(title)).data()
 
@@ -201,6 +202,8 @@ class _Writer:
         named, hint = one.name, f"{self.say('form_seldom')} {self.say('form_hint')}"
         if one.content is not None:
             named, hint = f"{named}: {one.content.title.in_(self.language)}", self.say("form_hint")
+        elif earlier := corrected_stages(self.stage, self.bloc.covenant.corrects):
+            hint = f"{self.say('form_withdraws', stage_name(earlier[0]))} {self.say('form_hint')}"
         who = self.say("form_bloc", len(self.units))
         if len(self.units) == 1:
             (unit,) = self.units
@@ -263,9 +266,7 @@ class _Writer:
         value, noted = self.known.get(asked.unit, {}).get(asked.key, (None, ""))
         is_date = asked.quantity is not None and asked.quantity.unit is Unit.DATE
         style = self.book.style("fill_date" if is_date and not isinstance(value, str) else "fill")
-        if value is None and noted and asked.kind in (*CHOICES, Kind.WAIVER):
-            sheet.write_string(row, column, self.say("no"), style)  # a reason alone is no answer
-        elif value is None:
+        if value is None:
             sheet.write_blank(row, column, None, style)
         elif is_date and isinstance(value, Fraction):
             sheet.write_datetime(row, column, date.fromordinal(int(value)), style)
@@ -280,6 +281,8 @@ class _Writer:
 
     def shown(self, value: Fraction | str, asked: Row) -> str | float:
         """Return what is known as a person would type it: a word of a list, a number, else a text."""
+        if value == NO:
+            return self.say("no")
         if isinstance(value, str):
             return choice(asked.kind).in_(self.language) if asked.kind in CHOICES else text(value)
         unit = None if asked.quantity is None else asked.quantity.unit
@@ -295,7 +298,7 @@ class _Writer:
         quantity = asked.quantity
         source: list[str] | str = ""
         if asked.kind in CHOICES:
-            source = [choice(asked.kind).in_(self.language)]
+            source = [choice(asked.kind).in_(self.language), self.say("no")]
         elif quantity is None:
             return None
         elif quantity.unit is Unit.YES_NO:
@@ -304,6 +307,8 @@ class _Writer:
             source = self.names(quantity.names)
         if source or quantity is None:
             return {"validate": "list", "source": source, **self.told(self.say("filling_choose"))}
+        if asked.kind is Kind.POINTS:
+            return self.points_or_no(quantity, cell)
         said = self.told(_limits(quantity, self.language))
         if quantity.unit is not Unit.DATE:
             condition = f"AND({','.join(_met(quantity, cell))})"
@@ -323,6 +328,14 @@ class _Writer:
             "maximum": last,
             **said,
         }
+
+    def points_or_no(self, quantity: Quantity, cell: str) -> Mapping[str, Any]:
+        """Return what Excel lets into the *cell* of stated or agreed points, which a no withdraws."""
+        is_points = f"AND({','.join(_met(quantity, cell))})"
+        # Excel evaluates every argument of OR, and rounding a text is an error.
+        formula = f'=IF(ISNUMBER({cell}),{is_points},OR({cell}="no",{cell}="{NO}"))'
+        words = self.say("filling_or_no", _limits(quantity, self.language))
+        return {"validate": "custom", "value": formula, **self.told(words)}
 
     def told(self, words: str) -> dict[str, Any]:
         """Return what Excel shows beside a cell, and when a value is refused."""

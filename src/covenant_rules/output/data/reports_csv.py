@@ -6,21 +6,10 @@ import csv
 import re
 from fractions import Fraction
 from io import StringIO
-from typing import Any
 
-from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.reports.form_layout import YES, answers
-from covenant_rules.files.tabular.cells import (
-    BLOC,
-    INVALID,
-    MEASURE,
-    NOT_APPLICABLE,
-    NOTE,
-    STAGE,
-    UNIT,
-    VALUE,
-    WAIVER,
-)
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.files.reports.form_layout import NO, YES, answers
+from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, UNIT, VALUE
 from covenant_rules.files.tabular.csv_reader import DIGITS
 from covenant_rules.formula.quantity import (
     PLAIN_DECIMALS,
@@ -30,7 +19,6 @@ from covenant_rules.formula.quantity import (
     unmistakable_text,
 )
 from covenant_rules.text.language import exact_text
-from covenant_rules.text.stages import corrected_stages, stage_key
 
 
 def reports_csv(bloc: Bloc) -> str:
@@ -42,29 +30,15 @@ def reports_csv(bloc: Bloc) -> str:
     writer = csv.writer(stream, delimiter=delimiter, lineterminator="\n")
     has_blocs = any(report.bloc for report in bloc.reports)
     writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE, *([BLOC] if has_blocs else [])])
-    by_stage = {(report.unit, stage_key(report.stage)): report for report in bloc.reports}
     for report in bloc.reports:
-        said = dict(answers(report))
-        for stage in corrected_stages(report.stage, bloc.covenant.corrects):
-            if earlier := by_stage.get((report.unit, stage)):
-                _withdraw_marks(said, earlier)
-        said = said or {next(iter(bloc.covenant.measures), ""): (None, "")}
+        said = answers(report, bloc) or {next(iter(bloc.covenant.measures), ""): (None, "")}
         for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             quantity = None if measure is None else measure.quantity
             text = spelt(value, quantity)
-            if not text and key.startswith((f"{NOT_APPLICABLE}:", f"{INVALID}:", f"{WAIVER}:")):
-                text = "không"  # a reason without an answer would be read as a yes
             row = [report.unit, report.stage, key, text, note]
             writer.writerow([*row, report.bloc] if has_blocs else row)
     return stream.getvalue()
-
-
-def _withdraw_marks(cells: dict[str, tuple[Any, str]], earlier: Report) -> None:
-    """Say no to the marks of a corrected stage that *cells* lack, or they would be inherited again."""
-    for mark, names in ((NOT_APPLICABLE, earlier.not_applicable), (WAIVER, earlier.waivers)):
-        for name in names:
-            cells.setdefault(f"{mark}:{name}", (None, ""))
 
 
 def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
@@ -79,7 +53,7 @@ def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
         case Unit.LEVEL:
             return quantity.names[int(value)]
         case Unit.YES_NO:
-            return YES if value else "không"
+            return YES if value else NO
     if quantity.decimals is None or 10**PLAIN_DECIMALS % value.denominator:
         return unmistakable_text(value)
     return exact_text(value)
