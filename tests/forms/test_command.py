@@ -161,7 +161,7 @@ def test_excel_shows_what_a_cell_takes(folder, tmp_path):
     day = rules["Nội dung 2", "F12"]
     # Excel counts days from 1899-12-30: 2026-01-01 is day 46023
     assert (day.type, day.formula1, day.formula2) == ("date", "46023", "46387")
-    assert rules["Trường hợp khác", "F9"].formula1 == '"không áp dụng"'
+    assert rules["Trường hợp khác", "F9"].formula1 == '"không áp dụng,Không"'
 
 
 def test_only_what_is_asked_can_be_typed_in(folder, tmp_path):

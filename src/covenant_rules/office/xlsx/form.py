@@ -298,14 +298,16 @@ class _Writer:
         quantity = asked.quantity
         source: list[str] | str = ""
         if asked.kind in CHOICES:
-            source = [choice(asked.kind).in_(self.language), self.say("no")]
-        elif quantity is None:
+            chosen = choice(asked.kind).in_(self.language)
+            told = self.told(self.say("filling_choose_or_no", chosen))
+            return {"validate": "list", "source": [chosen, self.say("no")], **told}
+        if quantity is None:
             return None
-        elif quantity.unit is Unit.YES_NO:
+        if quantity.unit is Unit.YES_NO:
             source = [self.say("yes"), self.say("no")]
         elif quantity.unit is Unit.LEVEL:
             source = self.names(quantity.names)
-        if source or quantity is None:
+        if source:
             return {"validate": "list", "source": source, **self.told(self.say("filling_choose"))}
         if asked.kind is Kind.POINTS:
             return self.points_or_no(quantity, cell)
