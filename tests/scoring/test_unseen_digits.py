@@ -4,6 +4,7 @@ from fractions import Fraction
 from itertools import product
 from random import Random
 
+import polars as pl
 import pytest
 from tests.upgrade.corrected_years import covenant, exempt_year, share
 
@@ -40,7 +41,9 @@ def test_an_exempt_unit_gets_what_a_perfect_one_earns(points, at, exempt, total)
 def test_an_exempt_unit_gets_its_lines_rounded_one_by_one():
     line = {"award": "core.percentage", "points": "50/3", "from": {"value": "x"}}
     criterion = {"id": "x", "title": "Hồ sơ", "points": "100/3", "not_applicable": "full"}
-    terms = covenant([criterion | {"combine": "sum", "lines": [line, line]}, share("y", 10)], at="line")
+    terms = covenant(
+        [criterion | {"combine": "sum", "lines": [line, line]}, share("y", 10)], at="line"
+    )
     rows = [
         ["unit", "measure", "value", "note"],
         ["an", "x", 100, ""],
@@ -77,3 +80,27 @@ def test_the_best_dense_rank_is_that_of_the_best_completion(seed, breaks_ties):
 
     standings = cr.score(load(terms, rows))
     assert [standings[f"xa-{unit}"].position.best for unit in range(5)] == best
+
+
+@pytest.mark.parametrize(
+    ("at", "and_total", "key", "points", "is_named"),
+    [
+        ("criterion", False, "points:x", "85.1212", True),
+        ("criterion", False, "agreed:x", "85.1212", True),
+        ("line", False, "points:x", "85.1212", True),
+        ("content", False, "points:I", "85.1212", True),
+        ("content", False, "points:x", "85.1212", False),
+        ("criterion", True, "points:x", "85.1212", False),
+        ("total", False, "points:x", "85.1212", False),
+        ("criterion", False, "points:x", "85.12", False),
+    ],
+)
+def test_stated_points_that_nothing_rounds_are_named(at, and_total, key, points, is_named):
+    terms = covenant([share("x", 100)], at=at)
+    terms["rounding"]["and_total"] = and_total
+    rows = [{"unit": "an", key: points, "note": "Hội nghị"}]
+
+    of_rows = cr.load(terms, reports=rows).warnings
+    of_frame = cr.score(cr.load(terms), pl.DataFrame(rows)).warnings
+    for warnings in (of_rows, of_frame):
+        assert [warning.code for warning in warnings].count("W665") == is_named

@@ -15,9 +15,15 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.upgrade import routes
-from tests.upgrade.after import check_case, check_database, check_third_party
+from tests.upgrade.after import check_case, check_database, check_third_party, check_titles
 from tests.upgrade.releases import LAST, RELEASES, NoHistoryError, is_ci
-from tests.upgrade.writing import is_named, write_cases, write_database, write_third_party
+from tests.upgrade.writing import (
+    is_named,
+    write_cases,
+    write_database,
+    write_third_party,
+    write_titles,
+)
 
 
 def main(arguments=None):
@@ -78,6 +84,8 @@ def _write(options, code, folder):
         corrected=options.corrected,
     )
     print(f"{options.release} itself refused: {_counts(Counter(refused.values()))}", flush=True)
+    if options.ready is not None:
+        write_titles(options.release, code, folder)
     if options.server:
         write_database(options.release, code, folder)
     if options.third_party:
@@ -99,7 +107,12 @@ def _check(folder, words):
         failed += bool(outcome.failures)
         for step, reason in outcome.failures.items():
             print(f"{release}/{case.name}: {step}: {reason[:240]}", flush=True)
-    for name, check in ((routes.DATABASE, check_database), (routes.THIRD_PARTY, check_third_party)):
+    checks = {
+        routes.DATABASE: check_database,
+        routes.THIRD_PARTY: check_third_party,
+        routes.TITLES: check_titles,
+    }
+    for name, check in checks.items():
         if words and name not in words:
             continue
         for data in sorted(folder.resolve().rglob(name)):

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from random import Random
 
 from attrs import define, field
-from tests.upgrade import releases, routes
+from tests.upgrade import releases, routes, titles
 
 import covenant_rules as cr
 from covenant_rules.compat.corrections import corrections_since, decisive_corrections
@@ -55,14 +55,16 @@ def check_case(case, semantics):
     folder = blocs.get("folder")
     if folder is None:
         return outcome
-    stage = routes.stages_of(folder)[0]
     for route in ("rows", "pickle", Random(case.name).choice(["folder", "form"])):
         bloc = blocs.get(route)
         # A pickle keeps its formulas, and no record may state points that a correction has since changed.
         if bloc is None or (
-            route == "pickle" and outcome.corrections and _at(bloc, stage) != _at(folder, stage)
+            route == "pickle"
+            and outcome.corrections
+            and routes.decisions_by_stage(bloc) != routes.decisions_by_stage(folder)
         ):
             continue
+        stage = routes.stages_of(bloc)[0]  # a correction may change which stages a file holds
         with outcome.step(f"record {route}"):
             _record_again(bloc, stage, records.get(stage))
     if "final" in records and not folder.links.extracts:
@@ -79,6 +81,11 @@ def check_database(data):
 def check_third_party(folder):
     """Return a line for each record and fingerprint of another author's plugin that no longer holds."""
     return _check_apart("tests.upgrade.third_party", folder)
+
+
+def check_titles(path):
+    """Return a line for each title that a release shipped, and that is no longer found."""
+    return titles.lost_titles(routes.read_json(path), titles.shipped_titles())
 
 
 def _check_apart(module, folder):

@@ -9,6 +9,7 @@ from fractions import Fraction
 from tests.upgrade import routes
 
 EXEMPT = "exempt-points-are-rounded"
+HEADER = "name-is-no-header"
 DENSE = "separate-ranges-take-places"
 PERCENT = {"unit": "percent", "low": 0, "high": 100, "decimals": 1}
 FLAG = {"id": "flag", "title": "Cờ", "when": [{"rank": "<= 2"}], "quota": {"at_most": "none"}}
@@ -64,8 +65,25 @@ def late_year(method, figures):
     return parts, rows
 
 
+def year_in_columns(header):
+    """A table of figures with a column for each of the names or stages in *header*."""
+    rows = [header]
+    for name, first in (("a", 90), ("b", 70)):
+        rows.append([f"Tỷ lệ {name}", *range(first, first + len(header) - 1)])
+    if "Tự Chấm" in header:
+        rows.insert(0, ["Đơn vị: Xã An Bình"])
+    return {"covenant": covenant([share("a", 60), share("b", 40)])}, rows
+
+
 # Each year with the correction that changes it, if any.
 YEARS = {
+    "name-like-a-stage": (
+        HEADER,
+        year_in_columns(["Chỉ tiêu", "An Bình", "Thống Nhất", "Tân Hòa"]),
+    ),
+    "names-like-no-header": (None, year_in_columns(["Chỉ tiêu", "An Bình", "Tân Hòa"])),
+    "names-like-points": (None, year_in_columns(["Chỉ tiêu", "An Bình", "Tân Trụ"])),
+    "capitalised-stages": (None, year_in_columns(["Chỉ tiêu", "Tự Chấm", "Thống Nhất"])),
     "exempt-at-criterion": (EXEMPT, exempt_year("100/3", "criterion", "yz")),
     "exempt-at-line": (EXEMPT, exempt_year("100/3", "line", "yz")),
     "exempt-from-a-content": (EXEMPT, exempt_year("100/3", "criterion", "I")),

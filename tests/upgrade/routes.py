@@ -14,6 +14,7 @@ NEXT_YEAR = "next-year"
 RECORDS = "records"
 DATABASE = "server"
 THIRD_PARTY = "third-party"
+TITLES = "titles.json"
 ANSWERS = "answers.json"
 
 

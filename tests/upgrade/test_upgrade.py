@@ -2,14 +2,15 @@
 
 import pytest
 from tests.upgrade import corrected_years, releases, routes
-from tests.upgrade.after import check_case, check_database, check_third_party
+from tests.upgrade.after import check_case, check_database, check_third_party, check_titles
 from tests.upgrade.releases import LAST, RELEASES
-from tests.upgrade.writing import write_cases, write_database, write_third_party
+from tests.upgrade.writing import write_cases, write_database, write_third_party, write_titles
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
 LAST_WITH_FORMER_PROFILES = "1f958e12"
 FIRST_WITH_SLOT_RULES = "3bc47237"
+LAST_WITH_FORMER_TITLES = "33710616"
 BEFORE_THE_CORRECTED_YEARS = "57331fa9"
 
 
@@ -54,6 +55,15 @@ def test_a_correction_changes_its_own_years_and_not_their_neighbours(tmp_path):
         outcome = check_case(tmp_path / "cases" / name, RELEASES[BEFORE_THE_CORRECTED_YEARS])
         assert (outcome.failures, outcome.corrections) == ({}, {correction} - {None}), name
         assert any(step.startswith("verify") for step in outcome.steps), name
+
+
+@pytest.mark.parametrize("release", [LAST_WITH_FORMER_TITLES, LAST])
+def test_every_shipped_title_is_still_found(release, tmp_path):
+    store(release, tmp_path)
+    write_titles(release, tmp_path / "code", tmp_path)
+
+    assert all(routes.read_json(tmp_path / routes.TITLES).values())
+    assert check_titles(tmp_path / routes.TITLES) == []
 
 
 def test_a_server_goes_on_with_its_database(tmp_path):

@@ -73,6 +73,13 @@ def write_third_party(release, code, folder):
     assert process.returncode == 0, f"{release} did not take the third party's plugin"
 
 
+def write_titles(release, code, folder):
+    """Let *release* list the titles of its measures and criteria in *folder*."""
+    with releases.start(release, code, "tests.upgrade.titles") as process:
+        printed, _ = process.communicate()
+    routes.write_json(folder / routes.TITLES, json.loads(printed))
+
+
 def is_named(name, words):
     return any(fnmatch(name, f"*{word}*") for word in words)
 

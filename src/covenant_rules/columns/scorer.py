@@ -74,6 +74,7 @@ class Scorer:
         ]
         self._warnings = list(table.warnings)
         self._warned_rows = 0
+        self._unnamed_gaps = 0
         self._has_row = np.zeros(len(self.roll.members), bool)
 
     def scored(self) -> Iterator[pl.DataFrame]:
@@ -93,8 +94,16 @@ class Scorer:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
                 findings += doubted_targets(part, chunk)
-                gaps += absent_zero_rows(part, self._year)
             is_refused = self._note(chunk, findings)
+            for part in parts_of_year:
+                sound = (
+                    part.filter(~is_refused[part.table[AT].to_numpy()])
+                    if is_refused.any()
+                    else part
+                )
+                named, more = absent_zero_rows(sound, self._year)
+                gaps += named
+                self._unnamed_gaps += more
             self._warn_of_gaps(chunk, gaps, is_refused)
             is_whole_year = self.roll is self._year
             scored_parts = (
@@ -125,8 +134,8 @@ class Scorer:
     def warnings(self) -> Iterator[Diagnostic]:
         """Yield what is doubtful in the rows that were scored."""
         yield from self._warnings
-        if self._warned_rows > MAX_WARNED_ROWS:
-            count = self._warned_rows - MAX_WARNED_ROWS
+        count = max(0, self._warned_rows - MAX_WARNED_ROWS) + self._unnamed_gaps
+        if count:
             yield diagnostic(MORE_WARNINGS, Span(self.table.file, 1, 1), count=count)
         for sample in self._samples:
             yield from sample.warnings(self._year.bloc)

@@ -29,6 +29,7 @@ from covenant_rules.files.tabular.frame_columns import (
 )
 from covenant_rules.files.tabular.frame_reader import (
     arrow_table,
+    check_columns,
     has_columns,
     normalise_frame,
     plain,
@@ -167,6 +168,7 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
             frame = {name: [row.get(name) for row in frame] for name in names}
         given: Any = frame
         if isinstance(frame, Mapping):
+            check_columns(frame, "frame", (Mapping, set, frozenset))  # polars repeats a text
             given = {str(name): _of_one_kind(cells) for name, cells in frame.items()}
         rows = pl.DataFrame(given)
     except CovenantError:

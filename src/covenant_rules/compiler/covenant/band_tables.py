@@ -95,6 +95,7 @@ def _cell(
         number = problems.number(value, path)
         if number is not None and len(problems.found) > before:
             # Signed years were scored without such a table, so using it would take a named correction.
+            del problems.found[before:]  # That warning says that the number counts.
             problems.add(TABLE_LEFT_OUT, path, decimal=unmistakable_text(number))
         return number
     with problems.taking(path):

@@ -18,13 +18,12 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.memo import once_per_value
 
 ABSENT_ZERO = "W529"
-MAX_WARNINGS = 10
 
 
 def check_absent_zeros(
     bloc: Bloc, locate_unit: Callable[[str], Span | None]
 ) -> Iterator[Diagnostic]:
-    """Name the first units that lack such a figure; those with a report come before those without."""
+    """Name every unit that lacks such a figure; those with a report come before those without."""
     if not best_at_zero(bloc.covenant):
         return
     registered = roster_of(bloc).registrations
@@ -35,8 +34,6 @@ def check_absent_zeros(
                 if (unit, key) not in named:
                     named.add((unit, key))
                     yield diagnostic(ABSENT_ZERO, locate_unit(unit), unit=unit, measure=key)
-            if len(named) >= MAX_WARNINGS:
-                return
 
 
 def absent_zeros(evidence: UnitEvidence) -> list[str]:
@@ -80,12 +77,19 @@ def best_at_zero(covenant: Covenant, *with_arguments: str) -> Mapping[str, list[
             if line.id in with_arguments:
                 wanted.append(Direction.UNKNOWN)
             for name in line.measures:
-                if (
-                    _counts_from_zero(name, line, covenant)
-                    and direction(line.formula, name) in wanted
-                ):
+                if _counts_from_zero(name, line, covenant) and _direction(line, name) in wanted:
                     by_line.setdefault(line.id, []).append(name)
     return by_line
+
+
+def _direction(line: Line, name: str) -> Direction:
+    """Return how the points of a line move with a measure; a rule that asks for exactly 0 can only declare it."""
+    proved = direction(line.formula, name)
+    if proved is Direction.UNKNOWN and line.rule.better is Better.LOWER and len(line.sources) == 1:
+        [source] = line.sources.values()
+        if direction(source.node, name) is Direction.RISING:
+            return Direction.FALLING
+    return proved
 
 
 def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:

@@ -24,7 +24,7 @@ from covenant_rules.files.reports.likely_slips import (
     check_self_scores,
     check_stages,
     check_units,
-    where_named,
+    unit_locator,
 )
 from covenant_rules.files.reports.locating import Locate
 from covenant_rules.files.reports.mark_reader import REPORTED_TWICE, UNKNOWN_MEASURE, MarkReader
@@ -117,7 +117,7 @@ def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) 
     if not vocabulary.unit_titles:
         problems += check_units(drafts.values())
     if not any(problem.severity is Severity.ERROR for problem in problems):
-        problems += check_absent_zeros(bloc, partial(where_named, drafts.values()))
+        problems += check_absent_zeros(bloc, unit_locator(drafts.values()))
         problems += check_self_scores(bloc, locate)
     return bloc
 

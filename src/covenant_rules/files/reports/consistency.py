@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from fractions import Fraction
 
 from covenant_rules.compiled.bloc import Bloc, Report
+from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.reports.computed_values import check_computed_values
@@ -14,6 +16,7 @@ from covenant_rules.files.reports.locating import Locate, keys_of
 from covenant_rules.files.reports.mergers import check_merged_values, check_predecessors
 from covenant_rules.files.reports.outliers import find_outliers
 from covenant_rules.files.tabular.cells import AGREED, NOT_APPLICABLE, STATED
+from covenant_rules.model.terms import Stage
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.participation import is_marked
 from covenant_rules.scoring.possible_points import limits_of_evidence, limits_of_node
@@ -29,6 +32,7 @@ IDLE_FIGURES = "W646"
 EXCUSED_MARK = "W647"
 NO_POST = "W648"
 POINTS_AND_EXEMPTION = "W649"
+UNROUNDED_POINTS = "W665"
 CONTRADICTS_SOURCE = "E469"
 MAX_UNITS_NAMED = 10
 
@@ -104,6 +108,20 @@ def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic
         elif any(is_marked(exempt, node, within) for within in periods):
             at = locate(report.unit, report.stage, key)
             yield diagnostic(POINTS_AND_EXEMPTION, at, node=mark, unit=report.unit)
+        if _escapes_rounding(points, node, evidence.shared):
+            at = locate(report.unit, report.stage, key)
+            decimals = evidence.shared.rounding.decimals
+            yield diagnostic(UNROUNDED_POINTS, at, node=mark, unit=report.unit, decimals=decimals)
+
+
+def _escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
+    """Say whether stated *points* keep digits that earned points lose, up to the total that ranks compare."""
+    rounding = covenant.rounding
+    if rounding.at is Stage.TOTAL or 10**rounding.decimals % points.denominator == 0:
+        return False
+    if rounding.and_total and covenant.ranking.rounded:
+        return False
+    return rounding.at is not Stage.CONTENT or isinstance(covenant.nodes[node], Content)
 
 
 def _check_participation(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:

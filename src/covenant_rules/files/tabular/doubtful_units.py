@@ -96,7 +96,7 @@ def with_columns_of_units(
     units = {column: figures for column, figures in layout.figures.items() if figures.unit}
     added = {}
     for column in layout.skipped:
-        own = new_unit(layout.header.labels[column], vocabulary, Label.DOUBTFUL)
+        own = new_unit(column, layout.header, vocabulary, Label.DOUBTFUL)
         if own is None or not any(grid.text(row, column) for row in rows):
             continue
         peers = [peer for peer, figures in units.items() if evolve(figures, unit=own.unit) == own]

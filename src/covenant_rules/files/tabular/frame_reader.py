@@ -30,6 +30,7 @@ from covenant_rules.files.tabular.row_objects import (
     named_rows,
 )
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, extra_advice
+from covenant_rules.text.language import word
 from covenant_rules.text.names import key_text
 
 if TYPE_CHECKING:
@@ -169,6 +170,8 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
         import pyarrow  # noqa: PLC0415  (an extra: only frames need it)
     except ImportError as error:
         raise ReportError(diagnostic("E506", advice=extra_advice("columns"))) from error
+    if isinstance(frame, Mapping):
+        check_columns(frame, shown, (Mapping, set, frozenset, str, bytes))
     try:
         if isinstance(frame, pyarrow.Table):
             table = frame
@@ -182,6 +185,14 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
     except (pyarrow.ArrowException, TypeError, ValueError, OverflowError) as error:
         raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=f"{error}"[:300])) from error
     return table.drop_columns(idle_index(table.schema, vocabulary))
+
+
+def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type, ...]) -> None:
+    """Refuse a column of these types: a mapping would give its keys, a text its letters, and a set any order."""
+    for name, cells in columns.items():
+        if isinstance(cells, refused):
+            reason = word("files.no_column").filled(key_text(name)[:80], type(cells).__name__)
+            raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=reason))
 
 
 def report_table(

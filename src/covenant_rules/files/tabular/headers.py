@@ -19,6 +19,7 @@ from covenant_rules.files.tabular.labels import (
     column_role,
     names_other_figures,
 )
+from covenant_rules.files.tabular.unit_headers import names_of_units
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.text.memo import once_per_value
@@ -40,12 +41,14 @@ class Header:
         labels: by column, its texts from the top down.
         names: the column of the units, of the measures and of the tasks, as far as there are any.
         uses_ids: whether it is written as programs write it, with a column `unit`.
+        unit_names: the labels that name units, although they are also the names of stages.
     """
 
     rows: tuple[int, ...]
     labels: Mapping[int, tuple[str, ...]]
     names: Mapping[str, int]
     uses_ids: bool
+    unit_names: frozenset[str] = frozenset()
 
 
 def is_figure(value: object) -> bool:
@@ -73,7 +76,11 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
             if not _continues_header(grid, below, row, names, vocabulary):
                 break
             taken.append(below)
-    return Header(tuple(taken), _labels(grid, taken), names, UNIT in texts.values())
+    labels = _labels(grid, taken)
+    unit_names: frozenset[str] = frozenset()
+    if UNIT not in names:
+        unit_names = names_of_units(labels.values(), vocabulary, usual_stage)
+    return Header(tuple(taken), labels, names, UNIT in texts.values(), unit_names)
 
 
 def _may_be_subheader(grid: Grid, row: int, above: Mapping[int, str]) -> bool:

@@ -188,7 +188,7 @@ def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) ->
         if UNIT not in header.names and not is_named and (unit := vocabulary.unit(label)):
             figures = evolve(figures, unit=unit)
             is_named = True
-        elif qualified := _qualified(figures, label, vocabulary):
+        elif qualified := _qualified(figures, label, header, vocabulary):
             figures = qualified
         elif not is_named or _heads_other_figures(label, labels[depth], vocabulary):
             return None
@@ -206,11 +206,13 @@ def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool
     return not (is_topic or vocabulary.measure(f"{label} {below}"))
 
 
-def _qualified(figures: Figures, label: str, vocabulary: Vocabulary) -> Figures | None:
+def _qualified(
+    figures: Figures, label: str, header: Header, vocabulary: Vocabulary
+) -> Figures | None:
     """Return *figures* with the period, stage or unit of measure that *label* adds, or None."""
     if period := vocabulary.period(label):
         return evolve(figures, period=period)
-    if stage := usual_stage(label):
+    if label not in header.unit_names and (stage := usual_stage(label)):
         return evolve(figures, stage=stage)
     name, unit = split_unit(label)
     if figures == Figures() and not column_role(label) and is_unit_of_measure(label):
@@ -243,19 +245,20 @@ def _unmatched_figures(
     present = {figures.unit for figures in known}
     if "" in present or (vocabulary.unit_titles and present >= vocabulary.unit_titles.keys()):
         return {}
-    units = {column: new_unit(header.labels[column], vocabulary) for column in columns}
+    units = {column: new_unit(column, header, vocabulary) for column in columns}
     return {
         column: unit for column, unit in units.items() if unit and column > header.names[MEASURE]
     }
 
 
 def new_unit(
-    labels: tuple[str, ...], vocabulary: Vocabulary, kind: Label = Label.NAME
+    column: int, header: Header, vocabulary: Vocabulary, kind: Label = Label.NAME
 ) -> Figures | None:
     """Return the meaning of a column that an unknown unit heads, if its name is of this *kind*."""
+    labels = header.labels[column]
     figures = Figures()
     for label in reversed(plain_labels(labels, vocabulary)):
-        if qualified := _qualified(figures, label, vocabulary):
+        if qualified := _qualified(figures, label, header, vocabulary):
             figures = qualified
         elif names_other_figures(label, vocabulary.covenant.edition):
             return None

@@ -14,6 +14,7 @@ from covenant_rules.files.tabular.csv_rows import sound_rows
 from covenant_rules.files.tabular.date_order import refuse_unclear_dates, shows_month_first
 from covenant_rules.files.tabular.figures import figure_cells
 from covenant_rules.files.tabular.grid import Box, Grid, Position, cell_text
+from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import (
     LIST,
     PERIOD,
@@ -212,7 +213,9 @@ def _skipped(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Posit
     header = table.layout.header
     for column in () if table.is_continuation else table.layout.skipped:
         label = _quoted(" ".join(header.labels[column]))
-        if is_signature(label):
+        if is_signature(label) and not any(
+            is_figure(grid.value(row, column)) for row in table.rows
+        ):
             continue
         yield (
             word("files.skipped_column").filled(column_letters(column), label),

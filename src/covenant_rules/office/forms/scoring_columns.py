@@ -62,7 +62,7 @@ def score_columns(table: ScoringTable, vocabulary: Vocabulary) -> dict[int, Scor
         headers.pop(layout.points, None)
     filled = {column for cells in table.body.values() for column in cells}
     numeric = numeric_columns(table)
-    names = {column: _unit_name(texts, vocabulary) for column, texts in headers.items()}
+    names = {column: _unit_name(texts, table, vocabulary) for column, texts in headers.items()}
     units = {
         name
         for column, name in names.items()
@@ -101,9 +101,9 @@ def numeric_columns(table: ScoringTable) -> set[int]:
     return {column for column, surplus in balance.items() if surplus >= 0}
 
 
-def _unit_name(texts: Sequence[str], vocabulary: Vocabulary) -> str:
+def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary) -> str:
     for text in reversed(texts):
-        if vocabulary.unit(text):
+        if text in table.unit_names or vocabulary.unit(text):
             return text
     for text in reversed(texts):
         words = unmarked(text)

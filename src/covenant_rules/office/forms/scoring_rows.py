@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Container, Sequence
 from difflib import SequenceMatcher
+from functools import cache
 
 from attrs import frozen
 
@@ -14,6 +15,14 @@ from covenant_rules.office.scoring_tables.printed import IN_TITLE, seen_text
 from covenant_rules.office.scoring_tables.rows import PrintedRow, title_of, with_whole_title
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import name_key
+
+# A covenant that uses a ready criterion takes its present title, while the tables that units stored keep the former.
+PRESENT_TITLES = {
+    "Hoàn thành chỉ tiêu tuyển quân, giao quân": (
+        "Hoàn thành chỉ tiêu tuyển quân, giao quân, gọi thanh niên nhập ngũ"
+    ),
+    "Tuyển chọn và gọi thanh niên nhập ngũ": "Tuyển quân và tỷ lệ thanh niên tình nguyện nhập ngũ",
+}
 
 
 @frozen(eq=False)
@@ -87,7 +96,17 @@ def match_rows(rows: Sequence[PrintedRow], covenant: Covenant) -> Matching:
 def row_key(row: PrintedRow, known: Container[str]) -> str:
     """Return the key of a row; of a title that a line break cuts, a covenant may have all or the start."""
     whole = title_key(with_whole_title(row.text))
-    return whole if whole in known else title_key(row.title)
+    start = title_key(row.title)
+    present = _present_keys()
+    for key in (whole, start, present.get(whole), present.get(start)):
+        if key is not None and key in known:
+            return key
+    return start
+
+
+@cache
+def _present_keys() -> dict[str, str]:
+    return {title_key(former): title_key(present) for former, present in PRESENT_TITLES.items()}
 
 
 def _pair(rows: Sequence[PrintedRow], nodes: Sequence[Node]) -> dict[PrintedRow, Node]:

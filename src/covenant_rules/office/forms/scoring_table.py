@@ -10,12 +10,11 @@ from itertools import islice
 from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.files.tabular.captions import read_caption
-from covenant_rules.files.tabular.cells import UNIT, VALUE, Cell
+from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import PERSON, column_role
-from covenant_rules.files.tabular.result_headers import plain_labels
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.forms.scoring_columns import Scorer, numeric_columns, score_columns
 from covenant_rules.office.forms.scoring_points import ColumnReader, entered_line
@@ -47,7 +46,7 @@ def read_scoring_tables(
     visible = [grid for grid in grids if not grid.hidden and len(grid.values) <= MAX_ROWS]
     vocabulary = Vocabulary.of(bloc)
     copies = []
-    for copy in _copies(visible, bloc.covenant):
+    for copy in _copies(visible, vocabulary):
         matching = match_rows([row for rows in copy.values() for row in rows], bloc.covenant)
         if _holds_scores(next(iter(copy)), matching, vocabulary):
             copies.append((copy, matching))
@@ -73,12 +72,12 @@ def _has_figures(grid: Grid) -> bool:
     return any(match_points(str(value)) for row in rows for value in row[1:] if value is not None)
 
 
-def _copies(grids: Sequence[Grid], covenant: Covenant) -> Iterator[Copy]:
+def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
     """Group the tables that name criteria; one that begins with the first again is another unit's."""
-    known = Counter(node.key for node in nodes_of(covenant) if node.is_criterion)
+    known = Counter(node.key for node in nodes_of(vocabulary.covenant) if node.is_criterion)
     copy: Copy = {}
     left = known
-    for table in find_scoring_tables(grids):
+    for table in find_scoring_tables(grids, vocabulary=vocabulary):
         rows = [*printed_rows(table)]
         named = Counter(row_key(row, known) for row in rows) & known
         if not (named or (copy and table.is_continuation)):
@@ -116,7 +115,9 @@ def _holds_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabular
             table.columns.bonus,
             table.columns.penalty,
         }
-    headers = [text for column in scored for text in table.headers[column]]
+    headers = [
+        text for column in scored for text in table.headers[column] if text not in table.unit_names
+    ]
     sums = [row for node, row in matching.rows.items() if not node.is_criterion]
     sums += [row for row, _ in matching.totals]
     return (
@@ -178,7 +179,6 @@ def _filled_columns(
     """Return the column of each scorer in each table. Two with one header stay two, and are refused later."""
     scored = {row for node, row in matching.rows.items() if node.is_criterion}
     scored.update(*matching.details.values())
-    has_rules = not all(map(entered_line, vocabulary.covenant.criteria))
     sections = {*matching.rows.values()} - scored
     filled: dict[tuple[Scorer, int], dict[ScoringTable, int]] = {}
     for table, rows in copy.items():
@@ -193,16 +193,12 @@ def _filled_columns(
             if any(re.fullmatch(r"[-–+ ]*\d[\d.,/ ]*(điểm|đ)?", text) for text in texts):
                 filled.setdefault((scorer, repeats[scorer]), {})[table] = column
         layout = table.columns
-        for column in sorted(numeric - {*scorers, layout.points, layout.detail}):
+        used = {*scorers, layout.points}
+        if not any(scorer.unit for scorer in scorers.values()):
+            used.add(layout.detail)  # Among the columns of units, it may be one of them.
+        for column in sorted(numeric - used):
             header = table.headers.get(column, ())
-            is_printed = column in (layout.bonus, layout.penalty) and column < min(
-                scorers, default=column + 1
-            )
-            may_be_scores = table.hint(column) not in (Hint.FIGURE, Hint.REMARK)
-            is_results = has_rules and VALUE in map(
-                column_role, plain_labels(tuple(header), vocabulary)
-            )
-            if column > layout.text and not is_printed and (may_be_scores or is_results):
+            if column > layout.text:
                 location = table.grid.span(rows[0].number, column)
                 problems.append(diagnostic(COLUMN_NOT_READ, location, column=" ".join(header)))
     return filled

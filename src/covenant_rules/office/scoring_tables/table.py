@@ -7,9 +7,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.files.tabular.unit_headers import names_of_units
+from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.scoring_tables.columns import Columns, TableColumns, choose_columns
 from covenant_rules.office.scoring_tables.header import (
     Cells,
@@ -33,6 +35,7 @@ class ScoringTable:
         body: the rows under the header, by number.
         origins: the column of the grid, for each cell that *body* has in another column.
         preamble: the lines above the header.
+        unit_names: the header cells that name units, although their words suggest something else.
         is_continuation: whether it has no header, and goes on with the table before it.
     """
 
@@ -42,6 +45,7 @@ class ScoringTable:
     body: Mapping[int, Cells]
     origins: Mapping[tuple[int, int], int]
     preamble: tuple[str, ...]
+    unit_names: frozenset[str] = frozenset()
     is_continuation: bool = False
 
     @property
@@ -60,7 +64,7 @@ class ScoringTable:
 
     def hint(self, column: int) -> Hint:
         """Return what the header of a column suggests."""
-        return _column_hint(self.headers, column)
+        return _column_hint(self.headers, column, self.unit_names)
 
     @property
     def unread_columns(self) -> list[int]:
@@ -83,18 +87,18 @@ class ScoringTable:
 
 
 def find_scoring_tables(
-    grids: Sequence[Grid], choice: TableColumns = NO_CHOICE
+    grids: Sequence[Grid], choice: TableColumns = NO_CHOICE, vocabulary: Vocabulary | None = None
 ) -> Iterator[ScoringTable]:
-    """Yield the grids that can be read as a scoring table."""
+    """Yield the grids that can be read as a scoring table; with a *vocabulary*, units may head its columns."""
     previous = None
     for grid in grids:
-        previous = _scoring_table(grid, previous, choice)
+        previous = _scoring_table(grid, previous, choice, vocabulary)
         if previous is not None:
             yield previous
 
 
 def _scoring_table(
-    grid: Grid, previous: ScoringTable | None, choice: TableColumns
+    grid: Grid, previous: ScoringTable | None, choice: TableColumns, vocabulary: Vocabulary | None
 ) -> ScoringTable | None:
     rows: dict[int, Cells] = {}
     for number, values in grid.values.items():
@@ -108,8 +112,8 @@ def _scoring_table(
     header = find_header(rows)
     if previous is not None and _continues(grid, rows, header, previous):
         preamble = tuple(grid.caption.splitlines())
-        return ScoringTable(
-            grid, previous.headers, previous.columns, rows, {}, preamble, is_continuation=True
+        return evolve(
+            previous, grid=grid, body=rows, origins={}, preamble=preamble, is_continuation=True
         )
     header_cells = [rows[number] for number in header]
     body = {
@@ -121,13 +125,22 @@ def _scoring_table(
     }
     headers = _headers(grid, header)
     aligned, origins = _align(grid, header, body)
-    hints = {column: _column_hint(headers, column) for column in headers}
+    names: frozenset[str] = frozenset()
+    if vocabulary is not None:
+        names = names_of_units(headers.values(), vocabulary, _suggests_numbers)
+    hints = {column: _column_hint(headers, column, names) for column in headers}
     columns = choose_columns([*aligned.values()], hints, choice)
     if columns is None:
         return None
     above = [cells for number, cells in rows.items() if number < min(header, default=0)]
     lines = "\n".join([grid.caption, *("\t".join(cells.values()) for cells in above)])
-    return ScoringTable(grid, headers, columns, aligned, origins, tuple(lines.strip().splitlines()))
+    preamble = tuple(lines.strip().splitlines())
+    return ScoringTable(grid, headers, columns, aligned, origins, preamble, names)
+
+
+def _suggests_numbers(text: str) -> bool:
+    """Say whether a header suggests something that a unit's column could be taken for."""
+    return hint_of(text) not in (Hint.NONE, Hint.NUMBER, Hint.TEXT)
 
 
 def _continues(
@@ -156,9 +169,9 @@ def _headers(grid: Grid, header: Sequence[int]) -> Headers:
     return headers
 
 
-def _column_hint(headers: Headers, column: int) -> Hint:
+def _column_hint(headers: Headers, column: int, unit_names: frozenset[str]) -> Hint:
     """Return the hint of the lowest header cell that has one; what stands under a score is none of the standard."""
-    texts = headers.get(column, ())
+    texts = [text for text in headers.get(column, ()) if text not in unit_names]
     hints = [hint for hint in map(hint_of, reversed(texts)) if hint]
     if Hint.SCORE in hints and hints[0] is Hint.POINTS and not _details_standard(headers, column):
         return Hint.SCORE

@@ -1,0 +1,162 @@
+"""Every unit and figure that comes in is used as meant, or named."""
+
+from collections import Counter
+from fractions import Fraction
+
+import polars as pl
+import pytest
+
+import covenant_rules as cr
+
+# Real communes whose names hold the words of a header, with or without the same diacritics.
+LIKE_HEADERS = [
+    "An Hội Đông",
+    "Bà Điểm",
+    "Bình Chuẩn",
+    "Điềm He",
+    "Phát Diệm",
+    "Phú Trạch",
+    "Tân Trụ",
+    "Thống Nhất",
+    "Trừ Văn Thố",
+]
+FINANCE = cr.Criterion("1", "Tài chính", 60, graded=0.5)
+ONE_STOP = cr.Criterion("2", "Một cửa", 40, graded=0.5)
+GRADED = cr.covenant_of("Cụm", [FINANCE, ONE_STOP], source="Mẫu")
+RATE = cr.Criterion("rate", "Hồ sơ đúng hạn", 60, rule="core.percentage")
+REVENUE = cr.Criterion("revenue", "Thu ngân sách", 40, rule="core.percentage")
+FIGURES = cr.covenant_of("Cụm", [RATE, REVENUE], source="Mẫu")
+
+
+def load(covenant, *rows, units=()):
+    table = "".join(";".join(map(str, row)) + "\n" for row in rows).encode()
+    registrations = None
+    if units:
+        entries = [{"unit": f"u{number}", "title": name} for number, name in enumerate(units)]
+        registrations = {"covenant": covenant.covenant, "units": entries}
+    return cr.load(covenant, registrations=registrations, reports=table)
+
+
+def points(names, **more):
+    header = ["STT", "Tiêu chí", "Điểm chuẩn", *names]
+    return load(
+        GRADED, header, [1, "Tài chính", 60, 58, 54, 50], [2, "Một cửa", 40, 39, 36, 33], **more
+    )
+
+
+def figures(names, **more):
+    rows = (["Hồ sơ đúng hạn", 50, 40, 30], ["Thu ngân sách", 30, 20, 10])
+    return load(FIGURES, ["Chỉ tiêu", *names], *rows, **more)
+
+
+def totals(bloc, stage=None):
+    return sorted((result.total for result in cr.score(bloc, stage=stage)), reverse=True)
+
+
+def told(warnings):
+    return " ".join(warning.message("en") for warning in warnings if warning.affects_results)
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize("is_registered", [False, True])
+@pytest.mark.parametrize("name", LIKE_HEADERS)
+def test_a_name_like_a_header_is_a_unit(name, is_registered):
+    for names in ([name, "An Bình", "Tân Hòa"], ["Xã An Bình", "Xã Tân Hòa", f"Xã {name}"]):
+        units = names if is_registered else ()
+
+        assert totals(points(names, units=units)) == [97, 90, 83]
+        assert totals(figures(names, units=units)) == [42, 32, 22]
+
+
+@pytest.mark.bulk
+@pytest.mark.parametrize("name", LIKE_HEADERS)
+def test_a_name_in_capitals_is_named_where_it_is_not_scored(name):
+    bloc = points([name.upper(), "AN BÌNH", "TÂN HÒA"])
+
+    assert name.upper() in told(bloc.warnings)
+
+
+def test_a_skipped_column_of_figures_is_named_although_it_is_headed_like_a_signer():
+    bloc = figures(["An Bình", "Tân Hòa", "Đại Điền"], units=["An Bình", "Tân Hòa"])
+
+    assert "Đại Điền" in told(bloc.warnings)
+
+
+@pytest.mark.parametrize(
+    "header",
+    [
+        ["Tiêu Chí", "Điểm Chuẩn", "Tự Chấm", "Thống Nhất", "Chủ Tịch"],
+        ["Tiêu chí", "Thang Điểm", "Tự Chấm", "Thống Nhất", "Chủ Tịch"],
+    ],
+)
+def test_capitalised_stages_stay_stages(header):
+    rows = ([1, "Tài chính", 60, 58, 50], [2, "Một cửa", 40, 39, 35])
+    bloc = load(GRADED, ["Đơn vị: Xã An Bình"], ["STT", *header], *rows)
+
+    assert (totals(bloc, "self"), totals(bloc, "agreed")) == ([97], [85])
+
+
+@pytest.mark.parametrize("standard", ["Thang Điểm", "Điểm Tối Đa", "Điểm Chuẩn"])
+def test_capitalised_standard_points_are_no_unit(standard):
+    header = ["STT", "Tiêu chí", standard, "Phú Trạch", "An Bình"]
+    bloc = load(GRADED, header, [1, "Tài chính", 60, 58, 54], [2, "Một cửa", 40, 39, 36])
+
+    assert totals(bloc) == [97, 90]
+
+
+@pytest.mark.parametrize(
+    "column", [{1: 50, 2: 80}, Counter({1: 50, 2: 80}), {50, 80}, "90", b"90"], ids=repr
+)
+def test_a_column_that_is_no_list_is_refused(column):
+    columns = {"unit": [1, 2], "rate": column, "revenue": [10, 20]}
+
+    with pytest.raises(cr.CovenantError, match=r"E801.*`rate`.*to_dict"):
+        cr.load(FIGURES, reports=columns)
+    if not isinstance(column, str | bytes):
+        with pytest.raises(cr.CovenantError, match=r"E801.*`rate`.*to_dict"):
+            cr.score(cr.load(FIGURES), columns)
+
+
+def test_the_keys_and_values_of_a_dict_are_columns():
+    rates = {"an": 50, "binh": 80}
+    columns = {"unit": rates.keys(), "rate": rates.values(), "revenue": (10, 20)}
+
+    assert totals(cr.load(FIGURES, reports=columns)) == [56, Fraction(34)]
+
+
+@pytest.mark.parametrize(
+    ("rule", "settings"), [("core.none_allowed", {}), ("core.declining", {"each": 2})]
+)
+def test_every_unit_that_loses_points_for_an_empty_cell_is_named_or_counted(rule, settings):
+    faults = cr.Criterion("faults", "Vi phạm", 40, rule=rule, with_=settings)
+    covenant = cr.covenant_of("Cụm", [RATE, faults], source="Mẫu", when_missing="zero")
+    silent = [f"xa-{letter}" for letter in "abcdefghijklmn"]
+    rows = [{"unit": unit, "rate": 80, "faults": None} for unit in silent]
+    rows.append({"unit": "xa-z", "rate": 80, "faults": 1})
+
+    def named(warnings):
+        return [one.values["unit"].vi for one in warnings if one.code == "W529"]
+
+    assert named(cr.load(covenant, reports=rows).warnings) == silent
+    of_frame = cr.score(cr.load(covenant), pl.DataFrame(rows)).warnings
+    assert named(of_frame) == silent[:10]
+    assert "4 more rows" in told(of_frame)
+
+
+@pytest.mark.parametrize(
+    ("use", "title_in_0_8"),
+    [
+        ("military.recruits", "Hoàn thành chỉ tiêu tuyển quân, giao quân"),
+        ("military.enlistment", "Tuyển chọn và gọi thanh niên nhập ngũ"),
+    ],
+)
+def test_a_stored_table_names_a_criterion_by_its_former_title(use, title_in_0_8):
+    ready = cr.Criterion(
+        "quan-su", None, points=40, use=use, with_={"target": 100, "below": "proportion"}
+    )
+    covenant = cr.covenant_of("Khối", [FINANCE, ready], source="Mẫu")
+    header = ["TT", "Nội dung", "Điểm chuẩn", "Điểm tự chấm"]
+    rows = (["-", "Tài chính", 60, ""], ["-", title_in_0_8, 40, 36])
+    [result] = cr.score(load(covenant, ["Đơn vị: Xã An Bình"], header, *rows))
+
+    assert [earned.points.exact for earned in result.card.criteria.values()] == [None, 36]
