@@ -7,6 +7,7 @@ import polars as pl
 import pytest
 
 import covenant_rules as cr
+from covenant_rules import model as m
 
 # Real communes whose names hold the words of a header, with or without the same diacritics.
 LIKE_HEADERS = [
@@ -151,10 +152,10 @@ def test_every_unit_that_loses_points_for_an_empty_cell_is_named_or_counted(rule
     ],
 )
 def test_a_stored_table_names_a_criterion_by_its_former_title(use, title_in_0_8):
-    ready = cr.Criterion(
-        "quan-su", None, points=40, use=use, with_={"target": 100, "below": "proportion"}
-    )
-    covenant = cr.covenant_of("Khối", [FINANCE, ready], source="Mẫu")
+    settings = {"target": 100, "below": "proportion"}
+    covenant = m.to_dict(GRADED)
+    ready = {"id": "quan-su", "use": use, "points": 40, "with": settings}
+    covenant["contents"][0]["criteria"][1] = ready
     header = ["TT", "Nội dung", "Điểm chuẩn", "Điểm tự chấm"]
     rows = (["-", "Tài chính", 60, ""], ["-", title_in_0_8, 40, 36])
     [result] = cr.score(load(covenant, ["Đơn vị: Xã An Bình"], header, *rows))
