@@ -22,6 +22,7 @@ from covenant_rules.formula.units_of_measure import (
 )
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines
+from covenant_rules.office.rule_text.questions import HIGHEST, USUAL_HIGHEST
 from covenant_rules.office.rule_text.typed import remove_rule
 from covenant_rules.rules.indicators import OF_THE_BONUS, TARGET
 from covenant_rules.text.diagnostics import (
@@ -52,9 +53,6 @@ ADDS_UP = "slot.merge"
 RULE_SETTINGS = ("below", *OF_THE_BONUS)
 RULE_COLUMNS = (CRITERION, *(f"slot.{name}" for name in RULE_SETTINGS))
 TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with", ADDS_UP)
-# Every measure has a range; the worksheet of measures can give another.
-HIGHEST = {"money": 10**15, "percent": 1000}
-USUAL_HIGHEST = 10**9
 WHOLE_UNITS = ("count", "money")
 BILLION = 10**9
 

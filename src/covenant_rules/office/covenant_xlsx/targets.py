@@ -86,7 +86,7 @@ def _criteria(nodes: object) -> Iterator[Values]:
 
 def _lines(criterion: Values, name: str) -> Iterator[tuple[str, Values]]:
     """Yield each line with the id that the loader gives it."""
-    if "lines" not in criterion:
+    if "lines" not in criterion or "indicator" in criterion:
         yield name, criterion
     for number, line in enumerate(_items(criterion.get("lines")), start=1):
         line_id = str(line.get("id", f"{name}/{number}"))

@@ -20,13 +20,19 @@ from covenant_rules.office.drafting.guesses import (
     unused_in_cells,
 )
 from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.plans import (
+    ask_for_percent_of_plan,
+    terms_of,
+    write_percent_of_plan,
+)
 from covenant_rules.office.drafting.printed_amounts import PrintedAmounts
-from covenant_rules.office.drafting.rule_text import has_cells, statements_of
+from covenant_rules.office.drafting.rule_text import has_cells, statements_of, wording_of
 from covenant_rules.office.drafting.words import PATTERNS, number, says
 from covenant_rules.office.rule_text import vocabulary
 from covenant_rules.office.rule_text.adjustments import adjustment_lines
 from covenant_rules.office.rule_text.composer import compose, names_the_standard
 from covenant_rules.office.rule_text.limited import compose_limited
+from covenant_rules.office.rule_text.plans import PAYING_BY_SIZE
 from covenant_rules.office.rule_text.statements import (
     Cap,
     Clause,
@@ -41,7 +47,9 @@ from covenant_rules.office.rule_text.statements import (
     Statement,
     Unread,
 )
-from covenant_rules.office.rule_text.unused import unused_words
+from covenant_rules.office.rule_text.target_sentence import proposal_of
+from covenant_rules.office.rule_text.target_terms import TargetTerms
+from covenant_rules.office.rule_text.unused import unused_plan, unused_words
 from covenant_rules.office.rule_text.writer import NOTHING_ASKED, Writer, WrittenLine
 from covenant_rules.office.scoring_tables.numbering import Label
 
@@ -66,6 +74,7 @@ class CriterionReader:
     outer_caps: list[Cap] = field(factory=list)  # of the section in which a mere remark stands
     is_left: bool = False
     proposed: Writer | None = None  # a reading that is not applied, since it leaves words unused
+    proposed_target: str | None = None  # a reading whose blanks only a person can fill
 
     def read(self) -> tuple[Writer, RuleState]:
         """Return the criterion. A rule is applied only when all of its words were read."""
@@ -73,6 +82,8 @@ class CriterionReader:
         item = self.item
         writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
         writer.notes[:0] = self.notes
+        if phrase := self._unused_plan(writer):
+            writer.note(Origin(item.row), "unused_plan", phrase)
         if not writer.notes:
             for words in points_in_words(item):
                 writer.notes.append(Note(Origin(item.row), "requirement", (words,)))
@@ -156,9 +167,53 @@ class CriterionReader:
         if item.worth and not self.reads_rules:
             self.is_left = bool(self._stated(statements))
             return self._by_hand(statements, printed, holds_levels=False)
+        terms = None if printed else terms_of(item, statements)
+        listed = len(self.notes)
+        writer = self._composed(statements, printed)
+        left_out = self._unused_plan(writer)
+        if terms is not None and (self.is_left or left_out):
+            writer = self._of_terms(terms, listed) or writer
+        elif left_out and _pays_by_size(writer):
+            self.is_left = True
+            self._note(item, "unused_plan", left_out)
+            writer = self._by_hand(statements, printed, holds_levels=False)
+        if terms is not None and terms.is_assigned:
+            self._propose_target(terms)
+        return writer
+
+    def _unused_plan(self, writer: Writer) -> str | None:
+        if self.proposed_target or not writer.lines:
+            return None
+        return unused_plan(writer, wording_of(self.item), writer.measures)
+
+    def _of_terms(self, terms: TargetTerms, listed: int) -> Writer | None:
+        """Return the criterion for *terms* that the grammar misread; its doubts, after the *listed* notes, go."""
+        is_written = terms.is_percent_of_plan and not terms.others
+        if not (is_written or terms.is_assigned):
+            return None
+        del self.notes[listed:]
+        self.proposed = None
+        self.is_left = not is_written
+        if not is_written:
+            return self.entered()
+        writer = self._writer()
+        write_percent_of_plan(writer, terms, Origin(self.item.row))
+        return writer
+
+    def _propose_target(self, terms: TargetTerms) -> None:
+        self.proposed_target = proposal_of(terms)
+        self._note(self.item, "target_proposed")
+        if terms.below is None:
+            self._note(self.item, "missed_target")
+        if terms.bonus:
+            self._note(self.item, "whole_steps")
+
+    def _composed(self, statements: Sequence[Statement], printed: Sequence[Clause]) -> Writer:
+        """Return the criterion as the grammar reads it, or with what a person enters in its place."""
         writer = self._writer()
         try:
             compose(writer, statements, printed)
+            ask_for_percent_of_plan(writer)
         except NotUnderstoodError as error:
             self._leave(error.note, statements)
             return self._by_hand(statements, printed, holds_levels=True)
@@ -188,6 +243,7 @@ class CriterionReader:
         writer = self._writer()
         with suppress(NotUnderstoodError):
             compose(writer, [entered.get(one, one) for one in statements], amounts)
+            ask_for_percent_of_plan(writer)
             clauses = [clause for line in writer.lines for clause in line.clauses]
             # Penalties alone need no lines of their own: they are within the points that are entered.
             says_more = any(not one.is_entered or one.sign == "bonus" for one in clauses)
@@ -360,6 +416,7 @@ class CriterionReader:
         writer = self._writer()
         try:
             compose_limited(writer, statements, sign, most)
+            ask_for_percent_of_plan(writer)
         except NotUnderstoodError as error:
             self._leave(error.note, statements)
             return self.entered()
@@ -385,6 +442,11 @@ class CriterionReader:
         if self._is_guess(writer, statements):
             return self._without_guess(writer, [], [clause])
         return writer
+
+
+def _pays_by_size(writer: Writer) -> bool:
+    members = (member for line in writer.lines for member in line.members)
+    return any(member.get("award") in PAYING_BY_SIZE for member in members)
 
 
 def _signed(statement: Statement, sign: Sign) -> Statement:

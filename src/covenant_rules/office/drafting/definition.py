@@ -309,7 +309,7 @@ class DefinitionBuilder:
         self.last_criterion = body
         guess = reader.proposed
         proposed = None if guess is None else reading_of(_body(item, guess), guess.measures)
-        self.drafted.append(Drafted(item, body, proposed))
+        self.drafted.append(Drafted(item, body, reader.proposed_target or proposed))
         return body
 
     def _line(self, line: WrittenLine) -> Noted:

@@ -12,6 +12,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.targets import Target, targets_of
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import Constant, Node, arrange
 from covenant_rules.office.rule_review.alone import (
@@ -30,8 +31,17 @@ from covenant_rules.office.rule_review.edges import (
     telling_answers,
 )
 from covenant_rules.office.rule_review.examples import result_text
+from covenant_rules.office.rule_text.parser import parse
 from covenant_rules.office.rule_text.reading import single_lines
-from covenant_rules.office.rule_text.typed import is_only_guessed, replace_rule
+from covenant_rules.office.rule_text.reading_forms import quotable
+from covenant_rules.office.rule_text.target_sentence import reading_of_terms
+from covenant_rules.office.rule_text.target_terms import TargetTerms, read_terms
+from covenant_rules.office.rule_text.typed import (
+    MAX_TEXT,
+    RULE_ASSUMES,
+    is_only_guessed,
+    replace_rule,
+)
 from covenant_rules.text.diagnostics import SpecError
 from covenant_rules.text.language import Text, say, word
 from covenant_rules.text.names import name_key
@@ -63,13 +73,20 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         return None  # such words state one rule, and then overrule a part of it
     body: dict[str, Any] = {"id": "1", "title": criterion.title.vi, "points": criterion.points}
     around: dict[str, Any] = {"contents": [body]}
+    terms = _terms_of(criterion)
+    target = _target_of(criterion)
     try:
-        assumptions = replace_rule(around, body, wording)
+        if terms is not None and target is not None:
+            _write_terms(around, body, terms, target)
+            is_assumed = True
+        else:
+            warnings = replace_rule(around, body, wording)
+            is_assumed = any(warning.code == RULE_ASSUMES for warning in warnings)
+            if is_assumed and is_only_guessed(body, wording):
+                return None
     except SpecError:
         return None
-    if assumptions:
-        if is_only_guessed(body, wording):
-            return None
+    if is_assumed:
         _adopt_counting_of_steps(body, criterion)
     worded_covenant = compile_alone(body, around["measures"])
     if worded_covenant is None:
@@ -85,7 +102,35 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         return None
     # Words without `mỗi` do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
-    return Comparison(difference, not (assumptions or is_once), _kinds(worded) == _kinds(applied))
+    return Comparison(difference, not (is_assumed or is_once), _kinds(worded) == _kinds(applied))
+
+
+def _terms_of(criterion: Criterion) -> TargetTerms | None:
+    wording = criterion.wording or ""
+    if not criterion.points or len(wording) > MAX_TEXT:
+        return None
+    return read_terms(criterion.title.vi, parse(wording, criterion.points), criterion.points)
+
+
+def _target_of(criterion: Criterion) -> Target | None:
+    """Return the target on which the standard points depend, if it is a floor or a ceiling."""
+    awards = (line for line in criterion.lines if line.effect is Effect.AWARD)
+    targets = (target for line in awards for target in targets_of(line))
+    return next((target for target in targets if target.direction), None)
+
+
+def _write_terms(
+    around: dict[str, Any], body: dict[str, Any], terms: TargetTerms, target: Target
+) -> None:
+    """Write *terms* into *body*. What an office's words leave open is taken from the applied *target*."""
+    line = target.line
+    unsaid = {"below": "nothing" if line.rule.id == "core.target_met" else "proportion"}
+    unit = {Unit.PERCENT: "%", Unit.MONEY: "đồng"}.get(target.quantity.unit, "số")
+    better = "higher" if target.direction > 0 else "lower"
+    name = f"{quotable(terms.title)} ({unit})"
+    replace_rule(around, body, reading_of_terms(terms, name, [better], unsaid))
+    if target.setting in line.settings:
+        body["with"]["target"] = line.settings[target.setting]
 
 
 def _kinds(scorer: Scorer) -> Counter[tuple[bool, bool, frozenset[Node]]]:
@@ -99,11 +144,17 @@ def _kinds(scorer: Scorer) -> Counter[tuple[bool, bool, frozenset[Node]]]:
 
 
 def _adopt_counting_of_steps(body: dict[str, Any], criterion: Criterion) -> None:
-    """Count parts of a step where the applied rule does: an office's words do not decide that."""
+    """Count parts of a step where the applied rule does: an office's words do not decide that.
+
+    Nor do they decide whether the excess over the target of a rate is counted in percentage points.
+    """
     if any(line.bound.get("steps_of") == "part" for line in criterion.lines):
-        for line in single_lines(body):
+        for line in (body, *single_lines(body)):
             if "steps_of" in line.get("with", ()):
                 line["with"]["steps_of"] = "part"
+    is_relative = any(line.rule.id == "core.exceed_relative" for line in criterion.lines)
+    if is_relative and "each" in body.get("with", ()):
+        body["with"]["counted"] = "relative"
 
 
 @frozen

@@ -12,6 +12,7 @@ from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Constant, arrange
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
+from covenant_rules.office.rule_text.plans import plan_left_out
 from covenant_rules.office.rule_text.vocabulary import read_number
 from covenant_rules.rules.indicators import EACH, with_usual
 from covenant_rules.text.language import Text, number_text, word
@@ -99,6 +100,26 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
         if stated and (name == EACH or EACH in rule):
             return word(f"rule_review.lacks_{name}").filled(_listed(stated))
     return None
+
+
+def left_out_plan(criterion: Criterion, covenant: Covenant) -> Text | None:
+    """Return where the wording compares with a plan or target that neither the rule nor its questions name."""
+    lines = list(criterion.lines)
+    for line in lines:
+        is_entered = line.effect is Effect.AWARD and line.rule.id == "core.graded"
+        has_own_target = (
+            "target" in line.bound and line.settings.get("target") != _IMPLIED["target"]
+        )
+        if is_entered or has_own_target or not line.rule.id.startswith("core."):
+            return None
+    rates: list[str] = []
+    others: list[str] = []
+    for name in {name for line in lines for name in line.measures} & covenant.measures.keys():
+        measure = covenant.measures[name]
+        titles = rates if measure.quantity.unit is Unit.PERCENT else others
+        titles += [measure.title.vi, *measure.quantity.names]
+    phrase = plan_left_out(criterion.wording or "", rates, others) if lines else None
+    return None if phrase is None else word("rule_review.plan_left_out").filled(phrase)
 
 
 def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:

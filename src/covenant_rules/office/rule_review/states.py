@@ -15,9 +15,11 @@ from covenant_rules.office.rule_review.figures import (
     changed_figure,
     has_printed_cells,
     has_rule_in_title,
+    left_out_plan,
     outdated_question,
 )
 from covenant_rules.office.rule_review.fingerprints import fingerprint, has_same_words
+from covenant_rules.office.rule_text.plans import PAYING_BY_SIZE
 from covenant_rules.text.language import Text, word
 
 WORDS_DIFFER = "W905"
@@ -58,6 +60,14 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
                 difference = word("rule_review.rule_changed")
             else:
                 doubt = doubt or word("rule_review.changed")
+    # Earlier releases imported such rules as read. A confirmation does not make it right to pay for
+    # the size of a bare figure, and a rule that a person wrote is doubted only for that.
+    rules = {line.rule.id for line in criterion.lines}
+    is_unseen = not (is_confirmed or doubt) and (
+        review.get("read") == now or not rules.isdisjoint(PAYING_BY_SIZE)
+    )
+    if is_unseen or "core.percentage" in rules:
+        difference = left_out_plan(criterion, covenant) or difference
     if is_confirmed:
         return Verdict(State.CONFIRMED, difference)
     if difference or doubt:

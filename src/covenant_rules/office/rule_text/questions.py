@@ -8,6 +8,7 @@ from fractions import Fraction
 from typing import Any
 
 from covenant_rules.formula.table import Band
+from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.office.rule_text.vocabulary import OUTCOME, PLAN, find, read_number
 from covenant_rules.text.diagnostics import NumberError
 
@@ -23,6 +24,9 @@ _STATED_UNIT = (
 )
 _STEPS = ("core.exceed_points", "core.exceed_relative", "core.stepped")
 _ALL = 100
+# Every measure has a range; the worksheet of measures can give another.
+HIGHEST = {"money": 10**15, "percent": 1000}
+USUAL_HIGHEST = 10**9
 
 
 def without_unit(title: str) -> str:
@@ -32,6 +36,19 @@ def without_unit(title: str) -> str:
     'Thu ngân sách, so với kế hoạch'
     """
     return re.sub(_STATED_UNIT, "", title, flags=re.IGNORECASE).strip() or title
+
+
+def stated_unit_of(title: str) -> tuple[str, str]:
+    """Return a title without the unit of measure that it ends with, and that unit; it may be empty.
+
+    >>> stated_unit_of("Trồng rừng, đơn vị tính: ha"), stated_unit_of("Nước sạch (theo quy chuẩn)")
+    (('Trồng rừng', 'ha'), ('Nước sạch (theo quy chuẩn)', ''))
+    """
+    stated = find(rf"(?:{_STATED_UNIT})\.?$", title)
+    if stated is None:
+        return split_unit(title)
+    unit = re.sub(_INTRODUCTION, "", stated[0], flags=re.IGNORECASE)
+    return title[: stated.start()], unit.strip(" ()[],;.:-–")
 
 
 def is_only_an_amount(title: str) -> bool:
@@ -60,7 +77,7 @@ def _measures_from_target(line: Mapping[str, Any]) -> bool:
         return bool(line["with"].get("target"))
     if _rule_of(line) == "core.proportional":
         return bool(line["with"]["target"] == _ALL)
-    return any(band.high is None and band.low == _ALL for band in _bands(line))
+    return any(band.high is None and band.low == _ALL for band in bands_of(line))
 
 
 def _scores_any_excess(line: Mapping[str, Any]) -> bool:
@@ -70,10 +87,11 @@ def _scores_any_excess(line: Mapping[str, Any]) -> bool:
         return "award" not in line or settings.get("better") == "lower"
     if _rule_of(line) == "core.proportional":
         return bool(settings["exceed"] == "stop")
-    return any(band.high is None for band in _bands(line))
+    return any(band.high is None for band in bands_of(line))
 
 
-def _bands(line: Mapping[str, Any]) -> list[Band]:
+def bands_of(line: Mapping[str, Any]) -> list[Band]:
+    """Return the bands in the table of a written line."""
     table = (line.get("with") or {}).get("table") or ()
     try:
         return [Band.parse(band, _limit) for band in table if band != "otherwise"]

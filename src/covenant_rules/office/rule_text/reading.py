@@ -29,6 +29,7 @@ from covenant_rules.office.rule_text.reading_forms import (
     show_number,
     show_points,
 )
+from covenant_rules.office.rule_text.target_sentence import sentence_of
 from covenant_rules.office.rule_text.writer import Body
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, say
@@ -81,7 +82,10 @@ def question_of(line: Body) -> str | None:
 
 def questions_of(criterion: Body) -> list[str]:
     """Return the measures that a criterion asks for, in the order in which its reading numbers them."""
-    return list(dict.fromkeys(filter(None, map(question_of, single_lines(criterion)))))
+    indicator = criterion.get("indicator")
+    figure = indicator.get("figure") if isinstance(indicator, Mapping) else None
+    names = [figure, *map(question_of, single_lines(criterion))]
+    return list(dict.fromkeys(name for name in names if name and isinstance(name, str)))
 
 
 @frozen
@@ -107,13 +111,16 @@ class _Printer:
         criterion = self.criterion
         limits = criterion.get("limits") or {}
         lines = written_lines(criterion)
-        if not lines or any(
-            criterion.get(key) for key in ("like", "use", "registered", "indicator")
-        ):
+        if any(criterion.get(key) for key in ("like", "use", "registered")):
             raise NoSentenceError
         if criterion.get("combine") not in (None, "sum") or limits.keys() - set(LIMITS):
             raise NoSentenceError
         rows = [row for line in lines for row in self.rows(line)]
+        if criterion.get("indicator"):
+            number = "(1) " if len(self.questions) > 1 else ""
+            rows.insert(0, f"{number}{sentence_of(criterion, self.measures, self.language)}.")
+        if not rows:
+            raise NoSentenceError
         terms = [
             self.say(f"limit_{key}", points=self.points(limits[key]))
             for key in LIMITS

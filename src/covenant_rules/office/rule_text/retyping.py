@@ -28,6 +28,12 @@ from covenant_rules.office.rule_text.reading_forms import (
 )
 from covenant_rules.office.rule_text.retyped_lines import Asked, read_line, split_riders
 from covenant_rules.office.rule_text.statements import NotUnderstoodError, Origin
+from covenant_rules.office.rule_text.target_sentence import (
+    StatedTarget,
+    new_measure,
+    question_name,
+    read_target,
+)
 from covenant_rules.office.rule_text.writer import Body, Writer, WrittenLine
 from covenant_rules.text.language import Language
 
@@ -116,6 +122,8 @@ class _Retyper:
                 elif not _is_of_reading(sentence.text, self.language):
                     if not self._take_term(sentence.text):
                         others.append(self._unquoted(sentence.text))
+                elif target := read_target(sentence.text, self.quotations, self.language):
+                    self._take_target(target, sentence.number)
                 elif sentence.is_member and members is not None:
                     members += self._lines(sentence)
                 else:
@@ -130,7 +138,7 @@ class _Retyper:
         writer = self.writer
         writer.lines = [WrittenLine(line) for line in lines]
         has_award = any("award" in member for line in writer.lines for member in line.members)
-        if writer.points and not has_award:
+        if writer.points and not (has_award or writer.indicator):
             writer.lines.insert(0, WrittenLine({"award": "core.full"}))
         writer.settle_questions()
 
@@ -156,6 +164,25 @@ class _Retyper:
                 self.writer.not_applicable = NotApplicable(key)
                 return True
         return False
+
+    def _take_target(self, target: StatedTarget, number: int | None) -> None:
+        """Make the criterion one indicator, of which each unit registers the target."""
+        writer = self.writer
+        if writer.indicator:
+            raise NoSentenceError  # a criterion has only one
+        for name in self._old_measures(number):
+            measure = self.measures.get(name)
+            if isinstance(measure, Mapping) and question_name(measure) == target.name:
+                writer.measures[name] = measure
+                break
+        else:
+            measure = new_measure(target.name)
+            name = writer.declare("", measure["title"], measure)
+        if target.merge:
+            writer.measures[name] = {**writer.measures[name], "merge": target.merge}
+        self.asked[number, quotable(measure["title"]), "figure"] = name
+        indicator = {"figure": name, "better": target.better}
+        writer.indicator = {"indicator": indicator, "with": target.settings}
 
     def _lines(self, sentence: _Sentence) -> list[dict[str, Any]]:
         title = quotable(self.writer.title)

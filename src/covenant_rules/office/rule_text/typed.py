@@ -20,12 +20,13 @@ from covenant_rules.office.rule_text.retyping import read_back
 from covenant_rules.office.rule_text.statements import (
     Clause,
     Judgement,
+    Note,
     NotUnderstoodError,
     Origin,
     Sign,
     Statement,
 )
-from covenant_rules.office.rule_text.unused import unused_words
+from covenant_rules.office.rule_text.unused import unused_plan, unused_words
 from covenant_rules.office.rule_text.vocabulary import read_number
 from covenant_rules.office.rule_text.writer import Writer
 from covenant_rules.text.arguments import expect
@@ -36,6 +37,7 @@ from covenant_rules.text.names import UnitKey, key_text
 RULE_NOT_READ = "E963"
 NO_SUCH_CRITERION = "E964"
 RULE_ASSUMES = "W965"
+PLAN_LEFT_OUT = "W980"
 MAX_TEXT = 30_000
 SCORING_KEYS = (
     "rule",
@@ -149,21 +151,28 @@ def replace_rule(
     if is_reading and line is None:  # a reading states these too
         criterion.pop("limits", None)
         criterion.pop("not_applicable", None)
-    criterion["lines"] = [*before, *new, *after]
+    if kept or new or not writer.indicator:
+        criterion["lines"] = [*before, *new, *after]
     _add_keys(criterion, writer)
     if has_award and any("award" in body for body in new):
         criterion["combine"] = "sum"
     if not keeps_words:
         criterion["wording"] = _amended(criterion.get("wording"), text, kept)
 
-    used = set(_strings(new))
+    used = set(_strings([new, writer.indicator]))
     added = {name: measure for name, measure in writer.measures.items() if name in used}
     covenant["measures"] = {**measures, **_as_text(added)}
     _drop_unused(covenant, set(_strings(replaced)))
     reasons = dict.fromkeys(note.reason for note in writer.notes)
-    return [
+    warnings = [
         diagnostic(RULE_ASSUMES, span, criterion=writer.id, reason=reason) for reason in reasons
     ]
+    asked = measures_named(criterion, covenant["measures"])
+    # Stored workbooks hold such words, so they keep their meaning and only get a warning.
+    if phrase := unused_plan(writer, text, asked):
+        reason = Note(Origin(), "unused_plan", (phrase,)).reason
+        warnings.append(diagnostic(PLAN_LEFT_OUT, span, criterion=writer.id, reason=reason))
+    return warnings
 
 
 def _read_typed(

@@ -1,23 +1,26 @@
 """What a rule says, and its lines do not use. Lines that leave any of it are only a guess.
 
 This does not read the words again. It looks for the few things that a right reading cannot leave
-out, whatever the wording: comparisons, per cents, words of choice, and numbers of points.
+out, whatever the wording: comparisons, per cents, words of choice, numbers of points, and the
+plan or target that a result is held against.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import pairwise
 
+from covenant_rules.model.terms import REGISTERED
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.clauses import without_steps
+from covenant_rules.office.rule_text.plans import plan_left_out
 from covenant_rules.office.rule_text.sentences import blank, figures_about_points
 from covenant_rules.office.rule_text.statements import Clause, Note, Origin
 from covenant_rules.office.rule_text.thresholds import comparison_in, per_cents_in
 from covenant_rules.office.rule_text.vocabulary import find
-from covenant_rules.office.rule_text.writer import Writer, WrittenLine
+from covenant_rules.office.rule_text.writer import Body, Writer, WrittenLine
 
 _EFFECTS = ("award", "bonus", "penalty")
 _COUNTING = {"core.if_any", "core.per_case"}
@@ -45,6 +48,33 @@ def unused_words(writer: Writer, text: str) -> list[Note]:
     ]
     choices = [*_unused_choices(writer, text)] or [*_likely_levels(writer)]
     return [*figures, *choices, *_unasked_requirements(writer, text)]
+
+
+def unused_plan(writer: Writer, text: str, measures: Mapping[str, Body]) -> str | None:
+    """Return the phrase in which *text* compares with a plan or target that the lines leave out.
+
+    *measures* holds those that the lines ask for.
+    """
+    members = [member for line in writer.lines for member in line.members]
+    if has_registered_target(writer) or any(one.get("award") == "core.graded" for one in members):
+        return None
+    rates: list[str] = []
+    others: list[str] = []
+    for measure in measures.values():
+        if not isinstance(measure, Mapping):
+            continue  # loading names the mistake
+        titles = rates if measure.get("unit") == "percent" else others
+        titles += [str(measure.get("title")), str(measure.get("names"))]
+    return plan_left_out(text, rates, others)
+
+
+def has_registered_target(writer: Writer) -> bool:
+    """Say whether a rule holds a figure against a target that each unit registers."""
+    members = (member for line in writer.lines for member in line.members)
+    return any(
+        (body.get("with") or {}).get("target") == REGISTERED
+        for body in (writer.indicator, *members)
+    )
 
 
 def clauses_with_unused_figures(writer: Writer) -> Iterator[Clause]:

@@ -59,7 +59,10 @@ class WrittenLine:
 
 @define
 class Writer:
-    """The criterion *id* while it is written; *taken* are the ids of the measures of the covenant."""
+    """The criterion *id* while it is written; *taken* are the ids of the measures of the covenant.
+
+    *indicator* has the keys `indicator` and `with`, where they give the standard points in place of a line.
+    """
 
     id: str
     title: str
@@ -70,11 +73,13 @@ class Writer:
     limits: dict[str, Fraction] = field(factory=dict)
     notes: list[Note] = field(factory=list)
     not_applicable: NotApplicable | None = None
+    indicator: Body = field(factory=dict)
 
     def keys(self) -> dict[str, Any]:
         """Return the keys of the criterion but for its lines; those without a value are None."""
         awards = sum(any("award" in member for member in line.members) for line in self.lines)
         return {
+            **self.indicator,
             "limits": self.limits or None,
             "not_applicable": self.not_applicable and str(self.not_applicable),
             "combine": "sum" if awards > 1 else None,

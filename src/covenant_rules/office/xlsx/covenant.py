@@ -143,7 +143,8 @@ def bloc_workbook(
         unit.update({key: take_target(unit, column) for key, column in targets.items()})
     policy = files.get("awards.yaml", {})
     move_groups_to_rows(policy.get("facts", {}).get("groups", {}), [unit for _, unit in units])
-    book.table("units", (*layout.UNITS, *targets), units, headers)
+    name, *others = layout.UNITS
+    book.table("units", (name, *targets, *others), units, headers)
     decided = [
         (2, {SORT: say(f"worksheets.sort_{section}", language), **one})
         for section, one in _policy(policy)
@@ -405,6 +406,8 @@ class _Book(Book):
                 sheet.data_validation(number, 1, number, 1, source)
             fit(sheet, number, texts, widths)
         page(sheet, footer=say(f"worksheets.{name}", self.language), head_row=1)
+        if targets:  # the name of a unit stays in view beside its last target
+            sheet.freeze_panes(2, 1)
 
     def cell(self, sheet: Any, row: int, column: int, key: str, said: str, depth: int) -> None:
         """Write one cell: a day or a number as such, else text."""

@@ -1,0 +1,54 @@
+"""How words hold a result against a plan or a target, and whether the questions of a rule do so too.
+
+The grammar does not use these patterns: it also reads the rules that are typed in stored workbooks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from covenant_rules.office.rule_text.vocabulary import NUMBER, find
+
+_ASSIGNED = r"(?:(?:đã |được )?(?:giao|đăng k[ýí]|phân bổ))"
+TARGET = (
+    r"\b(?:chỉ tiêu|kế hoạch(?! h[óo][aá])|KH|dự toán|định mức|mục tiêu"
+    rf"|(?:mức|số|ngưỡng) {_ASSIGNED})\b"
+)
+# In `đạt chỉ tiêu 95%`, the words state the target themselves.
+_UNSTATED = rf"(?! \(?{NUMBER} ?%(?! (?:số )?điểm))"
+_OF_A_RESULT = r"%|hoàn thành|thực hiện|đạt|được|kết quả|vượt|mức|giải ngân|của|theo|trên"
+_A_PER_CENT = rf"(?:{NUMBER} ?)?%|\bt[ỷỉ] lệ|\bphần trăm|\bmức độ"
+PERCENT_OF_PLAN = (
+    rf"(?:(?:{_A_PER_CENT})(?: ?(?:{_OF_A_RESULT})){{0,5}}|\bso(?: với)?|/|\bchia(?: cho)?)"
+    rf" ?{TARGET}{_UNSTATED}|{TARGET}(?: {_ASSIGNED})? ?/"
+)
+_COMPARED = (
+    r"\b(?:đạt|hoàn thành|vượt|quá|hơn|dưới|bằng|thiếu|hụt|bảo đảm|đảm bảo|giới hạn)"
+    r"(?: (?:được|đủ|mức)){0,2}"
+)
+AGAINST_PLAN = rf"{PERCENT_OF_PLAN}|{_COMPARED} {TARGET}{_UNSTATED}|\btheo chỉ tiêu {_ASSIGNED}"
+# These rules pay for the size of their figure, which is wrong for any figure but a per cent of the plan.
+PAYING_BY_SIZE = ("core.percentage", "core.banded_share")
+
+
+def plan_left_out(words: str, rates: Sequence[str], others: Sequence[str]) -> str | None:
+    """Return the phrase in which *words* compare with a plan or target, if no question of a rule does.
+
+    Args:
+        words: the wording of the rule.
+        rates: the titles of the questions that ask for a per cent.
+        others: the titles of the other questions, and the names of their levels. They count only without rates.
+
+    >>> plan_left_out("Đạt chỉ tiêu: đủ điểm", ["Tỷ lệ hộ nghèo"], [])
+    'Đạt chỉ tiêu'
+    >>> plan_left_out("Đạt 100% dự toán: đủ điểm", ["Thu ngân sách so với dự toán"], [])
+    """
+    phrase = find(AGAINST_PLAN, words)
+    if phrase is None:
+        return None
+    # `Tỷ lệ hộ nghèo (chỉ tiêu 5)` names a target, and still asks for the bare rate.
+    is_any_mention = not rates or find(PERCENT_OF_PLAN, words)
+    naming = TARGET if is_any_mention else PERCENT_OF_PLAN
+    if any(find(naming, title) for title in rates or others):
+        return None
+    return phrase[0]

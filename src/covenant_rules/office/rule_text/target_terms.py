@@ -1,0 +1,177 @@
+"""The terms of a target in an office's words: full points for meeting it, what a miss earns, and a bonus."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from fractions import Fraction
+
+from attrs import define, evolve, field
+
+from covenant_rules.office.rule_text.composer import names_the_standard
+from covenant_rules.office.rule_text.naming import name_of
+from covenant_rules.office.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, TARGET
+from covenant_rules.office.rule_text.scales import ALL
+from covenant_rules.office.rule_text.statements import Cap, Clause, Requirement, Statement, Unread
+from covenant_rules.office.rule_text.thresholds import has_figure
+from covenant_rules.office.rule_text.vocabulary import SHARE_WORD, find
+
+_IF = r"(?:(?:nếu|khi|trường hợp|đơn vị|xã|phường|kết quả|thực hiện) ){0,3}"
+# A few words may say who assigned the target, but none may add a condition.
+_NAMED = rf"{TARGET}(?: (?!và\b|nhưng\b|nếu\b|hoặc\b|không\b|điểm\b|trước\b)\w+){{0,7}}"
+_OBJECT = rf"(?: (?:từ |đủ |được |mức )?100 ?%)?(?:(?: so với| của| mức| được| đủ)? {_NAMED})?"
+_BEYOND = r"(?:vượt(?: quá| mức)?|cao hơn|thấp hơn|tốt hơn)"
+_MET = (
+    rf"^{_IF}(?:(?:đạt|hoàn thành|bằng|bảo đảm|đảm bảo)(?:(?: và| hoặc|,) {_BEYOND})?"
+    rf"|{_BEYOND} hoặc bằng|không (?:{_BEYOND}|quá)|trong giới hạn|từ){_OBJECT}(?: trở (?:lên|xuống))?$"
+)
+_SHORT = r"(?:không|chưa) (?:đạt|hoàn thành|bảo đảm|đảm bảo)|(?:đạt |hoàn thành )?(?:dưới|thấp hơn)"
+_MISSED = rf"{_IF}(?:(?:{_SHORT}|(?P<over>vượt(?: quá)?|cao hơn)){_OBJECT}|còn lại|ngược lại)"
+_OF_THE_RESULT = (
+    r"%|phần trăm|tương ứng|hoàn thành|thực hiện|đạt|được|kết quả|so|với|của|trên|không|chưa"
+    r"|thiếu|hụt|vượt|mức|thực tế"
+)
+_IN_PROPORTION = (
+    r"(?:(?:thì|sẽ|bị|được|số|điểm|tính|chấm|cho|trừ|giảm|quy đổi|tương ứng) ){0,6}"
+    rf"(?:theo|tương ứng(?: với)?) (?:t[ỷỉ] lệ|%|phần trăm)(?:[ /]{{1,3}}(?:{_OF_THE_RESULT})){{0,8}}"
+    rf"(?:[ /]{{1,3}}{_NAMED})?"
+    rf"|(?:đạt|hoàn thành) bao nhiêu (?:%|phần trăm)(?: {TARGET})?[\w ]{{0,20}} bấy nhiêu (?:%|phần trăm)[\w ]{{0,20}}"
+)
+_PROPORTIONAL_MISS = rf"^(?:{_MISSED}[:,]? )?(?:{_IN_PROPORTION})$"
+_STEP = (
+    rf"^{_IF}(?:(?:cứ|mỗi|thêm|đủ|vượt|mức|tăng|giảm|cao hơn|thấp hơn|tốt hơn|so với|của|thì"
+    rf"|\d{{1,3}}(?:[.,]\d{{1,2}})? ?%|{TARGET}|được|giao|đăng k[ýí])[ ,:]*){{2,14}}$"
+)
+_COMPLETION = r"\bt[ỷỉ] lệ (?:% |phần trăm )?hoàn thành"
+_LEVEL_OF_EACH_UNIT = r"chỉ tiêu|mục tiêu|dự toán|định mức|\bgiao\b|đăng k[ýí]|phân bổ"
+
+
+@define
+class TargetTerms:
+    """What a criterion's words say of its target.
+
+    Attributes:
+        met: the words that give the standard points for meeting the target, if there are any.
+        missed: the words about a miss, if there are any.
+        below: what a miss earns, `nothing` or `proportion`; None where the words do not say.
+        bonus: the clause that adds points for each step beyond the target.
+        others: the bonuses and penalties that are about something else.
+        may_be_ceiling: whether the words punish a result above the target, or reward one below it.
+    """
+
+    title: str
+    met: str = ""
+    missed: str = ""
+    below: str | None = None
+    bonus: Clause | None = None
+    others: list[Clause] = field(factory=list)
+    may_be_ceiling: bool = False
+
+    @property
+    def is_percent_of_plan(self) -> bool:
+        """Whether the words score the per cent of a plan, which a unit can report as such."""
+        words = f"{self.title}\n{self.met}\n{self.missed}"
+        is_named = find(PERCENT_OF_PLAN, words) or find(_COMPLETION, self.missed)
+        return bool(is_named) and not self.may_be_ceiling
+
+    @property
+    def is_assigned(self) -> bool:
+        """Whether each unit has a level of its own to meet, so that it should register one."""
+        words = f"{self.met}\n{self.missed}"
+        if not self.is_percent_of_plan:
+            # `Hoàn thành kế hoạch: 5 điểm` may be about a plan of work, which has no level.
+            has_level = find(_LEVEL_OF_EACH_UNIT, f"{self.title}\n{words}")
+            return bool(has_level or self.below == "proportion" or self.bonus)
+        # The target of a rate is seldom 100 %, and may be a ceiling.
+        is_rate = find(SHARE_WORD, self.title) and not find(TARGET, self.title)
+        return bool(is_rate or find("đăng k[ýí]", words) or find("chỉ tiêu|giao", self.met))
+
+
+def read_terms(title: str, statements: Sequence[Statement], points: Fraction) -> TargetTerms | None:
+    """Return the terms of a target, if they are all that *statements* say of the standard *points*.
+
+    >>> from covenant_rules.office.rule_text.parser import parse
+    >>> words = "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"
+    >>> terms = read_terms("Tỷ lệ hộ nghèo", parse(words, Fraction(10)), Fraction(10))
+    >>> terms.below, terms.is_assigned, terms.is_percent_of_plan
+    ('proportion', True, False)
+    """
+    terms = TargetTerms(title)
+    for statement in statements:
+        is_title = isinstance(statement, Clause) and names_the_standard(statement, points)
+        if not (is_title or _take(terms, statement, points)):
+            return None
+    has_award = bool(terms.met) or terms.below == "proportion"
+    if not has_award or (terms.others and terms.below is None):
+        return None  # the other penalties may be what a miss costs
+    words = f"{title}\n{terms.met}\n{terms.missed}"
+    return terms if find(AGAINST_PLAN, words) else None
+
+
+def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
+    """Add a statement to *terms*, and say whether it is one of them."""
+    if isinstance(statement, Cap):
+        return _take_cap(terms, statement)
+    if isinstance(statement, Clause) and statement.sign:
+        return _take_adjustment(terms, statement)
+    if not isinstance(statement, Clause | Unread | Requirement):
+        return False
+    if missed := find(_PROPORTIONAL_MISS, statement.text):
+        return _take_miss(terms, "proportion", statement.text, missed)
+    if not isinstance(statement, Clause) or statement.round_to or statement.at_most:
+        return False
+    condition = name_of(statement)
+    missed = find(rf"^(?:{_MISSED})?$", condition)
+    if statement.share:
+        is_formula = missed and _divides_by_plan(statement, points)
+        return bool(is_formula) and _take_miss(terms, "proportion", statement.text, missed)
+    if not statement.points:
+        return bool(missed) and _take_miss(terms, "nothing", condition, missed)
+    if terms.met or statement.points != points or not find(_MET, condition):
+        return False
+    terms.met = condition
+    return not has_figure(re.sub("100 ?%", "", terms.met))
+
+
+def _divides_by_plan(formula: Clause, points: Fraction) -> bool:
+    share = formula.share
+    if share is None or len(share.parts) > 1 or formula.points != points or share.target != ALL:
+        return False
+    if share.whole:
+        return find(rf"^{_NAMED}$", share.whole) is not None
+    return find(PERCENT_OF_PLAN, share.parts[0][0]) is not None
+
+
+def _take_miss(terms: TargetTerms, below: str, words: str, missed: re.Match[str] | None) -> bool:
+    if terms.below is not None or missed is None:
+        return False
+    terms.below = below
+    terms.missed = words
+    terms.may_be_ceiling |= bool(missed["over"])
+    return True
+
+
+def _take_adjustment(terms: TargetTerms, clause: Clause) -> bool:
+    if not find("%|phần trăm", clause.condition):
+        terms.others.append(clause)
+        return not clause.lead
+    is_step = find(_STEP, clause.condition) and clause.condition.count("%") == 1
+    if terms.bonus or clause.sign != "bonus" or not is_step:
+        return False
+    terms.bonus = clause
+    terms.may_be_ceiling |= find("giảm|thấp hơn", clause.condition) is not None
+    return bool(step_of(clause))
+
+
+def _take_cap(terms: TargetTerms, cap: Cap) -> bool:
+    bonus = terms.bonus
+    if bonus is None or bonus.at_most or terms.others or cap.sign != "bonus" or cap.section:
+        return False
+    terms.bonus = evolve(bonus, at_most=cap.points)
+    return True
+
+
+def step_of(bonus: Clause) -> Fraction:
+    """Return the per cent for each of which a bonus is given. The grammar sees no step in `vượt 10%`."""
+    number = re.findall(r"(\d+(?:[.,]\d+)?) ?%", bonus.condition)[0]
+    return Fraction(number.replace(",", "."))
