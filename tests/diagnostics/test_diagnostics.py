@@ -234,7 +234,14 @@ ELSEWHERE = {
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
     **dict.fromkeys(
-        (*(f"E{n}" for n in (962, 963, 964, *range(967, 973))), "W965", "W966", "W973", "W974"),
+        (
+            *(f"E{n}" for n in (962, 963, 964, *range(967, 973))),
+            "W965",
+            "W966",
+            "W973",
+            "W974",
+            "W980",
+        ),
         "made in the tests of drafting",
     ),
     **dict.fromkeys(
