@@ -23,7 +23,13 @@ playwright = package("COVENANT_RULES_BROWSER", "playwright.sync_api")
 expect = playwright.expect
 
 PATIENCE = 120_000  # milliseconds: the machine may be busy
-NO_NETWORK = ["--disable-background-networking", "--disable-quic", "--disable-component-update", "--disable-sync", "--no-first-run"]
+NO_NETWORK = [
+    "--disable-background-networking",
+    "--disable-quic",
+    "--disable-component-update",
+    "--disable-sync",
+    "--no-first-run",
+]
 NARROW = {"width": 360, "height": 640}
 WIDE = {"width": 1100, "height": 700}
 PHONE = {"viewport": NARROW, "has_touch": True, "is_mobile": True}
@@ -33,7 +39,9 @@ SEEN = "at => { const { x, y } = at.getBoundingClientRect(); return at === docum
 @pytest.fixture
 def enter(any_database, pytestconfig):
     """Return the function by which somebody accepts an invitation. No page may complain, or ask another host."""
-    chromium = program("COVENANT_RULES_BROWSER", "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome")
+    chromium = program(
+        "COVENANT_RULES_BROWSER", "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "chrome"
+    )
     noise = []
 
     def enter(link, name, *, keyboard=False, **screen):
@@ -41,7 +49,9 @@ def enter(any_database, pytestconfig):
         context.set_default_timeout(PATIENCE)
         context.on("console", lambda message: noise.append(message.text))
         context.on("weberror", lambda error: noise.append(str(error.error)))
-        context.on("request", lambda asked: asked.url.startswith(("http://127.0.0.1:", "data:")) or noise.append(asked.url))
+        context.on(
+            "request", lambda asked: asked.url.startswith(("http://127.0.0.1:", "data:")) or noise.append(asked.url)
+        )
         person = Person(context.new_page(), keyboard, pytestconfig.getoption("pictures"))
         person.page.on("dialog", lambda dialog: dialog.accept())
         person.page.goto(link)
@@ -91,7 +101,9 @@ class Person:
         return self
 
     def click(self, text):
-        self.page.locator("a, button, summary").filter(has_text=re.compile(rf"^{re.escape(text)}$")).first.press("Enter")
+        self.page.locator("a, button, summary").filter(has_text=re.compile(rf"^{re.escape(text)}$")).first.press(
+            "Enter"
+        )
         return self
 
     def press(self, *names):
@@ -117,7 +129,11 @@ class Person:
         for size in (WIDE, NARROW) if is_wanted else (NARROW,):
             self.page.set_viewport_size(size)
             if is_wanted:
-                self.page.screenshot(path=self.pictures / f"{name}-{size['width']}.png", full_page=True, clip={"x": 0, "y": 0, **size, "height": 2000})
+                self.page.screenshot(
+                    path=self.pictures / f"{name}-{size['width']}.png",
+                    full_page=True,
+                    clip={"x": 0, "y": 0, **size, "height": 2000},
+                )
             assert self.page.evaluate("document.documentElement.scrollWidth") <= size["width"], name
         self.page.set_viewport_size(own)
         return self
@@ -155,9 +171,14 @@ class Person:
 
     def export(self, folder):
         """Return the standings of the exported folder, which its record must give, too."""
-        shutil.unpack_archive(self.press("Bảng chung").download("Tải thư mục của năm, kèm hồ sơ kết quả"), folder, "zip")
+        shutil.unpack_archive(
+            self.press("Bảng chung").download("Tải thư mục của năm, kèm hồ sơ kết quả"), folder, "zip"
+        )
         standings = cr.score(cr.load(folder))
-        assert cr.verify((folder / "record.json").read_bytes()).standings.to_dict()["units"] == standings.to_dict()["units"]
+        assert (
+            cr.verify((folder / "record.json").read_bytes()).standings.to_dict()["units"]
+            == standings.to_dict()["units"]
+        )
         return standings
 
 
@@ -170,8 +191,12 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
     secretary.press("Đọc tệp").see("Tổng 88,5").press("Lưu và xác nhận đã thẩm định")
 
     secretary.open_bloc("Khối 1", "khoi-1.docx", word_table()).write("Tên các đơn vị", "1. Sở A\n2. Sở B").press("Lưu")
-    secretary.press("1.1 Thu ngân sách").choose("Cách tính điểm", "Theo chỉ tiêu do từng đơn vị đăng ký").look("criterion").press("Lưu")
-    secretary.press("Thêm hình thức khen thưởng").write("Tên", "Cờ").choose("Số phiếu kín", "Quá nửa số thành viên").look("award")
+    secretary.press("1.1 Thu ngân sách").choose(
+        "Cách tính điểm", "Chỉ tiêu riêng do từng đơn vị tự chọn, cho khối nhiều ngành"
+    ).look("criterion").press("Lưu")
+    secretary.press("Thêm hình thức khen thưởng").write("Tên", "Cờ").choose(
+        "Số phiếu kín", "Quá nửa số thành viên"
+    ).look("award")
     secretary.press("Lưu").examine("setup")
     links = secretary.invite()
     first = enter(links[0], "so-a")
@@ -195,15 +220,21 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
     first.press("Bảng chung", "Sở B").choose("Ý kiến: Cải cách", "Không đồng ý").write("Lý do: Cải cách", "hồ sơ trễ")
     first.press("Lưu").see("1 số liệu phải xem lại").look("dispute")
     secretary.press("Bảng chung", "Tổng kết").examine("home").press("Sở B").see("So-A (so-a), Sở A: “hồ sơ trễ”")
-    secretary.write("Cải cách", "25").write("Lý do: Cải cách", "theo sổ").look("appraisal").press("Lưu và xác nhận đã thẩm định")
+    secretary.write("Cải cách", "25").write("Lý do: Cải cách", "theo sổ").look("appraisal").press(
+        "Lưu và xác nhận đã thẩm định"
+    )
     secretary.approve("Tổng kết").press("Vi phạm, dữ kiện").look("facts").press("Kiểm phiếu")
     secretary.write("Số người dự", "2").write("Sở A", "2").look("votes").press("Lưu", "Công bố kết quả")
     secretary.see("1 Sở A 97,5 Cờ 2 Sở B 94,5").look("summary")
     assert [result.total for result in secretary.export(tmp_path / "export")] == [97.5, 94.5]
     with ZipFile(secretary.press("Văn bản").look("papers").download("Tờ trình khen thưởng")) as paper:
         assert "Sở A" in paper.read("word/document.xml").decode()
-    secretary.press("Nhật ký").look("history").press("Thiết lập", "Sở B").write("Tên", "Sở Bê").press("Lưu").look("changes")
-    secretary.press("Bỏ bản sửa", "Toàn văn (YAML)").look("texts").press("Thiết lập").click("Chép sang năm sau").press("Mở năm sau")
+    secretary.press("Nhật ký").look("history").press("Thiết lập", "Sở B").write("Tên", "Sở Bê").press("Lưu").look(
+        "changes"
+    )
+    secretary.press("Bỏ bản sửa", "Toàn văn (YAML)").look("texts").press("Thiết lập").click("Chép sang năm sau").press(
+        "Mở năm sau"
+    )
     first.press("Các khối").see("Khối 1 · 2027").press("Kết quả").look("results").press("Đăng xuất").look("welcome")
 
     secretary.press("Các khối").look("years").press("Sao lưu", "Sao lưu ngay").look("backups").press("Các khối")
@@ -212,12 +243,20 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
 
 
 def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
-    head = enter(installation().start().first_run_link(), "lanh-dao", **PHONE).press("Mở khối mới", "Đánh giá công chức theo Nghị định 335")
-    head.write("Tên cơ quan", "Văn phòng").write("Năm", "2025").look("starter").press("Tiếp tục", "Thêm công chức").look("add-units")
+    head = enter(installation().start().first_run_link(), "lanh-dao", **PHONE).press(
+        "Mở khối mới", "Đánh giá công chức theo Nghị định 335"
+    )
+    head.write("Tên cơ quan", "Văn phòng").write("Năm", "2025").look("starter").press(
+        "Tiếp tục", "Thêm công chức"
+    ).look("add-units")
     head.write("Tên các công chức", "Công chức A\nCông chức B").choose("Vị trí", "chuyen-mon").press("Lưu")
     official = enter(head.invite()[0], "cong-chuc-a", **PHONE).press("Tháng 5").look("month").press("Phiếu của mình")
     page = official.page
-    tasks = [("Hộ tịch", "1,5", "10", "8", "4", ""), ("Chứng thực", "1", "3", "3", "", ""), ("Báo cáo", "2", "1", "1", "", "")]
+    tasks = [
+        ("Hộ tịch", "1,5", "10", "8", "4", ""),
+        ("Chứng thực", "1", "3", "3", "", ""),
+        ("Báo cáo", "2", "1", "1", "", ""),
+    ]
     for row, task in enumerate(tasks):
         for column, text in enumerate(task):
             page.locator(".task").nth(row).locator("input").nth(column).fill(text)
@@ -240,11 +279,15 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
     assert page.evaluate("localStorage.length") == 0
 
     head.press("Bảng chung", "Tháng 5", "Công chức B").click("Nghỉ cả kỳ, không đánh giá").choose("Tháng 5", "có")
-    head.write("Lý do: Tháng 5", "nghỉ ốm").press("Lưu và xác nhận đã thẩm định").approve("Tháng 5", "công chức").press("Công bố kết quả")
+    head.write("Lý do: Tháng 5", "nghỉ ốm").press("Lưu và xác nhận đã thẩm định").approve("Tháng 5", "công chức").press(
+        "Công bố kết quả"
+    )
     official.press("Kết quả", "Văn phòng · 2025 · Tháng 5").see("82,75")
     assert "Công chức B" not in page.content()
     official.press("Diễn giải điểm: Công chức A").see("82,75").look("account")
-    head.press("Thiết lập", "Cấp dưới").look("staff").press("Các khối", "Thành viên").look("administrators").press("Các khối", "Văn phòng · 2025")
+    head.press("Thiết lập", "Cấp dưới").look("staff").press("Các khối", "Thành viên").look("administrators").press(
+        "Các khối", "Văn phòng · 2025"
+    )
     standings = head.export(tmp_path / "export")
     assert standings["cong-chuc-a"].card.periods["t5"].exact == Fraction("82.75")
     assert standings["cong-chuc-b"].card.periods["t5"] is None
@@ -252,35 +295,66 @@ def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
 
 def test_from_a_bloc_to_the_province_by_forms(enter, installation):
     server = installation().start()
-    head = enter(server.first_run_link(), "thu-ky").open_bloc("Khối 1", "covenant.yaml", (SMALL / "covenant.yaml").read_bytes())
+    head = enter(server.first_run_link(), "thu-ky").open_bloc(
+        "Khối 1", "covenant.yaml", (SMALL / "covenant.yaml").read_bytes()
+    )
     head.write("Tên các đơn vị", "Xã A\nXã B\nXã Cũ").press("Lưu", "Sáp nhập").field("Xã Cũ").check()
     head.choose("Số cây", "Cộng lại").examine("merger").press("Lưu").see("Sáp nhập: Xã Cũ")
     head.press("Xếp loại").write("Tên", "Tốt").write("Từ điểm", "tám").page.fill("[name=name-1]", "Khá")
-    head.press("Lưu").examine("classes").write("Từ điểm", "8").press("Lưu", "Xã B").look("unit").press("Quay lại", "Làm tròn, xếp hạng")
-    head.choose("Khi thiếu", "Tính 0 điểm").look("ranking").press("Lưu", "1.2 Trồng cây").look("bands").press("Quay lại", "1.3 Kế hoạch")
+    head.press("Lưu").examine("classes").write("Từ điểm", "8").press("Lưu", "Xã B").look("unit").press(
+        "Quay lại", "Làm tròn, xếp hạng"
+    )
+    head.choose("Khi thiếu", "Tính 0 điểm").look("ranking").press("Lưu", "1.2 Trồng cây").look("bands").press(
+        "Quay lại", "1.3 Kế hoạch"
+    )
     head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu")
-    clerk = enter(head.invite()[0], "so-a").look("unit-home").press("Chấm chéo").write("Kế hoạch", "8,5").examine("cross-scores").press("Lưu")
+    clerk = (
+        enter(head.invite()[0], "so-a")
+        .look("unit-home")
+        .press("Chấm chéo")
+        .write("Kế hoạch", "8,5")
+        .examine("cross-scores")
+        .press("Lưu")
+    )
     clerk.press("Các khối", "Đổi mật khẩu").look("password")
     for name, path in (("forbidden", "board"), ("not-found", "nothing")):
         clerk.page.goto(f"{server.url}/{path}")
         clerk.see("Chưa thực hiện được").look(name)
-    head.press("Gỡ vai trò").see("người cuối cùng").examine("refused").press("Về trang đầu", "Khối 1 · 2026", "Tổng kết", "Xã B")
+    head.press("Gỡ vai trò").see("người cuối cùng").examine("refused").press(
+        "Về trang đầu", "Khối 1 · 2026", "Tổng kết", "Xã B"
+    )
     head.write("Tỷ lệ hồ sơ", "90").write("Lý do: Tỷ lệ hồ sơ", "theo sổ").press("Lưu").approve("Tổng kết")
-    head.see("Xã A: chưa nộp phiếu").examine("asked").press("Vẫn phê duyệt", "Công bố kết quả").see("Xã B 53,5 Tốt")  # 45, and the juror's 8,5
-    head.press("Các khối", "Theo dõi mọi khối", "Xét chung các khối").write("Tên cơ quan", "Toàn tỉnh").write("Năm", "2026").press("Tiếp tục")
+    head.see("Xã A: chưa nộp phiếu").examine("asked").press("Vẫn phê duyệt", "Công bố kết quả").see(
+        "Xã B 53,5 Tốt"
+    )  # 45, and the juror's 8,5
+    head.press("Các khối", "Theo dõi mọi khối", "Xét chung các khối").write("Tên cơ quan", "Toàn tỉnh").write(
+        "Năm", "2026"
+    ).press("Tiếp tục")
     head.field("Khối 1").check()
-    head.look("member-blocs").press("Lưu", "Thêm hình thức khen thưởng").write("Tên", "Cờ").choose("Thuộc nhóm", "Đơn vị dẫn đầu khối, cụm")
+    head.look("member-blocs").press("Lưu", "Thêm hình thức khen thưởng").write("Tên", "Cờ").choose(
+        "Thuộc nhóm", "Đơn vị dẫn đầu khối, cụm"
+    )
     head.press("Lưu", "Cờ").look("edit-award").press("Quay lại", "Bỏ hình thức khen thưởng").look("remove-award")
-    head.press("Quay lại", "Kết quả lấy từ nơi khác").look("links").press(head.page.inner_text(".links a")).look("new-link")
-    head.press("Bảng chung").click("Chọn cả trang").press("Phê duyệt các đơn vị đã chọn", "Công bố kết quả").see("1 Xã B 53,5 Cờ")
+    head.press("Quay lại", "Kết quả lấy từ nơi khác").look("links").press(head.page.inner_text(".links a")).look(
+        "new-link"
+    )
+    head.press("Bảng chung").click("Chọn cả trang").press("Phê duyệt các đơn vị đã chọn", "Công bố kết quả").see(
+        "1 Xã B 53,5 Cờ"
+    )
 
 
 def test_the_largest_real_table_is_sent_whole(enter, installation):
     table = shared_file("tables/tien-giang-bang-diem.docx")
-    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc("Môi trường", table.name, table.read_bytes())
-    head.write("Tên các đơn vị", "Huyện A").press("Lưu").look("real-setup").press("Xác nhận các dòng chưa rõ").look("open-rows")
+    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc(
+        "Môi trường", table.name, table.read_bytes()
+    )
+    head.write("Tên các đơn vị", "Huyện A").press("Lưu").look("real-setup").press("Xác nhận các dòng chưa rõ").look(
+        "open-rows"
+    )
     clerk = enter(*head.invite(), "huyen-a").press("Phiếu của mình").look("real-form")
-    count = clerk.page.locator("section > div > .field > input").evaluate_all("inputs => inputs.map(input => input.value = '0').length")
+    count = clerk.page.locator("section > div > .field > input").evaluate_all(
+        "inputs => inputs.map(input => input.value = '0').length"
+    )
     assert count > 50
     clerk.press("Xem lại và nộp phiếu").see(f"Đã lưu {count} mục")
 
@@ -288,7 +362,9 @@ def test_the_largest_real_table_is_sent_whole(enter, installation):
 def test_the_form_of_lam_dong_on_a_phone_without_scripts_and_an_election(enter, installation):
     table = shared_file("tables/lam-dong.docx")
     head = enter(installation().start().first_run_link(), "thu-ky").press("Mở khối đầu tiên từ bảng điểm")
-    head.write("Tên khối", "Cải cách hành chính").write("Năm", "2020").attach("Bảng điểm", table.name, table.read_bytes())
+    head.write("Tên khối", "Cải cách hành chính").write("Năm", "2020").attach(
+        "Bảng điểm", table.name, table.read_bytes()
+    )
     head.field("Đơn vị tự ghi điểm").check()
     head.press("Đọc bảng điểm", "Thêm đơn vị").write("Tên các đơn vị", "Sở A\nSở B\nSở C").press("Lưu")
     head.press("Thêm khen thưởng cá nhân").look("personal-award").press("Quay lại", "Thêm cuộc bầu")
@@ -321,14 +397,18 @@ def test_the_form_of_lam_dong_on_a_phone_without_scripts_and_an_election(enter, 
 
     head.press("Các khối").look("next-step").press("Thẩm định 1 phiếu").examine("long-form").press("Kiểm phiếu")
     head.write("Số người dự", "3").write("Sở B", "2").write("Sở A", "1").press("Lưu").approve("Tổng kết")
-    head.press("Vẫn phê duyệt", "Công bố kết quả").see("Chưa công bố").press("Vẫn công bố")  # two units have reported nothing
+    head.press("Vẫn phê duyệt", "Công bố kết quả").see("Chưa công bố").press(
+        "Vẫn công bố"
+    )  # two units have reported nothing
     assert "Khối trưởng năm sau" in head.page.locator("tr", has_text="Sở B").inner_text()
     assert "Khối trưởng năm sau" not in head.page.locator("tr", has_text="Sở A").inner_text()
 
 
 def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, installation):
     head = enter(installation().start().first_run_link(), "thu-ky").press("Mở khối đầu tiên từ bảng điểm")
-    head.write("Tên khối", "Khối 1").write("Năm", "2020").attach("Bảng điểm", "khoi-1.docx", word_table()).press("Đọc bảng điểm")
+    head.write("Tên khối", "Khối 1").write("Năm", "2020").attach("Bảng điểm", "khoi-1.docx", word_table()).press(
+        "Đọc bảng điểm"
+    )
     assert head.next_thing() == "Ghi danh sách đơn vị"
     head.write("Tên các đơn vị", "Sở A\nSở B\nSở C").press("Lưu", "2.1 Phát động phong trào")
     head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu", "Thêm hình thức khen thưởng")
@@ -369,13 +449,15 @@ def letters(text):
 
 def test_no_rule_of_a_real_table_is_missing_from_the_covenant_to_sign(enter, installation):
     table = shared_file("tables/tien-giang-bang-diem.docx")
-    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc("Môi trường", table.name, table.read_bytes())
+    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc(
+        "Môi trường", table.name, table.read_bytes()
+    )
     head.write("Tên các đơn vị", "Huyện A").press("Lưu")
     setup = head.page.url.partition("setup")[0] + "setup"
 
     def signed():
         head.page.goto(setup.removesuffix("setup") + "papers")
-        paper = Document(str(head.download(head.page.inner_text("a[href$='giao-uoc.docx']"))))
+        paper = Document(str(head.download(head.page.inner_text("a[href*='giao-uoc.docx']"))))
         return " ".join(node.text or "" for node in paper.element.iter() if node.tag.endswith("}t"))
 
     assert "chưa được xác nhận" in signed()
@@ -397,11 +479,24 @@ def test_no_rule_of_a_real_table_is_missing_from_the_covenant_to_sign(enter, ins
 
 @pytest.mark.parametrize("width", [375, 1280])
 def test_a_clerk_registers_three_targets(enter, installation, width):
-    slot = {"title": "Chỉ tiêu đăng ký", "points": 10, "registered": {"unfilled": "pending", "with": {"below": "proportion"}}}
+    slot = {
+        "title": "Chỉ tiêu đăng ký",
+        "points": 10,
+        "registered": {"unfilled": "pending", "with": {"below": "proportion"}},
+    }
     terms = cr.definition(cr.load(SMALL))["covenant"] | {"measures": {}, "scale": 30}
-    terms["contents"] = [{"id": "1", "title": "Nhiệm vụ", "points": 30, "criteria": [{"id": f"1.{number}", **slot} for number in (1, 2, 3)]}]
+    terms["contents"] = [
+        {
+            "id": "1",
+            "title": "Nhiệm vụ",
+            "points": 30,
+            "criteria": [{"id": f"1.{number}", **slot} for number in (1, 2, 3)],
+        }
+    ]
     secretary = enter(installation().start().first_run_link(), "thu-ky")
-    secretary.open_bloc("Khối", "covenant.yaml", json.dumps(terms).encode()).write("Tên các đơn vị", "Xã A").press("Lưu")
+    secretary.open_bloc("Khối", "covenant.yaml", json.dumps(terms).encode()).write("Tên các đơn vị", "Xã A").press(
+        "Lưu"
+    )
     clerk = enter(secretary.invite()[0], "xa-a", viewport={"width": width, "height": 800}).press("Phiếu của mình")
 
     def box(name):

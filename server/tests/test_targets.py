@@ -15,7 +15,13 @@ WORDS = "Không đạt tính theo tỷ lệ; vượt 1% cộng 1 điểm, tối 
 def year_with_slots(**signed):
     """Return the head and a clerk at the round of targets, and the year-end; five slots have 8 points each."""
     terms = covenant("bloc")
-    slot = {"title": "Chỉ tiêu riêng", "points": 8, "wording": WORDS, "limits": {"bonus": 8}, "registered": {"unfilled": "pending"}}
+    slot = {
+        "title": "Chỉ tiêu riêng",
+        "points": 8,
+        "wording": WORDS,
+        "limits": {"bonus": 8},
+        "registered": {"unfilled": "pending"},
+    }
     terms["contents"][1]["criteria"] = [{"id": f"2.{number}", **slot} for number in range(1, 6)]
     terms["measures"] = {"rate": terms["measures"]["rate"]}
     year, people = open_year(terms, None, [Round.Kind.TARGETS], **signed)
@@ -29,7 +35,10 @@ def register(head, clerk, **parts):
     head.approve("a")
 
 
-@pytest.mark.parametrize("signed", [{"profile": "police"}, {"slots": {"2.1": {"use": "police.clearance", "with": {"target": 75, "each": 1}}}}])
+@pytest.mark.parametrize(
+    "signed",
+    [{"profile": "police"}, {"slots": {"2.1": {"use": "police.clearance", "with": {"target": 75, "each": 1}}}}],
+)
 def test_a_ready_target_is_shown_and_changed_by_its_number(database, signed):
     head, clerk, end = year_with_slots(**signed)
     page = clerk.get("units/a")
@@ -115,10 +124,10 @@ def test_errors_and_the_review_say_which_row_they_mean(database):
 
     page = clerk.fill("a", {"slot:2.2:target": "1,200", "slot:2.3:target": "7"})
 
-    assert "2.2 Mức đăng ký" in page.text
+    assert "2.2 Chỉ tiêu riêng: Mức đăng ký" in page.text
     review = clerk.get("units/a/review").text
-    assert "2.3 Mức đăng ký 7" in review
-    assert "2.4 Tên chỉ tiêu" in review
+    assert "2.3 Chỉ tiêu riêng: Mức đăng ký 7" in review
+    assert "2.4 Chỉ tiêu riêng: Tên chỉ tiêu" in review
 
 
 def test_a_ready_indicator_without_a_number_asks_for_one(database):
@@ -157,7 +166,11 @@ def test_the_list_has_titles_and_only_the_chosen_indicator_is_described(database
 
 @pytest.mark.parametrize(
     ("row", "is_sound"),
-    [({"target": "80"}, True), ({"use": "police.wanted", "unit": "%", "way": "higher", "target": "80"}, False), ({"title": "Thu"}, False)],
+    [
+        ({"target": "80"}, True),
+        ({"use": "police.wanted", "unit": "%", "way": "higher", "target": "80"}, False),
+        ({"title": "Thu"}, False),
+    ],
 )
 def test_the_review_offers_only_what_handing_in_accepts(database, row, is_sound):
     head, clerk, _ = year_with_slots(profile="police")

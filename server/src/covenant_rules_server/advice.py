@@ -51,6 +51,8 @@ FORM_REMEDIES = {
     "W423": _("nếu bước vượt tính theo phần trăm, Trưởng khối chọn “Phần trăm của chỉ tiêu” ở “Thiết lập”"),
     "W503": _("chín mươi phần trăm thì ghi 90, không ghi 0,9; nếu số đã đúng thì để nguyên"),
     "W505": _("ở “Thiết lập”, bấm “Sáp nhập” cạnh tên đơn vị rồi chọn cách gộp số liệu ấy"),
+    "W585": _("ở “Thiết lập”, bấm tên tiêu chí rồi chọn ở “Cộng được”; số bình quân đã đúng thì cứ tải văn bản"),
+    "W590": _("bấm “Xóa năm này” ở “Thiết lập”, rồi tiếp tục báo cáo số lũy kế ở đợt “Sơ kết” của phong trào cũ"),
     "W648": _("ở “Thiết lập”, bấm tên người ấy rồi chọn “Vị trí”"),
     "W675": _("ở “Kiểm phiếu”, đếm lại; phiếu bầu quá số người ghi vào “Số phiếu không hợp lệ”"),
     "W872": _("ở “Thiết lập”, bấm tên hình thức khen thưởng rồi tăng tỷ lệ"),

@@ -14,6 +14,7 @@ from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.advice import explain, explain_cause
+from covenant_rules_server.forms import assigned_target
 from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice, stored_number
 from covenant_rules_server.forms.open_rows import (
@@ -27,7 +28,7 @@ from covenant_rules_server.forms.open_rows import (
     with_confirmed,
 )
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers
-from covenant_rules_server.forms.slot_rule import fixed_number, rule_fields, under_rule, write_rule
+from covenant_rules_server.forms.slot_rule import OF_THE_BONUS, fixed_number, rule_fields, under_rule, write_rule
 from covenant_rules_server.forms.sums import sum_fields, write_sums
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import written_lines
@@ -44,7 +45,8 @@ WAYS = {
     "rising": _("Mỗi trường hợp được cộng, đến điểm chuẩn"),
     "bonus": _("Điểm thưởng cho mỗi trường hợp, ngoài điểm chuẩn"),
     "penalty": _("Điểm trừ cho mỗi trường hợp, có thể xuống dưới 0"),
-    "registered": _("Theo chỉ tiêu do từng đơn vị đăng ký"),
+    "assigned": _("Chỉ tiêu chung, mỗi đơn vị được giao một mức"),
+    "registered": _("Chỉ tiêu riêng do từng đơn vị tự chọn, cho khối nhiều ngành"),
     "crossed": _("Các đơn vị chấm chéo, lấy trung bình"),
     "removed": _("Bỏ tiêu chí này"),
 }
@@ -74,6 +76,14 @@ class CriterionForm(DraftForm):
         self.slot_rule = (self.node.get("registered") or {}).get("with")
         loaded = draft.rules.bloc.covenant.nodes.get(name)
         self.shown_title = self.node.get("title") or (both_languages(loaded.title) if loaded else name)  # a ready one
+        self.loaded = loaded
+        self.proposed = assigned_target.proposed(self.covenant, name, proposal_of(self.node))
+        self.assigned = (
+            self.proposed
+            or assigned_target.in_force(self.covenant, self.node)
+            or assigned_target.Assigned(vietnamese(self.shown_title))
+        )
+        self.was_assigned = assigned_target.is_assigned(self.node)
         super().__init__(data, files, draft)
 
     def add_fields(self) -> None:
@@ -91,9 +101,10 @@ class CriterionForm(DraftForm):
                 label=_("Chỉ in lời ấy lên phiếu, không tính điểm theo nó"), required=False
             )
             self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=self._ways(), required=False)
+            self.fields.update(assigned_target.indicator_fields(self.assigned))
             self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, hoặc mỗi bước vượt chỉ tiêu"))
             self.fields["at_most"] = ValueField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
-            self._add_slot_rule()
+            self._add_target_rule(self.assigned.rule)
         is_content = self.siblings is self.covenant["contents"]
         if is_content:
             ways: dict[str, object] = {"": label("combine", "sum"), **labels("combine", "mean", "best_of")}
@@ -121,9 +132,16 @@ class CriterionForm(DraftForm):
         }
         self.add_section(_("Lưu xong thì các dòng sau đã rõ"), self.row_boxes)
 
-    def _add_slot_rule(self) -> None:
-        """Offer the rule of a slot; the style sheet hides it while another way is chosen."""
-        self.fields.update(rule_fields(self.slot_rule))
+    def _add_target_rule(self, assigned_rule: Mapping[str, str]) -> None:
+        """Offer the rule of a slot or of assigned levels; the style sheet hides it while another way is chosen."""
+        self.fields.update(rule_fields(assigned_rule or self.slot_rule))
+        for name in ("each", "at_most", *OF_THE_BONUS):  # what a miss earns comes before the bonus
+            self.fields[name] = self.fields.pop(name)
+        if assigned_rule:
+            self.initial["each"] = fixed_number(assigned_rule.get("each"))
+            self.initial["at_most"] = fixed_number(assigned_rule.get("most"))
+        if self.proposed:
+            self.fields["way"].widget.attrs["class"] = "proposes-assigned"
         if "registered" in self.node:
             self.fields["way"].widget.attrs["class"] = "is-slot"
         if self.slot_rule is not None:
@@ -141,7 +159,21 @@ class CriterionForm(DraftForm):
             for entry in parts["registrations"].get("units", []):
                 if slot in (entry.get("slots") or {}):
                     entry["slots"][slot] = under_rule(entry["slots"][slot], rule)
+        if self.was_assigned:
+            parts["registrations"] = self._with_levels(covenant)
         return super().with_covenant(covenant, moved, **parts)
+
+    def _with_levels(self, covenant: dict[str, Any]) -> dict[str, Any]:
+        """Return the registrations with the levels that still fit this criterion in *covenant*."""
+        rules = self.draft.rules
+        registrations = rules.definition("registrations")
+        before = assigned_target.find_node(rules.definition("covenant"), self.node["id"])
+        after = assigned_target.find_node(covenant, self.node["id"])
+        if all(before.get(key) == after.get(key) for key in ("indicator", "with")):
+            return registrations
+        keeps_figure = before["indicator"]["figure"] == (after.get("indicator") or {}).get("figure")
+        assigned_target.move_levels(registrations, self.loaded, after if keeps_figure else {})
+        return registrations
 
     def _ways(self) -> dict[str, Any]:
         if proposal_of(self.node):
@@ -183,6 +215,8 @@ class CriterionForm(DraftForm):
     def edit(self) -> Draft:
         """Change the node, and settle the marked rows."""
         typed = self.cleaned_data
+        if typed.get("way") == "proposed" and self.proposed:  # it has blanks, which the fields fill
+            typed["way"] = "assigned"
         way = typed.get("way")
         stays_slot = "registered" in self.node and way in ("", "registered") and "below" in self.data
         if stays_slot:
@@ -205,9 +239,10 @@ class CriterionForm(DraftForm):
         self._take_way(way)
         if "registered" in self.node and (stays_slot or way == "registered"):
             write_rule(self.node, typed, self.changed_data)
-            if proposal and self.node["registered"].get("with") != self.slot_rule:
-                # Its rows were left unticked only to keep the proposal, which this rule replaces.
-                typed.update(dict.fromkeys(self.row_boxes, True))
+        has_new_slot_rule = (self.node.get("registered") or {}).get("with") not in (None, self.slot_rule)
+        if proposal and (has_new_slot_rule or way == "assigned"):
+            # Its rows were left unticked only to keep the proposal, which this rule replaces.
+            typed.update(dict.fromkeys(self.row_boxes, True))
         self._set_limits()
         remaining, settled = settle_rows(self, self.covenant)
         # A page of an earlier version sends no words; the library's warning then stands beside them.
@@ -220,6 +255,13 @@ class CriterionForm(DraftForm):
 
     def _take_way(self, way: str | None) -> None:
         """Score the criterion in the chosen way, if one was chosen."""
+        if way == "assigned":
+            if not self.assigned.measure:
+                self._drop_scoring()
+            assigned_target.write_assigned(
+                self.covenant, self.node, self.cleaned_data, self.changed_data, self.assigned
+            )
+            return
         if way == "proposed":
             self._take_proposal()
         elif way:
@@ -251,6 +293,8 @@ class CriterionForm(DraftForm):
         has_slot_rule = "with" in (self.node.get("registered") or {})
         # The first rule of a slot is the head's reading of its words, so they need not change with it.
         is_first_rule = has_slot_rule and self.slot_rule is None
+        if typed["way"] == "assigned" and not self.was_assigned:  # and so is the first rule of assigned levels
+            is_first_rule = True
         if is_reworded or is_first_rule or typed["words_only"] or "name" in self.changed_data:
             self._drop_fingerprints()
         if typed["words_only"] or not (is_reworded or is_rule_changed):
@@ -307,7 +351,9 @@ class CriterionForm(DraftForm):
 
     def _check_numbers(self, way: str | None) -> None:
         typed = self.cleaned_data
-        if way == "registered":
+        if way == "assigned":
+            assigned_target.check_answers(typed, self.assigned)
+        if way in ("assigned", "registered"):
             return
         if way not in COUNTED:  # the numbers of a slot go with it
             typed.update({name: "" for name in ("each", "at_most") if name not in self.changed_data})
@@ -323,8 +369,10 @@ class CriterionForm(DraftForm):
     def _set_limits(self) -> None:
         """Write the floor and the ceiling. A page of an earlier version sends neither, and changes neither."""
         limits = self.node.get("limits") or {}
+        way = self.cleaned_data.get("way")
+        takes_proposal = way == "proposed" or (way == "assigned" and self.proposed is not None)
         for key in LIMITS:
-            is_proposed = self.cleaned_data.get("way") == "proposed" and key not in self.changed_data
+            is_proposed = takes_proposal and key not in self.changed_data
             if key in self.fields and key in self.data and not is_proposed:
                 put(limits, key, self.cleaned_data[key])
         put(self.node, "limits", limits)

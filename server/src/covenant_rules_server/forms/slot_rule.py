@@ -29,8 +29,12 @@ def rule_fields(rule: Mapping[str, str] | None) -> dict[str, forms.Field]:
         "below": keeping_choice(RULE_LABELS["below"], misses, stated["below"]),
         "per": StepField(AMOUNT, label=RULE_LABELS["per"], initial=fixed_number(stated.get("per", "1"))),
     }
-    for name in ("counted", "steps_of"):
-        fields[name] = keeping_choice(RULE_LABELS[name], RULE_CHOICES[name], stated[name])
+    choices = {name: dict(RULE_CHOICES[name]) for name in ("counted", "steps_of")}
+    if rule and "counted" not in rule and rule.get("per", "").endswith("%"):
+        stated["counted"] = ""
+        choices["counted"][""] = _("Điểm phần trăm nếu là tỷ lệ; phần trăm của chỉ tiêu nếu không")
+    for name, options in choices.items():
+        fields[name] = keeping_choice(RULE_LABELS[name], options, stated[name])
     for field in fields.values():
         field.required = False  # a page of an earlier version sends none of them
         field.widget.attrs["class"] = "of-slot"

@@ -23,7 +23,7 @@ def sum_fields(bloc: cr.Bloc, written: Mapping[str, Any], criterion_id: str) -> 
     holders += [unit.slots[criterion_id] for unit in bloc.registrations if criterion_id in unit.slots]
     scored = {name for holder in holders for line in holder.lines for name in line.measures}
 
-    choices = {"": _("không"), **labels("merge", "sum")}
+    choices = {"": _("Chưa quy định"), **labels("merge", "sum", "mean")}
     fields: dict[str, forms.Field] = {}
     for name, measure in (written.get("measures") or {}).items():
         if name in scored and measure.get("unit") in AMOUNTS:

@@ -44,7 +44,12 @@ def set_up_year(actor: Actor, draft: Draft, *, year_end_only: bool = False, **se
     """Open a year with all rounds that its covenant allows; who opens it is its head and appraiser."""
     year = open_year(actor, draft, **settings)
     kinds = [] if year_end_only else possible_rounds(draft.rules)
-    if draft.rules.bloc.covenant.themed:  # most last only weeks; the head can add an interim review
+    covenant = draft.rules.bloc.covenant
+    anniversary = _a_year_later(covenant.year.first)
+    last = covenant.year.last
+    lasts_years = anniversary is not None and last is not None and last >= anniversary
+    # Most movements last only weeks; the head can add an interim review. A longer one reports there each year.
+    if covenant.themed and not lasts_years:
         kinds = [kind for kind in kinds if kind != Round.Kind.MIDYEAR]
     add_rounds(year, draft.rules, kinds)
     if actor.member:
@@ -83,9 +88,9 @@ def save_settings(
         actor.log(year, Event.Kind.SETTINGS, summary)
 
 
-def copy_to_next_year(actor: Actor, year: Year) -> Year:
+def copy_to_next_year(actor: Actor, year: Year, warnings: list[cr.Diagnostic] | None = None) -> Year:
     """Open the next year with the same covenant, units, people and rounds, and with no figure."""
-    rules = _next_rules(year)
+    rules = _next_rules(year, warnings)
     with writing(year):
         if year.successors.exists():
             raise RefusedError(_("Năm sau của khối này đã được mở."))
@@ -103,12 +108,13 @@ def copy_to_next_year(actor: Actor, year: Year) -> Year:
     return successor
 
 
-def _next_rules(year: Year) -> Rules:
+def _next_rules(year: Year, warnings: list[cr.Diagnostic] | None) -> Rules:
     """Return next year's rules. They draw on this year as it was published, or else as it stands."""
     now = Snapshot.of(year.final_round())
     rules = now.rules
     bloc, stage = results.current_bloc(now)
-    parts = cr.next_year(bloc, edition=str(int(year.edition) + 1) if year.edition.isdecimal() else None)
+    edition = str(int(year.edition) + 1) if year.edition.isdecimal() else None
+    parts = cr.next_year(bloc, edition=edition, warnings=warnings)
     publication = results.latest_publication(year, Round.Kind.FINAL)
     if publication is None:
         check_sources(rules)

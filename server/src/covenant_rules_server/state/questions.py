@@ -22,7 +22,16 @@ from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indic
 from covenant_rules_server.state.rules import HALF_YEAR, Rules
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.state.tasks import task_key
-from covenant_rules_server.wording import POINTS, Language, labels, language, points, readable_id, spoken
+from covenant_rules_server.wording import (
+    POINTS,
+    Language,
+    labels,
+    language,
+    points,
+    printed_number,
+    readable_id,
+    spoken,
+)
 
 
 @frozen
@@ -35,6 +44,7 @@ class Question:
         juror: the unit that gives this mark; empty where only the appraiser enters it; None where the unit does.
         spare: whether it is shown only when it has an answer.
         in_force: for the target of a filled slot, the indicator that a number alone is for.
+        slot_title: for a cell of a slot, the title of that slot.
     """
 
     key: str
@@ -50,6 +60,7 @@ class Question:
     juror: str | None = None
     spare: bool = False
     in_force: str = ""
+    slot_title: str = ""
 
     @property
     def is_asked(self) -> bool:
@@ -70,7 +81,9 @@ class Question:
     @property
     def full_title(self) -> str:
         """Its title in a list, where the cells of all slots would read alike."""
-        return f"{self.slot} {self.title}" if self.cell else self.title
+        if not self.cell:
+            return self.title
+        return f"{printed_number(self.slot)} {self.slot_title}: {self.title}".strip()
 
     @property
     def highest_mark(self) -> Fraction | None:
@@ -384,6 +397,7 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
     registration = rules.registrations[unit]
     questions = []
     unset = set()
+    criteria = {line.id: criterion for criterion in covenant.criteria for line in criterion.lines}
     for target in targets.open_targets(covenant, registration):
         value = registration.targets.get((target.line, target.setting))
         signed = "" if value is None else target.quantity.format(value, language())
@@ -396,12 +410,17 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
             title = f"{title} ({spoken(target.quantity.name)})"
         if target.setting != "target":
             title = f"{title}: {target.setting}"
-        question = Question(target.key, "measure", title, target.line, target=signed, quantity=target.quantity)
+        number = criteria[target.line].id if target.line in criteria else target.line
+        question = Question(target.key, "measure", title, number, target=signed, quantity=target.quantity)
+        if description:
+            question = evolve(question, how=_level_hint(description, has_periods=bool(covenant.periods)))
         row_key = targets.row_key(covenant, registration, target)
         if value is None:
             unset.add(row_key)
-        is_in_a_row = row_key != target.key
-        questions.append(evolve(question, unit_hint=unit_hint, spare=is_in_a_row and not signed))
+        is_in_a_row = Key.parse(row_key).mark == Mark.SLOT
+        is_asked_elsewhere = row_key != target.key
+        is_spare = is_asked_elsewhere and not (is_in_a_row and signed)
+        questions.append(evolve(question, unit_hint=unit_hint, spare=is_spare))
     yield Section(_heading(_("Mức đăng ký")), questions)
     rows = []
     stated = ""
@@ -413,8 +432,38 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
         if rule and rule != stated:
             rows.append(Question("#rule", "rule", rule))
         stated = rule
-        rows += _slot_questions(criterion, rules, unit, ready, unset)
+        for question in _slot_questions(criterion, rules, unit, ready, unset):
+            if question.cell:
+                hint = _cell_hint(question.cell, has_rule=criterion.slot.with_ is not None)
+                rows.append(evolve(question, how=hint, slot_title=spoken(criterion.title)))
+            else:
+                rows.append(question)
     yield Section(_heading(_("Chỉ tiêu")), rows)
+
+
+def _level_hint(description: TargetDescription, *, has_periods: bool) -> str:
+    """Return what to enter for a target whose indicator the covenant states."""
+    hint = _("Ghi mức được giao cho từng kỳ.") if has_periods else _("Ghi mức được giao; kết quả sẽ báo cáo sau.")
+    if description.better == "lower":
+        goal = _("Kết quả không cao hơn mức này là đạt.")
+    else:
+        goal = _("Kết quả từ mức này trở lên là đạt.")
+    return f"{hint} {goal}"
+
+
+def _cell_hint(cell: str, *, has_rule: bool) -> str:
+    """Return what to enter in one cell of a slot's row."""
+    hints = {
+        "title": _("Việc được đo, ví dụ: Trồng rừng. Để cộng được với đơn vị khác, ghi đúng cùng một tên."),
+        "unit": _("Ví dụ: ha, %, triệu đồng."),
+        "target": _("Chỉ ghi số, theo đơn vị tính ấy."),
+        "merge": _("Thu ngân sách thì cộng lại; thu nhập đầu người thì lấy bình quân."),
+    }
+    if has_rule:
+        hints["way"] = _("Tai nạn, hộ nghèo, suy dinh dưỡng thì càng thấp càng tốt.")
+    else:
+        hints["way"] = _("Tai nạn, hộ nghèo, suy dinh dưỡng thì không được quá mức đăng ký.")
+    return hints.get(cell, "")
 
 
 def _slot_questions(
@@ -451,7 +500,7 @@ def _slot_questions(
     yield Question(keys["title"], "measure", _("Hoặc tên chỉ tiêu riêng") if has_rule else _("Tên chỉ tiêu"))
     yield Question(keys["unit"], "measure", _("Đơn vị tính"))
     if has_rule:
-        yield Question(keys["way"], "measure", _("Chiều"), choices=_options(DIRECTIONS))
+        yield Question(keys["way"], "measure", _("Cao hay thấp là tốt"), choices=_options(DIRECTIONS))
     else:
         yield Question(keys["way"], "measure", _("Cách tính điểm"), choices=_options(targets.WAYS))
     yield evolve(target, spare="target" not in asked)
@@ -460,7 +509,7 @@ def _slot_questions(
     yield Question(keys["bonus"], "measure", bonus, quantity=targets.AMOUNT, spare=not has_own_bonus)
     if not has_rule:
         return
-    yield Question(keys["merge"], "measure", str(targets.ADDS_UP), choices=_options(labels("merge", "sum")))
+    yield Question(keys["merge"], "measure", str(targets.ADDS_UP), choices=_options(labels("merge", "sum", "mean")))
     for name, label in targets.RULE_LABELS.items():
         choices = _options(targets.RULE_CHOICES.get(name, {}))
         quantity = None if choices else targets.AMOUNT

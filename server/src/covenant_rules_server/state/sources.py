@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 import covenant_rules as cr
 from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.errors import RefusedError
-from covenant_rules_server.models import Audience, Member, Publication, Round, Year
+from covenant_rules_server.models import Audience, Member, Publication, Round, Sheet, Year
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.results import latest_publication
 from covenant_rules_server.state.rules import Rules, recorded_standings
@@ -37,8 +39,12 @@ def linkable_publications(member: Member, year: Year | None) -> dict[str, Public
 
 def source_rounds(year: Year, rules: Rules) -> dict[int, str]:
     """Return the name of each source that is a round of this installation, by the id of that round."""
+    return _rounds_of(year, rules.sources)
+
+
+def _rounds_of(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
     names = {}
-    for name, record in rules.sources.items():
+    for name, record in sources.items():
         round_id = Publication.objects.filter(record=record.encode()).values_list("round", flat=True).last()
         if round_id is None and name == LAST_YEAR and year.previous:  # copied before it was published
             round_id = year.previous.final_round().pk
@@ -84,12 +90,35 @@ def newer_publications(year: Year, rules: Rules, publications: dict[str, Publica
 
 def outdated_sources(year: Year, rules: Rules) -> list[str]:
     """Return the sources that were published here, and have since been withdrawn or replaced."""
-    outdated = []
-    for round_id, name in source_rounds(year, rules).items():
+    return list(_outdated(year, rules.sources).values())
+
+
+def outdated_titles(year: Year, publication: Publication | None = None) -> list[str]:
+    """Return the titles of the `outdated_sources` of a *publication*, or else of the year as it is now.
+
+    A publication rests on the old results even after the head has chosen the new ones.
+    """
+    sheets = Sheet.objects.filter(year=year)
+    if publication is not None:
+        sheets = sheets.filter(at__lte=publication.at)
+    outdated = _outdated(year, sheets.values_list("sources", flat=True).last() or {})
+    rounds = Round.objects.filter(pk__in=outdated).select_related("year")
+    return [f"{round_.year.title} · {round_.year.edition}" for round_ in rounds]
+
+
+def resting_on_old(year: Year, publication: Publication | None = None) -> list[str]:
+    """Return how a summary names a year with `outdated_titles`; nothing for any other year."""
+    titles = outdated_titles(year, publication)
+    return [f"{year.title} ({', '.join(titles)})"] if titles else []
+
+
+def _outdated(year: Year, sources: Mapping[str, str]) -> dict[int, str]:
+    outdated = {}
+    for round_id, name in _rounds_of(year, sources).items():
         published = Publication.objects.filter(round=round_id)
         in_force = published.exclude(audience=Audience.WITHDRAWN).only("record").last()
-        if published.exists() and (in_force is None or record_text(in_force) != rules.sources[name]):
-            outdated.append(name)
+        if published.exists() and (in_force is None or record_text(in_force) != sources[name]):
+            outdated[round_id] = name
     return outdated
 
 

@@ -7,20 +7,22 @@ from datetime import date, timedelta
 import covenant_rules as cr
 from attrs import frozen
 
-from covenant_rules_server.models import Publication, Round, Year
+from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.state.results import latest_publication
 from covenant_rules_server.state.rules import recorded_standings
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.sources import resting_on_old
 
 HALF_A_YEAR = timedelta(days=180)  # from 1 January to 30 June
 
 
 @frozen
 class SummaryParts:
-    """The *published* results by their rounds, and the titles of the years that are *unpublished*."""
+    """The *published* results, and the names of the years that are *unpublished* or rest on *outdated* sources."""
 
-    published: dict[Round, cr.Standings]
+    published: dict[Publication, cr.Standings]
     unpublished: list[str]
+    outdated: list[str]
 
 
 def summary_parts(edition: str, kind: str) -> SummaryParts:
@@ -44,10 +46,11 @@ def summary_parts(edition: str, kind: str) -> SummaryParts:
     days = _days(blocs, edition, kind)
     for year, bloc in movements:
         if _runs_in(bloc, days, is_of_edition=year.edition == edition):
-            found[year] = _results_of_movement(year, kind)
+            found[year] = _results_of_movement(year, bloc, kind, days)
     return SummaryParts(
-        {result.round: recorded_standings(bytes(result.record)) for result in found.values() if result},
+        {result: recorded_standings(bytes(result.record)) for result in found.values() if result},
         [year.title for year, result in found.items() if result is None],
+        [name for year, result in found.items() if result for name in resting_on_old(year, result)],
     )
 
 
@@ -81,7 +84,19 @@ def _runs_in(movement: cr.Bloc, days: tuple[date, date] | None, *, is_of_edition
     return span.first <= days[1] and (is_of_edition or days[0] <= span.last)
 
 
-def _results_of_movement(year: Year, kind: str) -> Publication | None:
-    """Return those of the other round where need be: a movement may end by mid-year, or outlast the year."""
+def _results_of_movement(
+    year: Year, movement: cr.Bloc, kind: str, days: tuple[date, date] | None
+) -> Publication | None:
+    """Return the results of a movement for a summary of these *days*.
+
+    Its rounds follow its own calendar: it may end by mid-year, outlast the year, or have begun years before.
+    """
+    span = movement.covenant.year
+    if days is not None and span.first is not None and span.first < days[0]:
+        if span.last is not None and span.last <= days[1]:
+            return latest_publication(year, Round.Kind.FINAL) or latest_publication(year, Round.Kind.MIDYEAR)
+        # Either round may have been published again in a later year.
+        published = Publication.objects.filter(round__year=year, round__kind__in=(Round.Kind.MIDYEAR, Round.Kind.FINAL))
+        return published.exclude(audience=Audience.WITHDRAWN).defer("page", "minutes").last()
     other = Round.Kind.FINAL if kind == Round.Kind.MIDYEAR else Round.Kind.MIDYEAR
     return latest_publication(year, kind) or latest_publication(year, other)

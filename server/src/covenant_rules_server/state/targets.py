@@ -196,7 +196,9 @@ def _row_problem(slot: Any, filling: Any, given: set[str]) -> str:
     if slot.with_ is not None and not given <= {"use", *OWN_PARTS, *own_settings(slot)}:
         return str(_("{}, tiêu chí {}: khối đã quy định cách tính điểm; xóa điểm thưởng hoặc mức tự ghi trái với nó."))
     if "use" in given and not given.isdisjoint(OWN_PARTS):
-        return str(_("{}, tiêu chí {}: đã chọn chỉ tiêu có sẵn thì để trống tên, đơn vị tính và chiều."))
+        return str(
+            _("{}, tiêu chí {}: đã chọn chỉ tiêu có sẵn thì để trống tên, đơn vị tính và ô “Cao hay thấp là tốt”.")
+        )
     if given == {"target"} and filling and (_has_one_target(slot, filling) or fixed_target(filling)):
         return ""
     if not given.issuperset(_needed_parts(slot, is_ready="use" in given)):

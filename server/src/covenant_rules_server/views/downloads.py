@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
-from io import BytesIO
 
 import covenant_rules as cr
 from attrs import evolve
@@ -16,13 +15,15 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from covenant_rules_server.advice import explain
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
 from covenant_rules_server.state.export import export_round
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import blocs_year_before, check_sources, year_before
+from covenant_rules_server.state.sources import blocs_year_before, check_sources, resting_on_old, year_before
 from covenant_rules_server.views.guards import Request, for_members, for_overseers
 from covenant_rules_server.views.notices import warnings_for
+from covenant_rules_server.views.paper_warnings import outdated_warnings, paper_response
 from covenant_rules_server.wording import language, spoken
 
 COVENANT = "giao-uoc.docx"
@@ -52,17 +53,23 @@ def papers(request: Request) -> HttpResponseBase:
     }
     if not request.round.year.rates_persons:
         titles[COVENANT] = TITLES[COVENANT]
-    made = _papers(request, snapshot) if units else {}
+    noticed: list[cr.Diagnostic] = []
+    outdated = resting_on_old(request.round.year)
+    made = _papers(request, snapshot, outdated, noticed) if units else {}
     if access.oversees:
         titles = {name: titles.get(name) or TITLES.get(name, name) for name in made}
     wanted = [COVENANT] if request.round.kind == Round.Kind.TARGETS else made
     offered = {name: titles[name] for name in wanted if name in titles}
     name = request.GET.get("name")
     if name is None:
-        return render(request, "papers.html", {"papers": offered, "warnings": warnings_for(access, snapshot)})
+        warnings = warnings_for(access, snapshot)
+        if access.oversees:
+            warnings = [*outdated_warnings(outdated), *warnings]
+        return render(request, "papers.html", {"papers": offered, "warnings": warnings})
     if name not in offered:
         raise Http404
-    return FileResponse(BytesIO(made[name]), as_attachment=True, filename=name)
+    paper = made[name]  # only writing it brings its warnings to light
+    return paper_response(request, name, paper, explain(noticed).splitlines())
 
 
 @for_overseers
@@ -83,12 +90,14 @@ def export(request: Request) -> HttpResponseBase:
     return FileResponse(packed, as_attachment=True, filename="year.zip")
 
 
-def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
+def _papers(
+    request: Request, snapshot: Snapshot, outdated: list[str], warnings: list[cr.Diagnostic]
+) -> Mapping[str, bytes]:
     """Return the papers. They compare with last year's figures for whoever may read those."""
     round_ = snapshot.round
     standings = results.standings(snapshot)
     office = round_.year.office or None
-    previous = None
+    previous: cr.Standings | list[cr.Standings | None] | None = None
     try:
         previous = year_before(request.user, round_)
     except cr.CovenantError:
@@ -101,6 +110,7 @@ def _papers(request: Request, snapshot: Snapshot) -> Mapping[str, bytes]:
         members = {name: bloc.sources[name] for name in bloc.links.member_blocs}
         standings = evolve(standings, bloc=evolve(bloc, links=evolve(bloc.links, standings=members)))
     if standings.bloc.links.member_blocs and not standings.covenant.themed:
-        of_blocs = blocs_year_before(request.user, round_.year, snapshot.rules)
-        return cr.papers(standings, office=office, previous=of_blocs, language=language())
-    return cr.papers(standings, office=office, previous=previous, language=language())
+        previous = blocs_year_before(request.user, round_.year, snapshot.rules)
+    return cr.papers(
+        standings, office=office, previous=previous, language=language(), outdated=outdated, warnings=warnings
+    )

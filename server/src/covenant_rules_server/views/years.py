@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from io import BytesIO
 from typing import Any
 
 import covenant_rules as cr
 from attrs import field, frozen
 from django.contrib import messages
-from django.http import FileResponse, Http404, HttpResponse
+from django.http import Http404, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
-from covenant_rules_server.advice import explain_error
+from covenant_rules_server.advice import explain, explain_error
 from covenant_rules_server.forms.new_year import PROVINCE, STARTERS, StarterYearForm, TableYearForm
 from covenant_rules_server.models import Publication, Round, Year
 from covenant_rules_server.services import years as year_services
@@ -24,11 +23,13 @@ from covenant_rules_server.state.progress import Status, late_units, progress_of
 from covenant_rules_server.state.publications import publication_in_force
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.snapshots import Snapshot
-from covenant_rules_server.state.sources import LAST_YEAR, verified_year_before
+from covenant_rules_server.state.sources import LAST_YEAR, outdated_titles, verified_year_before
 from covenant_rules_server.state.summary import summary_parts
 from covenant_rules_server.state.words import words_of
 from covenant_rules_server.views.guards import Request, actor, for_board, for_head, in_installation, posted
 from covenant_rules_server.views.next_steps import Prompt, prompt_for
+from covenant_rules_server.views.notices import published_warnings
+from covenant_rules_server.views.paper_warnings import outdated_warnings, paper_response
 from covenant_rules_server.wording import language, spoken
 
 OVERVIEW = "tong-hop.docx"
@@ -36,7 +37,11 @@ OVERVIEW = "tong-hop.docx"
 
 @frozen
 class BlocRow:
-    """How far a bloc is. *late* has each overdue round with how many are late, and their names if they are shown."""
+    """How far a bloc is.
+
+    *late* has each overdue round with how many are late, and their names if they are shown.
+    *outdated* has the sources whose old results it still rests on.
+    """
 
     round: Round
     access: Access
@@ -44,6 +49,7 @@ class BlocRow:
     late: list[tuple[Round, int, list[str]]] = field(factory=list)
     publication: Publication | None = None
     leaders: list[dict[str, Any]] = field(factory=list)
+    outdated: list[str] = field(factory=list)
     problem: str = ""
 
     @property
@@ -123,7 +129,9 @@ def remove_year(request: Request) -> HttpResponse:
 @require_POST
 def next_year(request: Request) -> HttpResponse:
     """Copy a year to the next."""
-    successor = year_services.copy_to_next_year(actor(request), request.round.year)
+    warnings: list[cr.Diagnostic] = []
+    successor = year_services.copy_to_next_year(actor(request), request.round.year, warnings)
+    messages.warning(request, explain(warnings))
     linked = Snapshot.of(successor.final_round()).rules.sources
     if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR, *linked}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
@@ -141,14 +149,27 @@ def _publications(rows: list[BlocRow], kind: str) -> list[Publication]:
     return [publication for publication in latest if publication]
 
 
-def _summary_paper(request: Request, edition: str, kind: str) -> FileResponse:
+def _summary_paper(request: Request, edition: str, kind: str) -> HttpResponseBase:
     parts = summary_parts(edition, kind)
     if not parts.published:
         raise Http404
     scored = list(parts.published.values())
-    previous = [verified_year_before(request.user, round_) for round_ in parts.published]
-    papers = cr.papers(scored, previous=previous, language=language(), unpublished=parts.unpublished)
-    return FileResponse(BytesIO(papers[OVERVIEW]), as_attachment=True, filename=OVERVIEW)
+    previous = [verified_year_before(request.user, publication.round) for publication in parts.published]
+    noticed: list[cr.Diagnostic] = []
+    paper = cr.papers(
+        scored,
+        previous=previous,
+        language=language(),
+        unpublished=parts.unpublished,
+        outdated=parts.outdated,
+        warnings=noticed,
+    )[OVERVIEW]
+    warnings = outdated_warnings(parts.outdated)
+    for publication in parts.published:
+        year = publication.round.year
+        of_bloc = published_warnings(Access.of(request.user, year), publication)
+        warnings += [f"{year.title}: {warning}" for warning in of_bloc]
+    return paper_response(request, OVERVIEW, paper, [*warnings, *explain(noticed).splitlines()])
 
 
 def _own_year(access: Access, year: Year) -> tuple[Round, Prompt | None]:
@@ -188,6 +209,5 @@ def _bloc_row(access: Access, year: Year) -> BlocRow:
     publication = None if year.rates_persons else results.latest_publication(year)
     summary = results.summary_of(publication) if publication else []
     counts = [(status, statuses.count(status)) for status in Status if status in statuses]
-    return BlocRow(
-        current, access, counts, late, publication, [row for row in summary if row["rank"] == 1 or row["awards"]]
-    )
+    leaders = [row for row in summary if row["rank"] == 1 or row["awards"]]
+    return BlocRow(current, access, counts, late, publication, leaders, outdated_titles(year, publication))

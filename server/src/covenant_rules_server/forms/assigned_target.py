@@ -1,0 +1,213 @@
+"""A criterion with one indicator for all units, to each of which a level is assigned."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Mapping
+from fractions import Fraction
+from typing import Any
+
+import covenant_rules as cr
+from attrs import field, frozen
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.drafts import outline, put, vietnamese
+from covenant_rules_server.forms.fields import ValueField, stored_number
+from covenant_rules_server.forms.slot_rule import OF_THE_BONUS
+from covenant_rules_server.state.fillings import LEFT_TO_UNITS
+from covenant_rules_server.state.ready_indicators import DIRECTIONS
+from covenant_rules_server.state.targets import ADDS_UP, own_title
+from covenant_rules_server.wording import labels
+
+# The library reads this sentence as it does in a workbook, so a unit of measure means the same in both.
+SENTENCE = "Hỏi “{title}”, {better}: {rule}"
+BETTER = {"higher": "càng cao càng tốt", "lower": "càng thấp càng tốt"}
+ALL_OR_NOTHING = "đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm."
+PROPOSAL = re.compile(r"[^“]*“(?P<title>.*)”[^:]*: (?P<rule>.*)", re.DOTALL)
+TITLE = re.compile(r"(?P<name>.*?)(?: \((?P<unit>[^()]*)\))?", re.DOTALL)
+RATES = ("%", "‰")
+
+
+@frozen
+class Assigned:
+    """What is known of such a criterion.
+
+    Attributes:
+        rule: its settings.
+        measure: the id of its figure, once it is in force.
+        more: the further sentences of a proposal, such as a penalty.
+    """
+
+    name: str
+    unit: str = ""
+    better: str = ""
+    merge: str = ""
+    rule: Mapping[str, str] = field(factory=dict)
+    measure: str = ""
+    more: str = ""
+
+
+def is_assigned(node: Mapping[str, Any]) -> bool:
+    """Say whether a written criterion states its indicator, and leaves the level to each unit."""
+    return "indicator" in node and (node.get("with") or {}).get("target") == LEFT_TO_UNITS
+
+
+def in_force(covenant: Mapping[str, Any], node: Mapping[str, Any]) -> Assigned | None:
+    """Return the criterion as it is written, if it is of this kind and scores one figure of the covenant."""
+    if not is_assigned(node):
+        return None
+    figure = node["indicator"]["figure"]
+    measures = covenant.get("measures") or {}
+    if not isinstance(figure, str) or figure not in measures:
+        return None
+    measure = measures[figure]
+    name, unit = _name_and_unit(vietnamese(measure["title"]))
+    if measure.get("unit") == "percent":
+        unit = unit or "%"
+    return Assigned(name, unit, node["indicator"]["better"], measure.get("merge", ""), node["with"], figure)
+
+
+def proposed(covenant: Mapping[str, Any], criterion: str, proposal: str) -> Assigned | None:
+    """Return what a *proposal* of this kind knows. The direction, and mostly the unit, are left to a person."""
+    parts = PROPOSAL.fullmatch(proposal)
+    if parts is None:
+        return None
+    try:
+        applied = _apply(covenant, criterion, "x (%)", "higher", parts["rule"])
+    except cr.CovenantError:
+        return None
+    node = find_node(applied, criterion)
+    if not is_assigned(node):
+        return None
+    name, unit = _name_and_unit(parts["title"])
+    rule = {setting: _as_written(value) for setting, value in node["with"].items()}
+    return Assigned(name, "" if unit.endswith("?") else unit, rule=rule, more=parts["rule"].partition("\n")[2])
+
+
+def indicator_fields(known: Assigned) -> dict[str, forms.Field]:
+    """Return the fields in which the head says once what is measured. No choice is made in advance."""
+    merges = {"": "", **labels("merge", "sum", "mean")}
+    if known.merge:
+        merges.setdefault(known.merge, known.merge)
+    fields: dict[str, forms.Field] = {
+        "indicator": ValueField(label=_("Việc được đo"), help_text=_("Ví dụ: Trồng rừng."), initial=known.name),
+        "counted_in": ValueField(label=_("Đơn vị tính"), help_text=_("Ví dụ: ha, %, triệu đồng."), initial=known.unit),
+        "better": forms.ChoiceField(
+            label=_("Cao hay thấp là tốt"),
+            help_text=_("Tai nạn, hộ nghèo, suy dinh dưỡng thì càng thấp càng tốt."),
+            choices={"": "", **DIRECTIONS},
+            initial=known.better,
+            required=False,
+        ),
+        "adds_up": forms.ChoiceField(
+            label=ADDS_UP,
+            help_text=_("Thu ngân sách thì cộng lại; thu nhập đầu người thì lấy bình quân. Tỷ lệ % thì để trống."),
+            choices=merges,
+            initial=known.merge,
+            required=False,
+        ),
+    }
+    for one in fields.values():
+        one.widget.attrs["class"] = "of-assigned"
+    return fields
+
+
+def check_answers(typed: Mapping[str, Any], known: Assigned) -> None:
+    """Refuse what the head left open, since a guess could let the worst result win."""
+    needed = ["indicator", "better", "below"]
+    is_rate = typed["counted_in"] in RATES
+    if not known.measure or typed["counted_in"] != known.unit:  # a criterion from a file may do without these
+        needed += ["counted_in"] if is_rate else ["counted_in", "adds_up"]
+    if typed["at_most"]:
+        needed.append("each")
+    problems = {name: _("Cách tính đã chọn cần ô này.") for name in needed if not typed[name]}
+    if is_rate and typed["adds_up"] == "sum":
+        problems["adds_up"] = _("Tỷ lệ của các đơn vị không cộng lại được; hãy để trống ô này.")
+    if problems:
+        raise forms.ValidationError(problems)
+
+
+def write_assigned(
+    covenant: dict[str, Any], node: dict[str, Any], typed: Mapping[str, Any], changed: Container[str], known: Assigned
+) -> None:
+    """Make *node* such a criterion. It keeps its measure, and so its figures, while its unit stays the same."""
+    title = own_title(typed["indicator"], typed["counted_in"])
+    is_new = not known.measure or "counted_in" in changed
+    if not known.measure:
+        _replace_rule(covenant, node, title, typed["better"], known.more)
+    elif is_new:
+        _replace_measure(covenant, node, title, typed["better"])
+    measure = covenant["measures"][node["indicator"]["figure"]]
+    if not is_new and "indicator" in changed:
+        measure["title"] = typed["indicator"] if measure["unit"] == "percent" else title
+    if is_new or "adds_up" in changed:
+        put(measure, "merge", typed["adds_up"])
+    node["indicator"]["better"] = typed["better"]
+
+    rule = {**node["with"], "below": typed["below"]}
+    bonus = {"each": typed["each"], **{name: typed[name] for name in OF_THE_BONUS}, "most": typed["at_most"]}
+    has_bonus = typed["each"] or rule.get("each") == LEFT_TO_UNITS
+    for name, value in bonus.items():
+        if not has_bonus:
+            rule.pop(name, None)
+        elif value or rule.get(name) != LEFT_TO_UNITS:
+            put(rule, name, value)
+    node["with"] = rule
+
+
+def move_levels(registrations: dict[str, Any], before: Any, node: Mapping[str, Any]) -> None:
+    """Keep the levels of the compiled criterion *before* for the written *node*, or drop them if it asks for none.
+
+    Levels are stored by line, and a bonus changes the ids of the lines. So they move under the id of the criterion.
+    """
+    # A line's own level outweighs one under the id of the criterion.
+    keys = [*(line.id for line in before.lines if line.is_of_indicator), before.id]
+    for entry in registrations.get("units", []):
+        targets = entry.get("targets") or {}
+        stored = [targets.pop(key) for key in keys if key in targets]
+        if stored and is_assigned(node):
+            settings = {name: value for one in reversed(stored) for name, value in one.items()}
+            targets[before.id] = {name: settings[name] for name in settings if node["with"].get(name) == LEFT_TO_UNITS}
+        put(entry, "targets", targets)
+
+
+def find_node(covenant: Mapping[str, Any], criterion: str) -> dict[str, Any]:
+    """Return a written criterion; nothing if the covenant lacks it."""
+    return next((node for node, _siblings in outline(covenant["contents"]) if node["id"] == criterion), {})
+
+
+def _replace_rule(covenant: dict[str, Any], node: dict[str, Any], title: str, better: str, more: str) -> None:
+    """Score *node* by an indicator and by *more* sentences. It keeps the office's words."""
+    applied = _apply(covenant, node["id"], title, better, f"{ALL_OR_NOTHING}\n{more}")
+    scored = find_node(applied, node["id"])
+    for key in ("wording", "review"):
+        put(scored, key, node.get(key))
+    node.clear()
+    node |= scored
+    covenant["measures"] = applied["measures"]
+
+
+def _replace_measure(covenant: dict[str, Any], node: dict[str, Any], title: str, better: str) -> None:
+    """Give the indicator of *node* a new measure, and leave its other lines as they are."""
+    applied = _apply(covenant, node["id"], title, better, ALL_OR_NOTHING)
+    old = node["indicator"]["figure"]
+    new = find_node(applied, node["id"])["indicator"]["figure"]
+    if old not in applied["measures"]:  # no other criterion uses it
+        del covenant["measures"][old]
+    covenant["measures"][new] = applied["measures"][new]
+    node["indicator"]["figure"] = new
+
+
+def _apply(covenant: Mapping[str, Any], criterion: str, title: str, better: str, rule: str) -> dict[str, Any]:
+    return cr.apply_wording(covenant, criterion, SENTENCE.format(title=title, better=BETTER[better], rule=rule))
+
+
+def _name_and_unit(title: str) -> tuple[str, str]:
+    parts = TITLE.fullmatch(title)
+    assert parts is not None
+    return parts["name"], parts["unit"] or ""
+
+
+def _as_written(value: object) -> str:
+    return stored_number(value) if isinstance(value, Fraction) else str(value)

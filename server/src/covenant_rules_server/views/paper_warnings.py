@@ -1,0 +1,27 @@
+"""The warnings of a paper, which whoever downloads it reads first."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from io import BytesIO
+
+from django.http import FileResponse, HttpRequest
+from django.http.response import HttpResponseBase
+from django.shortcuts import render
+from django.utils.translation import gettext as _
+
+PRESSED = "pressed"  # in the links of the pages; programs of earlier releases expect the file at once
+
+
+def paper_response(request: HttpRequest, name: str, paper: bytes, warnings: Sequence[str]) -> HttpResponseBase:
+    """Give a paper, or first a page with its *warnings* to somebody who followed a link."""
+    if not warnings or PRESSED not in request.GET:
+        return FileResponse(BytesIO(paper), as_attachment=True, filename=name)
+    return render(request, "paper_warnings.html", {"name": name, "warnings": warnings})
+
+
+def outdated_warnings(years: Sequence[str]) -> list[str]:
+    """Return a line for each of the *years* that rest on the old results of a source."""
+    notice = _("{} còn tính theo kết quả cũ của một nguồn đã được công bố lại hoặc thu hồi.")
+    remedy = _("Trưởng khối chọn bản mới ở “Kết quả lấy từ nơi khác”, rồi công bố lại.")
+    return [f"{notice.format(year)} {remedy}" for year in years]
