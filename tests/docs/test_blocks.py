@@ -19,6 +19,7 @@ OWN_TESTS = [
     ("import.md", "vi/nhap-bang-diem.md", "tests/drafting/test_import.py", TRANSCRIPT),
     ("one-year.md", "vi/mot-nam-thi-dua.md", "tests/docs/test_official.py", TRANSCRIPT),
     ("plugins.md", "tests/docs/test_plugin_docs.py", TRANSCRIPT),
+    ("targets.md", "vi/chi-tieu.md", "tests/docs/test_official.py", TRANSCRIPT),
     ("python.md", "tests/docs/test_programs.py", TRANSCRIPT),
 ]
 OWN_KINDS = {ROOT / "docs" / name: kinds for *names, _, kinds in OWN_TESTS for name in names}
@@ -30,7 +31,9 @@ def page_id(page):
 
 def unmarked(page):
     """Return the blocks of *page* that have no comment, leaving out directives of the site."""
-    return [block for block in blocks(page) if not block.note and not block.language.startswith("{")]
+    return [
+        block for block in blocks(page) if not block.note and not block.language.startswith("{")
+    ]
 
 
 def has_program(page):
@@ -97,7 +100,9 @@ def test_a_page_with_its_own_test_is_named_there():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "page", [page for page in markdown_files() if page not in OWN_KINDS and has_program(page)], ids=page_id
+    "page",
+    [page for page in markdown_files() if page not in OWN_KINDS and has_program(page)],
+    ids=page_id,
 )
 def test_the_blocks_of_a_page_run(page, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

@@ -110,6 +110,30 @@ def covenants(draw):
     return around({key: value for key, value in criterion.items() if value}, measures)
 
 
+@st.composite
+def targets(draw):
+    """Draw a covenant of one indicator for all units, with a registered target."""
+    unit = draw(st.sampled_from(["percent", "count", "money", "number"]))
+    measure = {
+        "title": draw(st.sampled_from(["Rừng (ha)", "Hồ sơ “một cửa”; 1. Đợt"])),
+        "unit": unit,
+        "low": "0",
+        "high": "400",
+    }
+    measure |= draw(st.sampled_from([{}, {"merge": "sum"}, {"merge": "mean"}]))
+    settings = {"target": "registered"}
+    settings |= draw(st.sampled_from([{}, {"below": "nothing"}, {"below": "proportion"}]))
+    if draw(st.booleans()):
+        settings["each"] = draw(st.sampled_from(["1", "0.25"]))
+        settings |= draw(st.sampled_from([{}, {"per": "5"}, {"per": "2.5%"}]))
+        settings |= draw(st.sampled_from([{}, {"counted": "relative"}, {"counted": "points"}]))
+        settings |= draw(st.sampled_from([{}, {"steps_of": "whole"}]))
+        settings |= draw(st.sampled_from([{}, {"most": "3"}]))
+    indicator = {"figure": "m", "better": draw(st.sampled_from(["higher", "lower"]))}
+    criterion = {"id": "1", "title": TITLES[0], "points": "20"}
+    return around({**criterion, "indicator": indicator, "with": settings}, {"m": measure})
+
+
 def around(criterion, measures):
     """Return the covenant of one criterion."""
     return {

@@ -74,6 +74,10 @@ def codes(covenant):
         ("Đạt mức được giao: 10 điểm; thấp hơn thì tính theo tỷ lệ tương ứng", 9, 10),
         ("Đạt và vượt chỉ tiêu: 10 điểm. Không đạt: điểm = (kết quả/chỉ tiêu) x 10", 9, 10),
         ("Hoàn thành chỉ tiêu đăng ký được 10 điểm, không hoàn thành không được điểm", 0, 10),
+        ("Giữ vững hoặc vượt mức được giao thì đạt 10 điểm; không đạt thì 0 điểm", 0, 10),
+        ("Giảm còn bằng hoặc dưới mức chỉ tiêu: 10 điểm; không đạt tính theo tỷ lệ", 9, 10),
+        ("Không vượt mức được giao: 10 điểm; vượt mức: 0 điểm", 0, 10),
+        ("Tính điểm theo tỷ lệ % hoàn thành chỉ tiêu được giao", 9, 10),
         ("Đạt chỉ tiêu được giao", 0, 10),
         (f"{ASSIGNED}. Vượt mỗi 1% cộng 0,1 điểm, tối đa 2 điểm", 9, Fraction("11.2")),
         ("Đạt chỉ tiêu: 10 điểm; cứ vượt 5% cộng 1 điểm, tối đa 3 điểm; không đạt: 0 điểm", 0, 12),
@@ -195,11 +199,12 @@ def test_a_stored_misreading_keeps_its_points_and_is_told(state):
 
 def test_typed_words_keep_their_meaning_and_are_told(tmp_path):
     workbook = Workbook.imported(tmp_path, [("Tỷ lệ hộ nghèo", "10", "")])
-    workbook.review("1", correction=ASSIGNED, state="Đã xác nhận")
+    workbook.review("1", correction=ASSIGNED)
     bloc = workbook.load()
 
     assert [line.rule.id for line in bloc.covenant.lines] == ["core.percentage"]
     assert "W980" in {warning.code for warning in bloc.warnings}
+    assert "review" not in bloc.texts["covenant.yaml"]  # its digest stands on signed papers
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 from tests.drafting import drawn_rules as drawn
 from tests.drafting.drawn_rules import CORE, only_criterion, outcome
 from tests.drafting.review_worksheet import Workbook
+from tests.drafting.test_assigned_targets import points
 from tests.drafting.worded import imported
 
 import covenant_rules as cr
@@ -52,6 +53,23 @@ def test_the_reading_typed_back_gives_the_same_rule(covenant, language, data):
             name: data.draw(drawn.answers_to(one)) for name, one in covenant["measures"].items()
         }
         assert outcome(after, figures) == outcome(before, figures)
+
+
+@settings(max_examples=30, deadline=None)
+@given(
+    drawn.targets(),
+    LANGUAGES,
+    st.integers(0, 200),
+    st.lists(st.integers(0, 400), min_size=3, max_size=3),
+)
+def test_the_sentence_of_a_target_typed_back_gives_the_same_rule(
+    covenant, language, target, results
+):
+    retyped = cr.apply_wording(covenant, "1", reading(covenant, language))
+
+    assert retyped["measures"] == covenant["measures"]
+    assert points(retyped, results, target) == points(covenant, results, target)
+    assert "W905" not in codes(retyped)
 
 
 @settings(max_examples=20, deadline=None)

@@ -29,6 +29,7 @@ from covenant_rules.office.rule_review.fingerprints import (
 from covenant_rules.office.rule_review.states import verdict_on
 from covenant_rules.office.rule_text.reading import reading_of, single_lines
 from covenant_rules.office.rule_text.typed import (
+    RULE_ASSUMES,
     SCORING_KEYS,
     is_only_guessed,
     is_untitled_ready,
@@ -287,8 +288,10 @@ class Reviewer:
         has_lapsed = was_entered and review.pop("confirmed", None)
         if has_lapsed or "open" in review:  # the doubts were about the old rule
             review["open"] = _both(word("rule_review.corrected"))
-        if assumptions:
-            review["open"] = _both(Text.joined("; ", (one.values["reason"] for one in assumptions)))
+        # A plan that is left out is only warned of: `review` is part of the digest on signed papers.
+        doubts = [one.values["reason"] for one in assumptions if one.code == RULE_ASSUMES]
+        if doubts:
+            review["open"] = _both(Text.joined("; ", doubts))
         replaced = [(*path, key) for key in (*SCORING_KEYS, "limits")]
         for place in [place for place in self.cells if place[: len(path) + 1] in replaced]:
             del self.cells[place]

@@ -23,7 +23,7 @@ PERCENT_OF_PLAN = (
     rf" ?{TARGET}{_UNSTATED}|{TARGET}(?: {_ASSIGNED})? ?/"
 )
 _COMPARED = (
-    r"\b(?:đạt|hoàn thành|vượt|quá|hơn|dưới|bằng|thiếu|hụt|bảo đảm|đảm bảo|giới hạn)"
+    r"\b(?:đạt|hoàn thành|vượt|quá|hơn|dưới|bằng|thiếu|hụt|bảo đảm|đảm bảo|giới hạn|giữ vững|duy trì)"
     r"(?: (?:được|đủ|mức)){0,2}"
 )
 AGAINST_PLAN = rf"{PERCENT_OF_PLAN}|{_COMPARED} {TARGET}{_UNSTATED}|\btheo chỉ tiêu {_ASSIGNED}"

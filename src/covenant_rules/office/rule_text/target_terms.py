@@ -16,17 +16,20 @@ from covenant_rules.office.rule_text.statements import Cap, Clause, Requirement,
 from covenant_rules.office.rule_text.thresholds import has_figure
 from covenant_rules.office.rule_text.vocabulary import SHARE_WORD, find
 
-_IF = r"(?:(?:nếu|khi|trường hợp|đơn vị|xã|phường|kết quả|thực hiện) ){0,3}"
+_IF = r"(?:(?:nếu|khi|trường hợp|đơn vị|xã|phường|kết quả|thực hiện|giảm|tăng|còn) ){0,3}"
 # A few words may say who assigned the target, but none may add a condition.
 _NAMED = rf"{TARGET}(?: (?!và\b|nhưng\b|nếu\b|hoặc\b|không\b|điểm\b|trước\b)\w+){{0,7}}"
 _OBJECT = rf"(?: (?:từ |đủ |được |mức )?100 ?%)?(?:(?: so với| của| mức| được| đủ)? {_NAMED})?"
-_BEYOND = r"(?:vượt(?: quá| mức)?|cao hơn|thấp hơn|tốt hơn)"
+_BEYOND = r"(?:vượt(?: quá| mức)?|cao hơn|thấp hơn|tốt hơn|trên|dưới)"
+_REACHED = r"(?:đạt|hoàn thành|bằng|bảo đảm|đảm bảo|giữ(?: vững| được)?|duy trì)"
 _MET = (
-    rf"^{_IF}(?:(?:đạt|hoàn thành|bằng|bảo đảm|đảm bảo)(?:(?: và| hoặc|,) {_BEYOND})?"
-    rf"|{_BEYOND} hoặc bằng|không (?:{_BEYOND}|quá)|trong giới hạn|từ){_OBJECT}(?: trở (?:lên|xuống))?$"
+    rf"^{_IF}(?:{_REACHED}(?:(?: và| hoặc|,)(?: hoàn thành)? {_BEYOND})?|{_BEYOND} hoặc {_REACHED}"
+    rf"|không (?:để )?(?:{_BEYOND}|quá)|(?:nằm )?trong giới hạn|từ){_OBJECT}"
+    r"(?: trở (?:lên|xuống))?$"
 )
-_SHORT = r"(?:không|chưa) (?:đạt|hoàn thành|bảo đảm|đảm bảo)|(?:đạt |hoàn thành )?(?:dưới|thấp hơn)"
-_MISSED = rf"{_IF}(?:(?:{_SHORT}|(?P<over>vượt(?: quá)?|cao hơn)){_OBJECT}|còn lại|ngược lại)"
+_SHORT = rf"(?:không|chưa) {_REACHED}|(?:đạt |hoàn thành )?(?:dưới|thấp hơn)"
+_OVER = r"(?:để )?vượt(?: quá)?(?: mức)?|cao hơn|trên"
+_MISSED = rf"{_IF}(?:(?:{_SHORT}|(?P<over>{_OVER})){_OBJECT}|còn lại|ngược lại)"
 _OF_THE_RESULT = (
     r"%|phần trăm|tương ứng|hoàn thành|thực hiện|đạt|được|kết quả|so|với|của|trên|không|chưa"
     r"|thiếu|hụt|vượt|mức|thực tế"
@@ -43,6 +46,7 @@ _STEP = (
     rf"|\d{{1,3}}(?:[.,]\d{{1,2}})? ?%|{TARGET}|được|giao|đăng k[ýí])[ ,:]*){{2,14}}$"
 )
 _COMPLETION = r"\bt[ỷỉ] lệ (?:% |phần trăm )?hoàn thành"
+_GIVEN_LEVEL = r"đăng k[ýí]|chỉ tiêu(?: \w+){0,3} (?:giao|phân bổ)"
 _LEVEL_OF_EACH_UNIT = r"chỉ tiêu|mục tiêu|dự toán|định mức|\bgiao\b|đăng k[ýí]|phân bổ"
 
 
@@ -84,7 +88,7 @@ class TargetTerms:
             return bool(has_level or self.below == "proportion" or self.bonus)
         # The target of a rate is seldom 100 %, and may be a ceiling.
         is_rate = find(SHARE_WORD, self.title) and not find(TARGET, self.title)
-        return bool(is_rate or find("đăng k[ýí]", words) or find("chỉ tiêu|giao", self.met))
+        return bool(is_rate or find(_GIVEN_LEVEL, words) or find("chỉ tiêu|giao", self.met))
 
 
 def read_terms(title: str, statements: Sequence[Statement], points: Fraction) -> TargetTerms | None:
