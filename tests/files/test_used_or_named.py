@@ -161,3 +161,10 @@ def test_a_stored_table_names_a_criterion_by_its_former_title(use, title_in_0_8)
     [result] = cr.score(load(covenant, ["Đơn vị: Xã An Bình"], header, *rows))
 
     assert [earned.points.exact for earned in result.card.criteria.values()] == [None, 36]
+
+
+def test_a_unit_whose_numbers_are_no_points_is_named():
+    header = ["STT", "Tiêu chí", "Điểm chuẩn", "An Bình", "Tân Hòa", "Long Hưng"]
+    rows = ([1, "Tài chính", 60, 58, "5.45E+01", 50], [2, "Một cửa", 40, 39, "3.60E+01", 33])
+
+    assert "Tân Hòa" in told(load(GRADED, header, *rows).warnings)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 
 from attrs import evolve
@@ -36,6 +36,7 @@ COLUMN_NOT_READ = "W959"
 
 MAX_ROWS = 4_000  # twice the lines that a covenant may have
 MAX_LETTERHEAD_ROWS = 6
+_NUMBER = re.compile(r"[-+]?\d[\d.,/ ]*([eE][-+]?\d+|%)?")
 Copy = dict[ScoringTable, list[PrintedRow]]  # the tables that print the covenant once
 
 
@@ -184,7 +185,6 @@ def _filled_columns(
     for table, rows in copy.items():
         scorers = score_columns(table, vocabulary)
         repeats: Counter[Scorer] = Counter()
-        numeric = numeric_columns(table)
         for column, scorer in scorers.items():
             repeats[scorer] += 1
             texts = [row.cell(column) for row in rows if row in scored]
@@ -192,16 +192,24 @@ def _filled_columns(
             texts += [row.cell(column).strip("0.,") for row in rows if row in sections]
             if any(re.fullmatch(r"[-–+ ]*\d[\d.,/ ]*(điểm|đ)?", text) for text in texts):
                 filled.setdefault((scorer, repeats[scorer]), {})[table] = column
-        layout = table.columns
-        used = {*scorers, layout.points}
-        if not any(scorer.unit for scorer in scorers.values()):
-            used.add(layout.detail)  # Among the columns of units, it may be one of them.
-        for column in sorted(numeric - used):
-            header = table.headers.get(column, ())
-            if column > layout.text:
-                location = table.grid.span(rows[0].number, column)
-                problems.append(diagnostic(COLUMN_NOT_READ, location, column=" ".join(header)))
+        for column in _unread_numbers(table, scorers):
+            location = table.grid.span(rows[0].number, column)
+            header = " ".join(table.headers.get(column, ()))
+            problems.append(diagnostic(COLUMN_NOT_READ, location, column=header))
     return filled
+
+
+def _unread_numbers(table: ScoringTable, scorers: Mapping[int, Scorer]) -> list[int]:
+    """Return the columns right of the titles that hold numbers and are not used, whatever their headers say."""
+    layout = table.columns
+    numeric = numeric_columns(table) - {layout.detail}
+    if any(scorer.unit for scorer in scorers.values()):
+        # Any of them may be a unit's, even if its numbers are written in a way that points are not.
+        for cells in table.body.values():
+            numeric.update(column for column, text in cells.items() if _NUMBER.fullmatch(text))
+    return [
+        column for column in sorted(numeric - {*scorers, layout.points}) if column > layout.text
+    ]
 
 
 def _differences(matching: Matching) -> Iterator[Diagnostic]:
