@@ -10,6 +10,7 @@ import pytest
 from tests.drafting.drawn_rules import CORE
 from tests.drafting.review_worksheet import Workbook
 from tests.drafting.tables import as_csv
+from tests.forms import person
 
 import covenant_rules as cr
 from covenant_rules.office.rule_review.fingerprints import fingerprint
@@ -267,6 +268,7 @@ def test_the_levels_are_one_grid_beside_the_names(tmp_path):
     workbook = Workbook.imported(
         tmp_path, [("Trồng rừng", "10", late), ("Hộ nghèo", "10", ASSIGNED)]
     )
+    assert "Dùng đề xuất" not in workbook.shown("1")["state"]  # it has blanks
     for number, unit, better in (("1", "ha", "cao"), ("2", "%", "thấp")):
         sentence = filled(workbook.shown(number)["correction"], unit, better)
         workbook.review(number, correction=sentence, state="Đã xác nhận")
@@ -282,3 +284,25 @@ def test_the_levels_are_one_grid_beside_the_names(tmp_path):
     assert [head.partition(":")[0] for head in heads] == ["Chỉ tiêu 1", "Chỉ tiêu 2"]
     assert not bloc.warnings
     assert cr.score(bloc)["xa-an"].total == Fraction("7.5") - 1 + 8
+
+
+@pytest.mark.parametrize("added_by_earlier_releases", ["", " (đồng)"])
+def test_a_form_asks_for_income_in_the_unit_of_its_title(tmp_path, added_by_earlier_releases):
+    name = "Thu nhập (triệu đồng/người)"
+    covenant = typed("Kinh tế", ASSIGNED, FOREST.replace("Trồng rừng (ha)", name))
+    units = [{"unit": "an", "title": "Xã An", "targets": {"1": {"target": 60}}}]
+    registrations = {"covenant": covenant["covenant"], "units": units}
+    bloc = cr.load(covenant, registry=CORE, registrations=registrations)
+    cr.write_form(bloc, tmp_path / "an.xlsx", unit="an")
+    book = person.opened((tmp_path / "an.xlsx").read_bytes())
+    ((page, row),) = [(page, row) for page, row, _, key in person.rows(book) if key == "1-1"]
+
+    assert page.cell(row, 2).value == name
+    page.cell(row, 2).value += added_by_earlier_releases
+    page.cell(row, person.VALUE).value = 54
+    (tmp_path / "an.xlsx").write_bytes(person.saved(book))
+    bloc = cr.load(
+        covenant, registry=CORE, registrations=registrations, reports=tmp_path / "an.xlsx"
+    )
+    assert not bloc.warnings
+    assert cr.score(bloc)["an"].total == 9

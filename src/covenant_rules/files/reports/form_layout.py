@@ -42,6 +42,7 @@ from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
@@ -580,13 +581,23 @@ def _needs_unit(quantity: Quantity, title: str) -> bool:
     """Say whether a question names its unit. The title of a count says what is counted, unless it is a rule."""
     if quantity.unit is Unit.COUNT:
         return states_points(title)
+    if quantity.unit is Unit.MONEY:
+        return not _is_scaled_per_head(title)
     return quantity.unit not in (Unit.ANY, Unit.NUMBER)
+
+
+def _is_scaled_per_head(title: str) -> bool:
+    """Say whether a title ends with a unit such as `(triệu đồng/người)`, which `(đồng)` would contradict."""
+    return "/" in last_brackets(title) and title_scale(title) > 1
 
 
 def without_hints(text: str, language: Language) -> str:
     """Return a title or a target without the words that the forms of some releases add to it."""
     cases = Quantity(Unit.COUNT).name.in_(language)
     text = text.removesuffix(say("links.same_months", language)).removesuffix(f" ({cases})")
+    bare = text.removesuffix(f" ({Quantity(Unit.MONEY).name.in_(language)})")
+    if _is_scaled_per_head(bare):
+        text = bare
     return "; ".join(part.removesuffix(f" {cases}") for part in text.split("; "))
 
 

@@ -92,6 +92,11 @@ def proposal_of(terms: TargetTerms) -> str:
     return reading_of_terms(terms, name, traits, {})
 
 
+def has_blanks(proposal: str) -> bool:
+    """Say whether a proposal must be edited before it can be applied."""
+    return say("reading.target_blank_better", "vi") in proposal
+
+
 def reading_of_terms(
     terms: TargetTerms, name: str, traits: Sequence[str], unsaid: Mapping[str, str]
 ) -> str:

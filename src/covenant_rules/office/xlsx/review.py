@@ -20,6 +20,7 @@ from covenant_rules.office.rule_review.alone import scorer_of
 from covenant_rules.office.rule_review.examples import example_texts
 from covenant_rules.office.rule_review.states import State, verdict_on
 from covenant_rules.office.rule_text.reading import reading_of
+from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.office.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
 from covenant_rules.rules.registry import Registry
@@ -105,7 +106,8 @@ def _row(
         state.append(say("rule_review.differs", language, verdict.difference))
     if verdict.doubt is not None:
         state.append(verdict.doubt.in_(language))
-    if proposed:
+    is_usable = bool(proposed) and not has_blanks(str(proposed))
+    if is_usable:
         state.append(say("rule_review.proposal", language))
     cells = {
         layout.NUMBER: printed_number(criterion.id),
@@ -120,9 +122,7 @@ def _row(
     }
     cells = {column: text(words) for column, words in cells.items()}
     cells[layout.ROW_KEY] = layout.row_key(values, cells)
-    return ShownRow(
-        cells, verdict.state is State.OPEN or verdict.difference is not None, bool(proposed)
-    )
+    return ShownRow(cells, verdict.state is State.OPEN or verdict.difference is not None, is_usable)
 
 
 def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -> Iterator[str]:
