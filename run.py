@@ -29,6 +29,7 @@ PROPERTIES = (
     "laws",
     "award_reference",
     "core_rules",
+    "independent",
     "invariants",
     "scoring",
     "periods",

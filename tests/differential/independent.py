@@ -26,7 +26,7 @@ def number(text):
     """Read a number, a date (its day), yes or no; the name of a level stays a word."""
     if re.fullmatch(r"\d{4}-\d\d-\d\d", text):
         return Fraction(date.fromisoformat(text).toordinal())
-    if re.fullmatch(r"-?[\d.]+", text):
+    if re.fullmatch(r"-?[\d.]+(/\d+)?", text):
         return Fraction(text)
     return {"yes": Fraction(1), "no": ZERO}.get(text, text)
 
@@ -114,7 +114,7 @@ RULES = {  # v is the evidence, s the settings, p the standard points
     "proportional": lambda v, s, p: p * (clamp(v / s["target"]) if s["exceed"] == "stop" else max(ZERO, v / s["target"])),
     "achievement": lambda v, s, p: p * (clamp(v / s["target"]) if s["target"] > 0 else 1),
     "reduction": lambda v, s, p: p * clamp(2 - v / s["target"]),
-    "scaled": lambda v, s, p: p * clamp((v - s["worst"]) / (s["best"] - s["worst"])),
+    "scaled": lambda v, s, p: p * clamp((v - s["worst"]) / (s["best"] - s["worst"])) if s["best"] != s["worst"] else ZERO,
     "target_met": lambda v, s, p: p * (v == s["target"] or (v > s["target"]) == (s["better"] == "higher")),
     "towards_target": lambda v, s, p: p * towards_target(v, s),
     "against_leader": lambda v, s, p: p * against_leader(v, s),
@@ -139,6 +139,15 @@ RULES = {  # v is the evidence, s the settings, p the standard points
 }
 
 
+JURIES = {  # of the sorted marks that count
+    "mean": lambda marks: sum(marks) / len(marks),
+    "median": median,
+    "least": min,
+    "greatest": max,
+    "mean_without_extremes": lambda marks: sum(marks[1:-1]) / (len(marks) - 2) if len(marks) >= 3 else sum(marks) / len(marks),
+}
+
+
 def earned(award, bonus=ZERO, penalty=ZERO):
     """Return the parts, then the points, and these without penalty and without bonus."""
     return award, bonus, penalty, award + bonus - penalty, award + bonus, award - penalty
@@ -159,6 +168,11 @@ def combined(how, parts):
     shares = [weight / total if how == "mean" else 1 for _, weight in parts]
     columns = zip(*(numbers for numbers, _ in parts), strict=True)
     return tuple(sum(map(Fraction.__mul__, column, map(Fraction, shares))) for column in columns)
+
+
+def both_combined(parts, how):
+    """Combine the exact and the rounded points of *parts*, each of which has these two and a weight."""
+    return [combined(how, [(earned(part[n]), Fraction(part[2])) for part in parts])[0] for n in (0, 1)]
 
 
 def limited(numbers, node):
@@ -186,6 +200,14 @@ def members(line):
 
 def effect(line):
     return next(one for one in EFFECTS if one in (members(line) or [line])[0])
+
+
+def names_in(source):
+    """Return the words of a source, among which are its measures."""
+    if isinstance(source, str):
+        return {source}
+    parts = [*source, *source.values()] if isinstance(source, dict) else source
+    return set().union(*map(names_in, parts))
 
 
 class Unit:
@@ -217,19 +239,42 @@ class Unit:
         if "ratio" in source:
             of, to = (self.read(source["ratio"][key], gaps, at) for key in ("of", "to"))
             return 100 * of / to if to else Fraction(source["ratio"]["if_zero"])
-        if "mean" in source:
-            return sum(self.read(one, gaps, at) for one in source["mean"]) / len(source["mean"])
-        if "mean_without_extremes" in source:
-            given = sorted(self.read(one, gaps, at) for one in source["mean_without_extremes"])
-            return sum(given[1:-1]) / (len(given) - 2)
+        if "count" in source:
+            return sum(self.read(one, gaps, at) for one in source["count"])
+        for how, verdict in JURIES.items():
+            if how in source:
+                return verdict(sorted(self.read(one, gaps, at) for one in source[how] if self.counts(one, at)))
         others = []
-        every = [unit.read(source["of"], others, at) for unit in self.bloc]
+        compared = [unit for unit in self.bloc if unit.is_compared(source["of"])] or [self]
+        every = [unit.read(source["of"], others, at) for unit in compared]
         gaps += ["bloc"] * bool(others)
         own = self.read(source["of"], [], at)
         how = {"maximum": max, "minimum": min, "sum": sum, "mean": lambda v: sum(v) / len(v), "median": median,
                "rank_highest_first": lambda v: Fraction(1 + sum(x > own for x in v)),
                "rank_lowest_first": lambda v: Fraction(1 + sum(x < own for x in v))}  # fmt: skip
         return how[source["bloc"]](every)
+
+    def counts(self, mark, at):
+        """Whether a mark counts: a juror's does not for the juror's own unit, nor if the juror was absent."""
+        is_own = self.sheet["measures"][mark].get("juror") == self.name
+        return not is_own and not self.holds(f"not_applicable:{mark}{at}")
+
+    def is_exempt(self, node):
+        """Whether a report exempts the unit from a content or criterion, or none of its scoring lines is in force."""
+        awards = [line for line in node.get("lines", []) if effect(line) == "award"]
+        is_over = awards and not any(map(self.in_force, awards))
+        return "not_applicable" in node and (self.holds("not_applicable:" + node["id"]) or is_over)
+
+    def is_compared(self, measure):
+        """Whether a line with *measure* applies to the unit, so that it counts in a figure of the bloc."""
+        for content in self.sheet["contents"]:
+            for criterion in map(self.filled, content["criteria"]):
+                if self.is_exempt(content) or self.is_exempt(criterion):
+                    continue
+                lines = [one for line in criterion["lines"] for one in members(line) or [line]]
+                if any(self.in_force(line) and measure in names_in(line.get("from", {})) for line in lines):
+                    return True
+        return False
 
     def in_force(self, line):
         """Whether the unit existed on a day of the line, or of any line of a group."""
@@ -275,7 +320,8 @@ class Unit:
 
     def round(self, points, stage):
         how = self.sheet["rounding"]
-        return rounded(points, how["decimals"], how["mode"]) if how["at"] == stage else points
+        is_due = how["at"] == stage or (stage == "total" and how.get("and_total") == "true")
+        return rounded(points, how["decimals"], how["mode"]) if is_due else points
 
     def criterion(self, node, above):
         """Return award, bonus and penalty of a criterion, within its limits."""
@@ -319,14 +365,12 @@ class Unit:
         away = {"drop": ZERO, "rescale": ZERO, "rescale_sheet": ZERO}
         for child in node.get("contents") or map(self.filled, node["criteria"]):
             standard, left = Fraction(child["points"]), {}
-            awards = [line for line in child.get("lines", []) if effect(line) == "award"]
-            gone = self.holds("not_applicable:" + child["id"]) or (awards and not any(map(self.in_force, awards)))
-            absent = child.get("not_applicable") if gone else None
+            absent = child["not_applicable"] if self.is_exempt(child) else None
             if stated := self.values.get("points:" + child["id"]):
                 numbers, absent = earned(Fraction(stated)), None
                 self.assessed = True
             elif absent:
-                numbers = earned(standard * (absent == "full"))
+                numbers = earned(self.full(child) if absent == "full" else ZERO)
             elif stage == "content":
                 numbers, left = self.node(child, above)
             else:
@@ -349,6 +393,29 @@ class Unit:
         more = award * (factor - 1) if how == "sum" else ZERO
         numbers = limited((award + more, bonus, penalty, *(one + more for one in sums)), node)
         return numbers, away if how == "sum" else {}
+
+    def full(self, node):
+        """Return the standard points of an exempt part, rounded as if each of its lines had earned its own."""
+        standard, at = Fraction(node["points"]), self.sheet["rounding"]["at"]
+        stage = "content" if "criteria" in node else "criterion"
+        if at == "total" or (at, stage) == ("content", "criterion"):
+            return standard
+        if stage == "content":
+            parts = [(Fraction(one["points"]), self.full(one), one.get("weight", 1)) for one in map(self.filled, node["criteria"])]
+        else:
+            parts = [self.full_line(line, standard) for line in node["lines"] if effect(line) == "award"]
+        exact, as_earned = both_combined(parts, node.get("combine", "sum"))
+        return as_earned if at != stage and exact == standard else self.round(standard, at)
+
+    def full_line(self, line, standard):
+        """Return the most of a scoring line or group, exact and rounded, and its weight."""
+        cap = Fraction(line.get("at_most", FAR))
+        if not members(line):
+            most = min(Fraction(line.get("points", standard)), cap)
+            return most, self.round(most, "line"), line.get("weight", 1)
+        how = next(key for key in GROUPS if key in line)
+        exact, as_earned = both_combined([self.full_line(one, standard) for one in members(line)], how)
+        return min(exact, cap), min(as_earned, cap), line.get("weight", 1)
 
     def noted(self, name, numbers, stage):
         """Note the parts of a node and return them; its points are rounded with and without bonus and penalty."""
@@ -452,7 +519,7 @@ def score(texts):
 
 
 if __name__ == "__main__":
-    from tests.differential.test_independent import YEARS, compare
+    from tests.properties.test_independent import YEARS, compare
 
     number_of, found = compare(range(int(sys.argv[1]) // YEARS))
     print(*found, f"{number_of} bloc-years, {len(found)} differences", sep="\n")

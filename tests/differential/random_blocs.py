@@ -7,9 +7,12 @@ Numbers are few and round, so that ties, limits and thresholds are met often.
 from __future__ import annotations
 
 import json
+from fractions import Fraction
 from random import Random
 from typing import Any
 
+ANSWERS = ("y", "y2", "y3")
+MARKS = ("m1", "m2", "m3", "m4", "m5", "m6")
 MEASURES = {
     "p": {"unit": "percent", "low": 0, "high": 100, "decimals": 1},
     "q": {"unit": "percent", "low": 0, "high": 100},
@@ -18,7 +21,9 @@ MEASURES = {
     "n": {"unit": "number", "low": 0, "high": 20, "decimals": 2},
     "day": {"unit": "day", "low": 0, "high": 9},
     "g": {"unit": "points", "low": 0, "high": 2, "decimals": 1},
-    "y": {"unit": "yes_no"},
+    **{answer: {"unit": "yes_no"} for answer in ANSWERS},
+    # The first two jurors are units, whose marks for themselves do not count.
+    **{mark: {"unit": "percent", "low": 0, "high": 100, "juror": f"u{n}" if n <= 2 else True} for n, mark in enumerate(MARKS, 1)},
     "level": {"unit": "level", "names": ["none", "some", "all"]},
     "sent": {"unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
     "due": {"unit": "date", "low": "2026-01-01", "high": "2026-12-31"},
@@ -56,7 +61,8 @@ class Writer:
 
     def number(self, low: float, high: float, step: float = 0.25) -> float | int:
         """Return a number on a grid, whole where it can be."""
-        value = round(low + step * self.random.randint(0, round((high - low) / step)), 4)
+        steps = int(round((high - low) / step, 6))
+        value = round(float(low) + step * self.random.randint(0, steps), 4)
         return int(value) if value == int(value) else value
 
     def some(self, share: float, **keys: Any) -> dict[str, Any]:
@@ -65,12 +71,18 @@ class Writer:
 
     # Evidence and rules
 
+    def jury(self) -> Any:
+        how = self.of("mean", "median", "median", "least", "greatest", "mean_without_extremes")
+        return {how: list(MARKS[: self.random.randint(3, 6)])}
+
     def percent(self) -> Any:
+        if self.chance(0.25):
+            return self.jury()
         return self.of("p", "p", "q", {"mean": ["p", "q"]}, {"mean_without_extremes": ["p", "q", "p", "q"]},
                        {"ratio": {"of": "c", "to": "e", "if_zero": self.of(0, 100)}, "low": 0, "high": 800})  # fmt: skip
 
     def count(self) -> Any:
-        return self.of("c", "c", "e", {"sum": {"c": 1, "e": 0.5}}, {"mean": ["c", "e"]},
+        return self.of("c", "c", "e", {"sum": {"c": 1, "e": 0.5}}, {"mean": ["c", "e"]}, {"count": list(ANSWERS)},
                        {"bloc": self.of("maximum", "minimum", "mean", "median"), "of": "c"})  # fmt: skip
 
     def table(self, top: float, *, otherwise: bool = True) -> dict[str, Any]:
@@ -95,6 +107,8 @@ class Writer:
 
     def award(self, line: str, points: float) -> tuple[str, dict[str, Any], dict[str, Any]]:
         """Return rule, `with` and `from` of an award."""
+        if isinstance(points, Fraction):
+            points = int(points)  # settings take no fractions
         given = lambda **settings: self.settings(line, **settings)  # noqa: E731
         actual = {"actual": self.percent()}
         target = self.of(50, 80, 100)
@@ -223,7 +237,7 @@ class Writer:
                 {"high": self.number(0, 1, 0.05)},
             ),
             floor=lambda: self.number(0, points / 2, 0.05),
-            ceiling=lambda: self.number(points / 2, points + 2, 0.05),
+            ceiling=lambda: self.number(round(points / 2), points + 2, 0.05),
         )
         return {"limits": drawn} if drawn and self.chance(0.6) else {}
 
@@ -275,6 +289,8 @@ class Writer:
             self.of([1], [0.5, 0.5], [0.25, 0.75], [0.25, 0.25, 0.5]) if how == "sum" else [1, 1]
         )
         criteria = []
+        if how == "sum" and points >= 16 and self.chance(0.6):  # a fraction below 1 is refused
+            standards = [Fraction(1, 3)] * 3
         for n, share in enumerate(standards, 1):
             criterion = self.node(f"{name}.{n}", points * share, absent)
             if self.complete and self.chance(0.08):
@@ -299,7 +315,7 @@ class Writer:
         how = self.of("sum", "sum", "sum", "sum", "mean", "best_of")
         size = self.random.randint(1, 3)
         contents = [
-            self.content(str(n), self.of(4, 8, 16) if how == "sum" else 8, how,
+            self.content(str(n), self.of(4, 8, 16, 100) if how == "sum" else 8, how,
                          **(self.some(0.4, weight=lambda: self.of(1, 2)) if how == "mean" else {}))
             for n in range(1, size + 1)
         ]  # fmt: skip
@@ -327,6 +343,7 @@ class Writer:
                 "decimals": self.of(0, 1, 1, 2),
                 "mode": self.of("half_up", "half_even", "down", "floor", "ceiling"),
                 "at": self.of("line", "criterion", "content", "total"),
+                **self.some(0.3, and_total=lambda: True),
             },
             "ranking": ranking,
             **({"combine": how} if how != "sum" else {}),
@@ -408,6 +425,9 @@ class Writer:
             for name in self.absent
             if self.chance(0.3)
         ]
+        # At least one outsider stays, so that some mark always counts.
+        absent_jurors = [mark for mark in sorted(self.used & set(MARKS)) if mark != "m3" and self.chance(0.1)]
+        rows += [[unit, f"not_applicable:{mark}{at}", "yes", "why"] for mark in absent_jurors for at in (("@h1", "@h2") if self.periods else ("",))]
         rows += [
             [unit, f"waiver:{name}", "the province", "why"] for name in self.waivable if self.chance(0.1)
         ]
@@ -436,7 +456,7 @@ class Writer:
         }
         lines = ["unit,measure,value,note", *(",".join(row) for row in self.rows)]
         return {
-            "covenant.yaml": json.dumps(self.sheet, indent=1),
-            "registrations.yaml": json.dumps(signed, indent=1),
+            "covenant.yaml": json.dumps(self.sheet, indent=1, default=str),
+            "registrations.yaml": json.dumps(signed, indent=1, default=str),
             "reports.csv": "\n".join(lines) + "\n",
         }

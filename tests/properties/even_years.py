@@ -43,7 +43,7 @@ def even_content(content, around, tape):
     criteria = []
     for drawn in nodes_of(content):
         # In a mean or a choice, one percentage means the same points.
-        points = drawn["points"] if combine == "sum" else 4
+        points = int(drawn["points"]) if combine == "sum" else 4
         criteria.append(even_node(drawn, [around, combine], tape) | {"points": points, "rule": "core.percentage", "from": {"value": "rate"}})
     return even_node(content, [around], tape) | {"points": standard_points(criteria, combine), "combine": combine, "criteria": criteria}
 

@@ -12,7 +12,7 @@ from fractions import Fraction
 from math import ceil, floor
 from typing import NamedTuple
 
-from tests.differential.independent import RULES, number, within
+from tests.differential.independent import FAR, RULES, both_combined, number, within
 
 from covenant_rules.compiled.bloc import facts, fill
 from covenant_rules.compiled.covenant import Effect, Group
@@ -198,10 +198,33 @@ class Year:
         elif node.not_applicable and (node.id in self.report.not_applicable or not in_force):
             self.absent.add(node.id)
             self.vetoes -= {line.id for c in getattr(node, "criteria", [node]) for line in c.lines}
-            full = node.points if node.not_applicable is NotApplicable.FULL else Fraction(0)
+            full = self.full(node) if node.not_applicable is NotApplicable.FULL else Fraction(0)
             earned = earning(full)
         self.nodes[node.id] = earned
         return earned
+
+    def full(self, node):
+        """Return the standard points of an exempt node, rounded wherever earned points would be."""
+        at = self.sheet.rounding.at
+        is_content = hasattr(node, "criteria")
+        if at is Stage.TOTAL or (at is Stage.CONTENT and not is_content):
+            return node.points
+        if is_content:
+            parts = [(child.points, self.full(child), child.weight) for child in node.criteria]
+        else:
+            parts = [self.full_item(item) for item in node.items if item.effect is Effect.AWARD]
+        exact, as_earned = both_combined(parts, node.combine)
+        is_rounded_below = at is not (Stage.CONTENT if is_content else Stage.CRITERION)
+        return as_earned if is_rounded_below and exact == node.points else rounded_at(self.sheet, at, node.points)
+
+    def full_item(self, item):
+        """Return the most of a scoring line or group, exact and rounded, and its weight."""
+        cap = FAR if item.at_most is None else item.at_most
+        if isinstance(item, Group):
+            exact, as_earned = both_combined([self.full_item(line) for line in item.members], item.combine)
+            return min(exact, cap), min(as_earned, cap), item.weight
+        most = min(item.points, cap)
+        return most, rounded_at(self.sheet, Stage.LINE, most), item.weight
 
     def rounded(self, earned, stage):
         sums = ("award", "points", "with_bonus", "with_penalty")

@@ -26,7 +26,7 @@ SETTINGS = {
     "proportional": {"target": [HALF, 4], "exceed": ["stop", "continue"]},
     "achievement": {"target": [-2, 0, HALF, 4]},
     "reduction": {"target": [HALF, 4]},
-    "scaled": {"worst": [-1, 2, 8], "best": [0, 5]},
+    "scaled": {"worst": [-1, 2, 8], "best": [0, 2, 5]},
     "target_met": {"target": [-2, 0, 4], "better": BETTER},
     "towards_target": {"target": [-2, 0, HALF, 4], "better": BETTER},
     "against_leader": {"target": [0, HALF, 4], "best_rate": [50, 100, 200], "best_result": [0, HALF, 7]},

@@ -20,6 +20,7 @@ from covenant_rules.testing.years.year import TASK_LIST, Document
 
 ROUNDING_MODES = tuple(mode.value for mode in RoundingMode)
 KINDS_OF_CRITERIA = ("rules", "rules", "rules", "rules", "indicator", "slot")
+WITH_A_THIRD = 3  # the last of four variants of a criterion has points such as 10/3
 HALF_YEARS = {
     "h1": {"from": "2026-01-01", "to": "2026-06-30"},
     "h2": {"from": "2026-07-01", "to": "2026-12-31"},
@@ -199,7 +200,9 @@ def _repeat_criterion(drawing: Drawing, name: str, model: Document) -> Document:
 def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Document:
     tape = drawing.tape
     criterion = _draw_node(drawing, name, around)
-    points = Fraction(1 + tape.below(5))
+    # One draw decides the points and their third, so that a seed keeps the rest of its year.
+    variant, whole = divmod(tape.below(20), 5)
+    points = Fraction(1 + whole)
     criterion["points"] = points
     criterion |= drawing.optional(8, owner=["Văn phòng"])
     if "owner" in criterion:  # no draw of its own, so that each seed keeps its year
@@ -220,4 +223,26 @@ def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Docum
         drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, None, step=step)
         criterion |= drawing.optional(2, when_missing=["pending"])
         return criterion | {"graded": step, "when_invalid": tape.of(drawing.treatments)}
-    return criterion | draw_scoring(drawing, name, points, dated="not_applicable" in criterion)
+    scoring = draw_scoring(drawing, name, points, dated="not_applicable" in criterion)
+    if variant == WITH_A_THIRD:
+        _add_a_third(criterion, scoring)
+    return criterion | scoring
+
+
+def _add_a_third(criterion: Document, scoring: Document) -> None:
+    """Raise the standard points by 1/3, unless lines share them or need them to be a multiple of a step."""
+    points = criterion["points"]
+    lines = list(_lines_of(scoring))
+    if any("round_to" in line or line.get("points", points) != points for line in lines):
+        return
+    for part in (criterion, *lines):
+        if "points" in part:
+            part["points"] = points + Fraction(1, 3)
+
+
+def _lines_of(scoring: Document) -> Iterator[Document]:
+    """Yield *scoring* itself, which may be a flat line, and every group and line in it."""
+    yield scoring
+    for key in ("lines", "sum", "mean", "best_of"):
+        for line in scoring.get(key, ()):
+            yield from _lines_of(line)

@@ -32,7 +32,8 @@ class PolicyWriter:
         self.tape = drawing.tape
         self.covenant = covenant
         self.units = units
-        self.standard = standard_points(covenant["contents"], covenant["combine"])
+        # The end of a band cannot be a third.
+        self.standard = Fraction(int(standard_points(covenant["contents"], covenant["combine"])))
         self.facts = draw_facts(drawing, units)
         self.policy: Document = {
             "covenant": COVENANT_ID,

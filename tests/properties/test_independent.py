@@ -16,6 +16,7 @@ import covenant_rules as cr
 pytestmark = pytest.mark.slow
 
 COLUMNS = ("unit", "measure", "value", "note")
+IMPOSSIBLE_POINTS = "E522"
 YEARS = 8  # reports for each sheet: a sheet takes longer to read than to score
 
 
@@ -29,7 +30,13 @@ def bloc_years(seed: int, folder: Path) -> Iterator[tuple[Writer, cr.Standings]]
     for _ in range(YEARS - 1):
         writer.report_all()
         frame = pl.DataFrame(writer.rows, schema=dict.fromkeys(COLUMNS, pl.String), orient="row")
-        yield writer, cr.score(cr.with_frame(bloc, frame))
+        try:
+            reported = cr.with_frame(bloc, frame)
+        except cr.CovenantError as error:
+            if {one.code for one in error.diagnostics} != {IMPOSSIBLE_POINTS}:
+                raise
+        else:
+            yield writer, cr.score(reported)
 
 
 def differences(writer: Writer, standings: cr.Standings) -> list[str]:
@@ -55,6 +62,10 @@ def differences(writer: Writer, standings: cr.Standings) -> list[str]:
 def _apart(unit: Unit, card: cr.Scorecard) -> Iterator[str]:
     """Yield the numbers of a unit that differ, nothing missing."""
     if unit.pending:
+        return
+    if not unit.assessed:  # exempt from everything, it has no total
+        if card.is_classified:
+            yield f"status: not classified but {card.status}"
         return
     pairs = {"total": (unit.total, card.total)}
     for (kind, name), value in unit.got.items():
@@ -93,11 +104,11 @@ def compare(seeds: range) -> tuple[int, list[str]]:
                     number += 1
                     found += [f"{seed}.{number}: {one}" for one in differences(writer, standings)]
             except cr.CovenantError as error:  # stated points that the sheet cannot give, a line with dates alone
-                refused = {one.code for one in error.diagnostics} - {"E522", "E223"}
+                refused = {one.code for one in error.diagnostics} - {IMPOSSIBLE_POINTS, "E223"}
                 found += [f"{seed}: refused, {code}" for code in refused]
     return number, found
 
 
 def test_an_independent_reading_of_the_page_agrees():
-    number, found = compare(range(7))
-    assert (number > 30, found) == (True, [])
+    number, found = compare(range(30))
+    assert (number > 150, found) == (True, [])
