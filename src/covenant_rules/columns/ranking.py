@@ -163,6 +163,32 @@ def _finished_before(blocs: Ints, ends: tuple[Ints, Ints], limits: Ints) -> Ints
     return np.searchsorted(finished, limits) - in_earlier_blocs
 
 
+def _places_taken(
+    blocs: Ints, ends: tuple[Ints, Ints], counted: Mask, groups: Sequence[Ints]
+) -> Ints:
+    """Return for each unit the fewest dense places that the *counted* units surely above it take.
+
+    Units can share a place if their ranges meet and they are equal in all *groups*.
+    """
+    at_best, at_worst = ends
+    rows = np.flatnonzero(counted)
+    kinds = [group[rows] for group in groups]
+    order = np.lexsort([-at_best[rows], at_worst[rows], *kinds])
+    # Of the ranges that end alike, only the narrowest matters.
+    order = order[_differs_from_previous([*kinds, at_worst[rows]], order)]
+    begins_group = _differs_from_previous(kinds, order).tolist()
+    rows = rows[order]
+    takers = []
+    place = 0
+    ranges = zip(at_best[rows].tolist(), at_worst[rows].tolist(), strict=True)
+    for row, is_first, (best, worst) in zip(rows.tolist(), begins_group, ranges, strict=True):
+        if is_first or best > place:
+            takers.append(row)
+            place = worst
+    in_earlier_blocs = np.searchsorted(np.sort(blocs[takers]), blocs)
+    return np.searchsorted(np.sort(at_worst[takers]), at_best) - in_earlier_blocs
+
+
 def _possible(
     blocs: Ints, totals: tuple[Ints, Ints], breakers: Sequence[Ints], ranking: Ranking
 ) -> tuple[Ints, Ints]:
@@ -175,9 +201,12 @@ def _possible(
     starts = _starts(blocs)
     ahead = np.searchsorted(np.sort(at_worst), at_best) - starts
     if ranking.method is Method.DENSE:
-        # Each finished key above a unit takes one place; open ones may all tie, or all differ.
-        ahead = np.maximum(np.minimum(ahead, 1), _finished_before(blocs, ends, at_best))
-        ahead = np.maximum(ahead, _finished_before(blocs, totals, totals[0]))
+        # At best the units above share as few places as they can; at worst all open ones differ.
+        ahead = _places_taken(blocs, ends, np.ones(len(blocs), dtype=bool), ())
+        if breakers:
+            # Units whose tie-breakers are known and differ never share a place, even if their totals meet.
+            is_known = np.all([breaker != 0 for breaker in breakers], axis=0)
+            ahead = np.maximum(ahead, _places_taken(blocs, ends, is_known, breakers))
         in_earlier_blocs = np.searchsorted(np.sort(blocs[is_open]), blocs)
         open_ahead = np.searchsorted(np.sort(at_best[is_open]), at_worst) - in_earlier_blocs
         maybe_ahead = _finished_before(blocs, ends, at_worst) + open_ahead
