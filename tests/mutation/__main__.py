@@ -32,6 +32,8 @@ TESTS = {
     "records": ("tests/records",),
 }
 REASONS = Path(__file__).with_name("equivalent")  # a folder, a file for each part of the library
+TOKEN = re.compile(r"\w+|[-+*/%<>=!&|^~]+|\S")
+OPERATOR = re.compile(r"\d+|[-+*/%<>!&|^~]+=?|==|and|or|not")
 
 
 def main() -> int:
@@ -47,6 +49,7 @@ def main() -> int:
     parser.add_argument("--one-in", type=int, default=1, help="try a random sample, one change in so many")
     parser.add_argument("--seed", type=int, default=0, help="of the sample (default: 0)")
     parser.add_argument("--draw", type=int, help="run nothing; print so many changes of the sample, to be made in the source")
+    parser.add_argument("--operators", action="store_true", help="with --draw: only changes of one operator or number")
     parser.add_argument("--show", action="store_true", help="run nothing; print what was not noticed and has no reason")
     parser.add_argument("--table", action="store_true", help="run nothing; print the figures")
     options = parser.parse_args()
@@ -57,7 +60,7 @@ def main() -> int:
     parts = dict.fromkeys(name.partition(".")[0] for name in options.modules)
     tests = options.tests or [folder for part in parts for folder in TESTS.get(part, [f"tests/{part}"])]
     if options.draw:
-        for change in draw(paths, options.draw, options.one_in, options.seed):
+        for change in draw(paths, options.draw, options.one_in, options.seed, operators=options.operators):
             print(f"{change.name}, line {change.first}\n{diff_of(change)}")
         return 0
     if options.show:
@@ -72,10 +75,19 @@ def main() -> int:
     return _table(options.modules)
 
 
-def draw(paths: list[Path], count: int, one_in: int, seed: int) -> list:
+def draw(paths: list[Path], count: int, one_in: int, seed: int, *, operators: bool = False) -> list:
     """Return *count* random changes. A rule is traced on import, so only a change in its source takes effect."""
     sample = [change for path in paths for change in changes_of(path, one_in, seed)]
+    if operators:
+        sample = [change for change in sample if _is_of_an_operator(change)]
     return Random(seed).sample(sample, min(count, len(sample)))
+
+
+def _is_of_an_operator(change) -> bool:
+    """Say whether only operators or numbers differ. Most other changes, such as a lost argument, raise an error."""
+    before, after = (Counter(TOKEN.findall(text)) for text in (change.before, change.after))
+    differing = (before - after) + (after - before)
+    return bool(differing) and all(map(OPERATOR.fullmatch, differing))
 
 
 def _paths(name: str) -> list[Path]:
