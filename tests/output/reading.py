@@ -94,7 +94,7 @@ def ranking(tables):
 
 
 def text_account(result):
-    pattern = r"^( *)(\S+?)(?: .*)?: (\S*[\d—…])(?: of \S+ points)?$"
+    pattern = r"^( *)(\S+?)(?: .*)?: (\S*[\d—…])(?: of \S+(?: \d+/\d+)? points)?$"
     lines = (line for line in result.ledger.text("en").splitlines()[2:] if not line.lstrip()[:1].islower() or line.endswith(("points", "—")))
     lines = (line for line in lines if not line.lstrip().startswith("The rule as worded"))
     return [(not indent, name, points) for indent, name, points in re.findall(pattern, "\n".join(lines), re.MULTILINE)]
