@@ -158,3 +158,14 @@ def test_an_untouched_page_changes_nothing(database):
     head.change(PAGE, {"way": "assigned"})
 
     assert draft_of(cluster.year).rules.texts == before
+
+
+def test_a_slot_takes_the_rule_that_a_proposal_filled_in(database):
+    head, cluster = open_cluster(words=f"{WORDS}; vượt 10% cộng 1 điểm, tối đa 2 điểm")
+
+    head.change(PAGE, {"way": "registered"})
+
+    (content,) = draft_of(cluster.year).rules.definition("covenant")["contents"]
+    (slot,) = content["criteria"]
+    assert slot["registered"]["with"] == {"below": "proportion", "each": "1", "per": "10%", "steps_of": "whole"}
+    assert slot["limits"] == {"bonus": "2"}

@@ -24,12 +24,20 @@ TOKENS = re.compile(r'name="(csrfmiddlewaretoken|seen)" value="[^"]*"|data-csrf-
 def against_the_best(parts):
     """1.1 gives 60 x the unit's share of solved cases / the best share in the bloc, and there is nothing else."""
     criterion = {"id": "1.1", "points": 60, "use": "police.clearance", "with": {"against": "best"}}
-    parts["covenant"] |= {"scale": 60, "measures": {}, "contents": [{"id": "1", "title": "Án", "points": 60, "criteria": [criterion]}]}
+    parts["covenant"] |= {
+        "scale": 60,
+        "measures": {},
+        "contents": [{"id": "1", "title": "Án", "points": 60, "criteria": [criterion]}],
+    }
 
 
 def b_merges_into_a(parts):
     terms = parts["covenant"]
-    terms |= {"scale": 60, "measures": {"rate": terms["measures"]["rate"] | {"merge": "mean"}}, "contents": terms["contents"][:1]}
+    terms |= {
+        "scale": 60,
+        "measures": {"rate": terms["measures"]["rate"] | {"merge": "mean"}},
+        "contents": terms["contents"][:1],
+    }
     successor, _former, third = parts["registrations"]["units"]
     parts["registrations"]["units"] = [successor | {"merged_from": ["b"]}, third]
 
@@ -82,11 +90,15 @@ def answers_to(person, sample):
         response = person.client.post(url) if url.endswith("/points") else person.client.get(url)
         text = TOKENS.sub("", text_of(response.getvalue()))
         answers[url] = f"{response.status_code} {text}"
-        waiting |= {url.partition("?")[0] + query for query in re.findall(r'href="[^"?]*(\?name=[^"]+)"', text)} - answers.keys()
+        waiting |= {
+            url.partition("?")[0] + query for query in re.findall(r'href="[^"?]*(\?name=[^"&]+)', text)
+        } - answers.keys()
     return answers
 
 
-@pytest.mark.parametrize(("kind", "adapt"), [("bloc", against_the_best), ("bloc", b_merges_into_a), ("staff", one_good_place)])
+@pytest.mark.parametrize(
+    ("kind", "adapt"), [("bloc", against_the_best), ("bloc", b_merges_into_a), ("staff", one_good_place)]
+)
 def test_a_draft_changes_nothing_for_those_who_may_not_read_it(kind, adapt):
     sample = open_year(kind, adapt)
     if adapt is not b_merges_into_a:  # a successor's own figure would replace that of its predecessor
@@ -103,7 +115,12 @@ def test_a_draft_changes_nothing_for_those_who_may_not_read_it(kind, adapt):
     report(sample, "b", 95)
 
     assert sample.people["head"].get().text != seen_by_head
-    changed = [(name, url) for name, person in readers.items() for url, text in answers_to(person, sample).items() if text != before[name].get(url)]
+    changed = [
+        (name, url)
+        for name, person in readers.items()
+        for url, text in answers_to(person, sample).items()
+        if text != before[name].get(url)
+    ]
     assert not changed, f"{len(changed)} of {sum(map(len, before.values()))} answers: {sorted(changed)}"
 
 

@@ -1,6 +1,5 @@
 """An edit never leaves the words of a criterion untrue, and what an import left open can be settled."""
 
-
 import covenant_rules as cr
 import pytest
 
@@ -27,9 +26,14 @@ def head(any_database, database):
 
 def open_worded(head, wording=WORDS):
     terms = covenant("bloc")
-    terms["measures"] = {"rate": terms["measures"]["rate"], "late": {"title": "Số báo cáo chậm", "unit": "count", "low": 0, "high": 99}}
+    terms["measures"] = {
+        "rate": terms["measures"]["rate"],
+        "late": {"title": "Số báo cáo chậm", "unit": "count", "low": 0, "high": 99},
+    }
     rule = {"rule": "core.declining", "with": {"each": 2}, "from": {"count": "late"}}
-    terms["contents"][1]["criteria"] = [{"id": "2.1", "title": "Báo cáo", "points": 40, "wording": wording, "source": "Quy chế 12/QC-KTĐ", **rule}]
+    terms["contents"][1]["criteria"] = [
+        {"id": "2.1", "title": "Báo cáo", "points": 40, "wording": wording, "source": "Quy chế 12/QC-KTĐ", **rule}
+    ]
     bloc = head.open_year("Khối", covenant=upload("covenant.yaml", cr.load(terms).texts["covenant.yaml"]))
     head.change("setup/units", {"names": "Xã A"})
     return bloc
@@ -76,17 +80,25 @@ def test_the_source_of_a_criterion_is_on_its_form_and_in_the_covenant_to_sign(he
 
 @pytest.mark.parametrize("name", ["bang.csv", "covenant.yaml"])
 def test_open_rows_are_settled_however_the_table_came_in(head, name):
-    content = TABLE if name == "bang.csv" else cr.load(cr.import_table(TABLE.encode()).definition()).texts["covenant.yaml"]
+    content = (
+        TABLE if name == "bang.csv" else cr.load(cr.import_table(TABLE.encode()).definition()).texts["covenant.yaml"]
+    )
     bloc = head.open_year("Khối", covenant=upload(name, content))
     head.change("setup/units", {"names": "Xã A"})
     text, url = advice(head)
-    assert (text, "Còn 1 dòng chưa rõ" in head.get(url).text, "W906" in codes(bloc)) == ("Xem các dòng chưa rõ của bảng điểm", True, True)
+    assert (text, "Còn 1 dòng chưa rõ" in head.get(url).text, "W906" in codes(bloc)) == (
+        "Xem các dòng chưa rõ của bảng điểm",
+        True,
+        True,
+    )
     head.change("setup/open-rows", {"row-0": "on"})
     assert (advice(head)[0], "W906" in codes(bloc)) == ("Gửi lời mời cho các đơn vị", False)
 
 
 def test_an_imported_criterion_that_is_renamed_or_given_new_words_stays_settled(head):
-    bloc = head.open_year("Khối", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Dự họp. Mỗi lần vắng trừ 2 điểm;100"))
+    bloc = head.open_year(
+        "Khối", covenant=upload("bang.csv", "TT;Nội dung;Điểm\n1;Dự họp. Mỗi lần vắng trừ 2 điểm;100")
+    )
     head.change("setup/units", {"names": "Xã A"})
     assert "Viết lại lời ấy" in head.submit("setup/criteria/1", {"way": "percent"}).text
     head.change("setup/criteria/1", {"name": "Dự họp khối"})
@@ -108,7 +120,9 @@ def test_a_page_names_the_question_of_each_rule_and_of_its_numbers(head):
     page = head.get("setup/criteria/1").main
 
     assert [legend.text for legend in page.xpath(".//legend")] == ["Số báo cáo chậm", "Số số liệu sai"]
-    assert all(f"{legend.text}" in page.xpath(".//p[@class='intro']")[0].text_content() for legend in page.xpath(".//legend"))
+    assert all(
+        f"{legend.text}" in page.xpath(".//p[@class='intro']")[0].text_content() for legend in page.xpath(".//legend")
+    )
 
 
 def test_a_proposal_is_shown_outlives_another_edit_and_can_be_taken(head):
@@ -120,7 +134,9 @@ def test_a_proposal_is_shown_outlives_another_edit_and_can_be_taken(head):
     head.change("setup/criteria/1", {"way": "proposed"})
     criterion = draft_of(bloc.year).rules.bloc.covenant.nodes["1"]
     assert (criterion.wording, cautioned(bloc)) == (words, ["Sự cố"])
-    head.fill("xa-a", dict(zip([name for line in criterion.lines for name in line.measures], "01", strict=True)), "theo sổ")
+    head.fill(
+        "xa-a", dict(zip([name for line in criterion.lines for name in line.measures], "01", strict=True)), "theo sổ"
+    )
     assert bloc.total("xa-a") == 5
 
 
@@ -146,9 +162,12 @@ def test_words_that_are_said_to_hold_outweigh_a_guess(head):
 
 
 def test_the_rule_of_a_slot_replaces_the_proposal(head):
-    open_table(head, '1;Chỉ tiêu đăng ký;100;"Đạt chỉ tiêu được 100 điểm; không đạt tính theo tỷ lệ. Vượt 1% cộng 1 điểm, tối đa 8 điểm."')
-    assert "chưa áp dụng" in head.get("setup").text
+    open_table(
+        head,
+        '1;Chỉ tiêu đăng ký;100;"Đạt chỉ tiêu được 100 điểm; không đạt tính theo tỷ lệ. Vượt 1% cộng 1 điểm, tối đa 8 điểm."',
+    )
+    assert "Còn 1 dòng chưa rõ" in head.get("setup").text
 
     page = head.change("setup/criteria/1", {"way": "registered", "below": "proportion", "each": "1", "at_most": "8"})
 
-    assert "chưa áp dụng" not in page.text
+    assert "Còn 1 dòng chưa rõ" not in page.text

@@ -238,7 +238,8 @@ class CriterionForm(DraftForm):
         write_sums(self.covenant, {name: typed[name] for name in self.changed_data if name in self.data})
         self._take_way(way)
         if "registered" in self.node and (stays_slot or way == "registered"):
-            write_rule(self.node, typed, self.changed_data)
+            # A new slot takes its whole rule, also the fields that a proposal had filled in.
+            write_rule(self.node, typed, self.changed_data if stays_slot else typed)
         has_new_slot_rule = (self.node.get("registered") or {}).get("with") not in (None, self.slot_rule)
         if proposal and (has_new_slot_rule or way == "assigned"):
             # Its rows were left unticked only to keep the proposal, which this rule replaces.
