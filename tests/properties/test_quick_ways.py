@@ -6,6 +6,7 @@ unit's numbers.
 
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from fractions import Fraction
 from random import Random
 from unittest.mock import patch
 
@@ -94,6 +95,19 @@ def test_kept_lines_are_those_that_a_use_compiles_to(name):
         unit = {"unit": "a", "title": "A", "slots": {"c0": {"use": name, "with": {"target": target}}}}
         registrations = {"covenant": "own", "units": [unit]}
         assert_same_in_both_ways(lambda: cr.load(covenant_of(slot), registrations=registrations))
+
+
+def test_an_exempt_slot_gets_the_rounded_points_of_its_lines():
+    third = {"award": "core.full", "points": "100/3"}
+    slot = {"title": "Slot", "points": 100, "not_applicable": "full", "registered": {"unfilled": "pending"}}
+    other = {"title": "Other", "points": 1, "rule": "core.full"}
+    covenant = covenant_of(slot, other, rounding={"decimals": 2, "mode": "half_up", "at": "line"})
+    unit = {"unit": "a", "title": "A", "slots": {"c0": {"combine": "sum", "lines": [third] * 3}}}
+    exemption = {"unit": "a", "measure": "not_applicable:c0", "value": "yes", "note": "No such task"}
+
+    bloc = cr.load(covenant, registrations={"covenant": "own", "units": [unit]}, reports=[exemption])
+
+    assert cr.score(bloc)["a"].total == 3 * Fraction("33.33") + 1
 
 
 def by_rate(target, registry, **more):

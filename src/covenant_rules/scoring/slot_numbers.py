@@ -13,7 +13,7 @@ from covenant_rules.compiled.covenant import Covenant, Criterion, Effect
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.formula.rationals import ZERO, Pair
 from covenant_rules.formula.tree import Node, Symbol
-from covenant_rules.model.terms import ALWAYS, Unknown
+from covenant_rules.model.terms import ALWAYS, Stage, Unknown
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
@@ -29,6 +29,9 @@ def standing_through_slots(evidence: UnitEvidence) -> tuple[Whole, list[Pair]] |
     covenant = evidence.shared
     common = before_filling(covenant)
     if common is covenant or covenant.periods or evidence.participation.stated or is_replay():
+        return None
+    # The full points of an exempt slot are those of its lines, where these are rounded.
+    if evidence.participation.exempt and covenant.rounding.at is Stage.LINE:
         return None
     if roster_of(evidence.bloc).choices[shared_slots(evidence.registration)] >= MANY_ALIKE:
         return None
