@@ -104,8 +104,8 @@ def answers_in(entries: cr.Entries, bloc: cr.Bloc) -> dict[str, dict[str, dict[s
     lists = defaultdict(list)
     for row in entries.tasks:
         lists[row["stage"], row["unit"], tasks.task_key(row["list"], row["period"])].append(row)
-    for (stage, unit, key), rows in lists.items():
-        stages[stage][unit][key] = Answer(tasks.dump_tasks(rows))
+    for (stage, unit, list_key), rows in lists.items():
+        stages[stage][unit][list_key] = Answer(tasks.dump_tasks(rows))
     deciding = evolve(bloc, reports=[cr.Report("", stage) for stage in stages]).deciding_stage
     in_order = sorted(stages, key=lambda stage: (stage != SELF, stage == deciding, stage == FINAL))
     return {stage: stages[stage] for stage in in_order}
