@@ -144,3 +144,12 @@ def test_an_error_is_told_in_either_language():
     assert str(refused.value) == refused.value.text("en")
     assert refused.value.text("en").startswith("error[E101]: file `no-such-folder` cannot be read")
     assert refused.value.text("vi").startswith("lỗi[E101]: ")
+
+
+def test_a_fraction_under_a_positive_limit_is_refused_in_a_changed_report():
+    measures = {"rate": cr.Measure("Rate", "percent", low=10, high=100, decimals=1)}
+    covenant = cr.covenant_of("Year", [cr.Criterion("x", "X", 10, rule="core.percentage", from_={"value": "rate"})], measures=measures)
+    bloc = cr.load(covenant, reports=[{"unit": "an", "rate": 10}])
+    changed = evolve(bloc.reports[0], values={"rate": Fraction("9.5")})
+    with pytest.raises(cr.CovenantError, match="E156"):
+        cr.score(evolve(bloc, reports=(changed,)))

@@ -127,6 +127,15 @@ def test_a_bonus_changes_nothing_without_bonus(level, bonus, compare):
     assert given(cr.conclude(cr.score(year)), "k") == ["a"]
 
 
+def test_the_weakest_content_may_lie_above_its_standard():
+    line = '{bonus: core.banded, with: {table: {">= 1": 5, otherwise: 0}}, from: {value: c1}}'
+    sheet = SHEET.replace("lines:", f"lines:\n          - {line}")
+    award = {"id": "k", "title": "K", "when": [{"weakest": {"of": "contents", "is": ">= 105"}}], "quota": {"at_most": "none"}}
+    rows = [{"unit": "a", "c1": 60, "c2": 40, "ky_luat": 0}, {"unit": "b", "c1": 59, "c2": 40, "ky_luat": 0}]
+    year = cr.load(sheet.encode(), reports=rows, awards={"covenant": "vi-du", "compare": "exact", "awards": [award]})
+    assert given(cr.conclude(cr.score(year)), "k") == ["a"]
+
+
 def test_a_late_unit_leaves_sure_places():
     """Two units are surely Fair, so there are two places, even if b overtakes a."""
     conclusions = concluded({"a": 95, "b": (None, 40), "c": 60, "d": 60}, CLASSES)
