@@ -257,7 +257,7 @@ def test_an_imported_row_becomes_a_confirmed_slot(tmp_path):
     book["Cách chấm chỉ tiêu"].append(rule)
     book["Chỉ tiêu đăng ký"].append(["Thanh tra", "1", *MONEY[2:]])
     early = warnings_once_confirmed(book)
-    assert early.keys() == {"W906", "W908", "W966"}
+    assert early.keys() == {"W906", "W908"}
     assert "--replace" in early["W908"].values["reason"].en
     command("sheet", path.parent, "--out", path, "--replace")
     assert not warnings_once_confirmed(openpyxl.load_workbook(path))

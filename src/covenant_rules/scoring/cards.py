@@ -31,13 +31,14 @@ def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     return tuple(scorecard_of(bloc, unit, stage) for unit in tracked(units, "scores"))
 
 
-def scorecard_of(bloc: Bloc, unit: str, stage: str) -> Scorecard:
-    """Return the scorecard of one registered unit at *stage*; the bloc holds it for later calls."""
+def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Scorecard:
+    """Return the scorecard of one registered unit at *stage*; with *keep* the bloc holds it for later calls."""
     evidence = evidence_of(bloc, stage).of(unit)
     cards = _cards_so_far(bloc, stage)
-    if unit not in cards:
-        cards[unit] = _card(evidence)
-    return cards[unit]
+    card = cards.get(unit) or _card(evidence)
+    if keep:
+        cards[unit] = card
+    return card
 
 
 def _card(evidence: UnitEvidence) -> Scorecard:

@@ -72,7 +72,8 @@ def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorec
     if unit not in roster_of(bloc).registrations:
         units = {one.unit: one.title for one in bloc.registrations}
         raise UnknownUnitError(unknown_unit(str(unit), units))
-    return scorecard_of(bloc, unit, stage)
+    # A service asks for unit after unit, and its bloc should not grow with the requests.
+    return scorecard_of(bloc, unit, stage, keep=False)
 
 
 def ranked(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
