@@ -22,18 +22,22 @@ def indicator(title, figure, better, target):
     }
 
 
-def bloc(name, units, *, stage="final", plan=1000, titles=None, in_slots=False, **more):
-    """Return the standings of *units*, each a name with the figures that differ from the usual ones.
-
-    *more* may hold `measures` and `terms` of the covenant, what units have `registered`, and `awards`.
-    """
-    targets = {
+def targets_of(plan):
+    return {
         "1": indicator("Work", "jobs", "higher", plan),
         "2": indicator("Answers", RATE, "higher", 60),
         "3": indicator("Order", "faults", "lower", 20),
         "4": indicator("Living", "income", "higher", 50),
         "5": indicator("Insurance", "cover", "higher", 90),
     }
+
+
+def bloc(name, units, *, stage="final", plan=1000, titles=None, in_slots=False, **more):
+    """Return the standings of *units*, each a name with the figures that differ from the usual ones.
+
+    *more* may hold `measures` and `terms` of the covenant, what units have `registered`, and `awards`.
+    """
+    targets = targets_of(plan)
     criteria = (
         {key: {"title": "Own", "registered": {"unfilled": "pending"}} for key in targets}
         if in_slots

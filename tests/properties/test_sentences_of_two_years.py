@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from tests.output.provinces import DRIVE, bloc, report, summary
+from tests.output.provinces import DRIVE, bloc, report, summary, targets_of
 from tests.properties.effort import examples, seeded
 
 NORTH = ("An", "Binh", "Cam")
@@ -108,9 +108,11 @@ def check_each_target(section, year, plans, stage):
 def two_blocs(year, stage, southern=SOUTH, **more):
     north = {unit: year[unit] for unit in year if unit not in southern}
     south = {unit: year[unit] for unit in year if unit in southern}
+    # Units are told one by one only where they fill their slots differently.
+    giang = {"slots": dict(zip("23451", targets_of(700).values(), strict=True))}
     return [
         bloc("north", north, stage=stage, **more),
-        bloc("south", south, stage=stage, plan=700, in_slots=True),
+        bloc("south", south, stage=stage, plan=700, in_slots=True, registered={"Giang": giang}),
     ]
 
 
