@@ -235,7 +235,8 @@ def test_the_readings_of_the_manual_are_read(page):
     text = (DOCS / page).read_text(encoding="utf-8")
     rows = re.search(r"\| (?:reading|cách hiểu) \|.*\n.*\n((?:\|.*\n)+)", text)[1]
     sentences = [row.split("|")[1].strip() for row in rows.splitlines()]
-    # It gives the standard points, as the bands do, so it is read alone.
+    # These give the standard points, as the bands do, so each is read alone.
+    assigned = cr.apply_wording(imported("10", "").definition(), "1", sentences.pop(5))
     proportion = cr.apply_wording(imported("10", "").definition(), "1", sentences.pop(4))
     covenant = cr.apply_wording(imported("10", "").definition(), "1", "\n".join(sentences))
     levels = next(one["names"] for one in covenant["measures"].values() if "names" in one)
@@ -243,6 +244,15 @@ def test_the_readings_of_the_manual_are_read(page):
     # 6 by the band; 2 + 1 + 2 taken, but at most 4; 1.25 for 2.5 %, and 3 entered.
     assert totals(covenant, [(1, 3, levels[1], 90, 102.5, 0, 3)]) == [Fraction("6.25")]
     assert totals(proportion, [(47.5,), (100,)]) == [5, 10]
+    (measure,) = assigned["measures"]
+    units = [
+        {"unit": "a", "title": "Xã A", "targets": {"1": {"target": 200}}},
+        {"unit": "b", "title": "Xã B", "targets": {"1": {"target": 100}}},
+    ]
+    signed = {"covenant": assigned["covenant"], "units": units}
+    reports = [{"unit": unit, "measure": measure, "value": 150} for unit in "ab"]
+    standings = cr.score(cr.load(assigned, registrations=signed, reports=reports))
+    assert [standings[unit].total for unit in "ab"] == [7.5, 10]
 
 
 def test_an_office_sentence_may_stand_among_those_of_a_reading():

@@ -210,10 +210,12 @@ def count_formulas(bloc):
     ids=["ready", "titled", "rule", "group"],
 )
 def test_one_formula_serves_however_the_targets_were_written(filling):
-    bloc = signed(map(filling, (70, 80, 90)))
+    # Fewer units than five do not share a ready criterion, whose kept lines cost less than a template.
+    targets = [70, 75, 80, 85, 90]
+    bloc = signed(map(filling, targets))
 
     assert count_formulas(bloc) == count_formulas(pickle.loads(pickle.dumps(bloc))) == 1
-    assert [next(unit.slots["c"].lines).settings["target"] for unit in bloc.registrations] == [70, 80, 90]
+    assert [next(unit.slots["c"].lines).settings["target"] for unit in bloc.registrations] == targets
     assert not any(unit.targets for unit in bloc.registrations)
 
 
