@@ -131,7 +131,7 @@ def test_a_folder_that_holds_itself(place, capsys):
 
 
 def test_a_folder_that_vanishes_while_it_is_searched(place, monkeypatch, capsys):
-    """`check` searches a tree that changes under it: what is gone holds nothing."""
+    """`check` searches a tree that changes under it: what is gone may have held a year, so it is named."""
     (place / "gone").mkdir()
     scan = os.scandir
 
@@ -141,7 +141,10 @@ def test_a_folder_that_vanishes_while_it_is_searched(place, monkeypatch, capsys)
         return scan(path)
 
     monkeypatch.setattr(os, "scandir", scandir)
-    assert run(["check", str(place)]) == 0
+    assert run(["check", str(place)]) == 1
+    said = capsys.readouterr().err
+    assert "E590" in said
+    assert "gone" in said
 
 
 @pytest.mark.parametrize("command", [["form", "{bloc}", "--out"], ["plugins", "new", "so_moi", "--into"]])
