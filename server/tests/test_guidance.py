@@ -307,7 +307,7 @@ def test_a_year_of_persons_speaks_of_no_unit(database):
     assert "khen thưởng cá nhân" not in head.get("setup").text
     assert "đơn vị" not in staff.people["a"].get("cross-scores").text
     for path in ("", "units/a", "members", "history", "setup", "setup/units", "setup/units/a", "setup/settings", "setup/criteria/1.1", "/years"):
-        assert not re.findall(".{0,20}(?:đơn vị|trưởng khối).{0,20}", head.get(path).text, re.IGNORECASE), path
+        assert not re.findall(".{0,20}(?:đơn vị(?! tính)|trưởng khối).{0,20}", head.get(path).text, re.IGNORECASE), path
     head.post("/language", {"language": "en"})
     assert "Approve the chosen civil servants" in head.get().text
     assert "Publish the results" in head.get().text
