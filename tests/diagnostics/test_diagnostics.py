@@ -203,7 +203,6 @@ ELSEWHERE = {
             "W586",
             "W587",
             "W588",
-            "W589",
             "W590",
         ),
         "speaks of papers and their wording: made in tests/output",

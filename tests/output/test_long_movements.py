@@ -111,22 +111,6 @@ def test_a_later_summary_takes_the_latest_figures(tmp_path, year, houses, stage)
 
 
 @pytest.mark.parametrize(
-    ("last", "stage", "expected"),
-    [
-        ("2999-12-31", "final", ["W589"]),
-        ("2999-12-31", "half_year", []),
-        ("2024-12-31", "final", []),
-    ],
-)
-def test_final_papers_before_the_last_year_get_a_warning(last, stage, expected):
-    warnings = []
-
-    cr.papers(movement("2020-01-01", last, stage=stage), warnings=warnings)["to-trinh.docx"]
-
-    assert codes(warnings) == expected
-
-
-@pytest.mark.parametrize(
     ("last", "themed", "is_told"),
     [
         ("2030-12-31", True, True),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from datetime import UTC, datetime
 from functools import partial
 from os import PathLike
 from pathlib import Path
@@ -13,7 +12,6 @@ from pathlib import Path
 from attrs import evolve
 
 from covenant_rules.compiler.documents.problems import read_data
-from covenant_rules.files.links.movements import lasts_several_years
 from covenant_rules.files.office import Body, OfficeSource, read_office
 from covenant_rules.office.docx.account import write_account
 from covenant_rules.office.docx.covenant import write_covenant
@@ -134,9 +132,7 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     years = [_compared(year, earlier) for year in years]
     years.sort(key=lambda year: year.is_movement)  # the first one dates the papers
     first = years[0]
-    if first.is_movement:
-        _note_early_ends(years)
-    else:
+    if not first.is_movement:
         years = [evolve(one, beside=first.standings) if one.is_movement else one for one in years]
     notes = [first.say(key, "; ".join(names)) for key, names in (caveats or {}).items() if names]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
@@ -149,20 +145,6 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     elif _members(first.standings) or issuer.kind is Body.COUNCIL:
         writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, notes)
     return writers
-
-
-def _note_early_ends(movements: Sequence[Year]) -> None:
-    """Warn of final papers for a movement whose last year is still to come.
-
-    Without a bloc's year beside it, only the clock can tell that. So this is only a warning:
-    a paper must read the same on any day.
-    """
-    for movement in movements:
-        covenant = movement.standings.covenant
-        if lasts_several_years(covenant) and not movement.is_interim:
-            assert covenant.year.last is not None
-            if datetime.now(UTC).year < covenant.year.last.year:
-                movement.notices.note_not_over(movement.title)
 
 
 def _years_before(

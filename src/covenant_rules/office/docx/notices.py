@@ -14,7 +14,6 @@ MEAN_FOR_SUM = "W585"
 NO_MOVEMENTS_IN_TEMPLATE = "W586"
 OTHER_COPY = "W587"
 NOT_PROPOSED = "W588"
-NOT_OVER = "W589"
 
 
 class Notices:
@@ -45,10 +44,6 @@ class Notices:
     def note_running(self, movement: str) -> None:
         """Note that the proposal leaves out a movement that is still running."""
         self.note(diagnostic(NOT_PROPOSED, movement=movement))
-
-    def note_not_over(self, movement: str) -> None:
-        """Note that a movement's own papers close it before its last year."""
-        self.note(diagnostic(NOT_OVER, movement=movement))
 
     def note(self, warning: Diagnostic) -> None:
         """Note a warning, unless it is noted already."""
