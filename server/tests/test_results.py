@@ -132,7 +132,7 @@ def test_papers_name_the_office(bloc):
     head = bloc.enter("@head")
     head.approve(*UNITS)
     head.publish()
-    links = head.get("papers").main.xpath(".//a/@href")
+    links = [link.removesuffix("&pressed=1") for link in head.get("papers").main.xpath(".//a/@href")]
     papers = {link: ZipFile(BytesIO(head.get(f"papers{link}").content)) for link in links}
     assert "Nơi &lt;Thử&gt;" in papers["?name=bien-ban.docx"].read("word/document.xml").decode()
     overview = account("ban", (None, "board", "")).get("/board?paper=1").content
