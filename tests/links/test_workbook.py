@@ -108,8 +108,8 @@ def test_one_column_holds_the_target_of_all_lines_of_a_criterion(tmp_path):
     file = as_workbook(write(tmp_path / "2025", {"a": 40}, contents=contents), "--lang", "vi")
     book = openpyxl.load_workbook(file)
     units = book["Đơn vị"]
-    assert [units["M2"].value, units["N2"].value] == [f"Chỉ tiêu {criterion}: Tỷ lệ, tính bằng %, tối thiểu" for criterion in ("1.1", "1.10")]
-    for cell, value in {"M3": 80, "N2": "chi tieu 1.10 (%)", "N3": "62,5", "O2": "Chỉ tiêu 9", "O3": 1}.items():
+    assert [units["B2"].value, units["C2"].value] == [f"Chỉ tiêu {criterion}: Tỷ lệ, tính bằng %, tối thiểu" for criterion in ("1.1", "1.10")]
+    for cell, value in {"B3": 80, "C2": "chi tieu 1.10 (%)", "C3": "62,5", "O2": "Chỉ tiêu 9", "O3": 1}.items():
         units[cell] = value
     book.save(file)
     bloc = cr.load(file)
