@@ -73,7 +73,13 @@ def test_the_best_dense_rank_is_that_of_the_best_completion(seed, breaks_ties):
         rows.append([f"xa-{unit}", a, None if b is None else 50 * b, c])
 
     best = [len(known)] * len(known)
-    for earned in product(*(range(3) if b is None else [b] for b in late)):
+    possible = []
+    for points in late:
+        if points is None:
+            possible.append(range(3))
+        else:
+            possible.append([points])
+    for earned in product(*possible):
         keys = [(a + b, c) for a, b, c in zip(known, earned, breakers, strict=True)]
         for unit, key in enumerate(keys):
             best[unit] = min(best[unit], 1 + len({other for other in keys if other > key}))

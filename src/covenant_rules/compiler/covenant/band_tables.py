@@ -45,7 +45,7 @@ def table(
     before = len(problems.found)
     read = _decision if shape is Shape.DECISION else _bands
     rows, otherwise = read(value, path, columns, problems, gives)
-    if any(one.code != READ_AS_DECIMAL for one in problems.found[before:]):
+    if any(problem.code != READ_AS_DECIMAL for problem in problems.found[before:]):
         return None
     if not rows:
         problems.add("E334", path, key=True)

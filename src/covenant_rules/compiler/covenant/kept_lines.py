@@ -287,7 +287,7 @@ def _compile(use: _Use, ready: Ready, target: str) -> _Way | None:
 
 def _can_be_placed(line: Line) -> bool:
     """Say whether the points and the settings of *line* go into its formula alone, and shape no step."""
-    return line.round_to is None and not any(one.within for one in line.rule.evidence)
+    return line.round_to is None and not any(figure.within for figure in line.rule.evidence)
 
 
 def _is_registered(node: object) -> bool:

@@ -351,7 +351,9 @@ def _withdrawn(report: Report, bloc: Bloc) -> Iterator[str]:
     replacing = {Kind.POINTS: report.stated, Kind.INVALID: report.values}
     for stage in stages:
         earlier = _by_unit_and_stage(bloc).get((report.unit, stage))
-        for key in special_keys(earlier) if earlier else ():
+        if not earlier:
+            continue
+        for key in special_keys(earlier):
             is_replaced = key.partition(":")[2] in replacing.get(kind_of(key), ())
             if key not in holding and not is_replaced:
                 yield key
