@@ -108,8 +108,8 @@ def indicator_fields(known: Assigned) -> dict[str, forms.Field]:
             required=False,
         ),
     }
-    for one in fields.values():
-        one.widget.attrs["class"] = "of-assigned"
+    for form_field in fields.values():
+        form_field.widget.attrs["class"] = "of-assigned"
     return fields
 
 
@@ -167,7 +167,9 @@ def move_levels(registrations: dict[str, Any], before: Any, node: Mapping[str, A
         targets = entry.get("targets") or {}
         stored = [targets.pop(key) for key in keys if key in targets]
         if stored and is_assigned(node):
-            settings = {name: value for one in reversed(stored) for name, value in one.items()}
+            settings: dict[str, Any] = {}
+            for levels in reversed(stored):
+                settings.update(levels)
             targets[before.id] = {name: settings[name] for name in settings if node["with"].get(name) == LEFT_TO_UNITS}
         put(entry, "targets", targets)
 
