@@ -144,6 +144,43 @@ def test_every_unit_that_loses_points_for_an_empty_cell_is_named_or_counted(rule
     assert "4 more rows" in told(of_frame)
 
 
+TRAFFIC = ("accidents", "deaths", "injuries", "accidents_before", "deaths_before", "injuries_before")
+
+
+@pytest.mark.parametrize("in_slot", [False, True])
+@pytest.mark.parametrize("missing", TRAFFIC)
+def test_an_empty_cell_is_named_under_a_rule_of_several_figures_and_in_a_slot(missing, in_slot):
+    pytest.importorskip("covenant_rules_districts")
+    scoring = {"rule": "districts.traffic", "with": {"none_left": "met"}, "from": {name: name for name in TRAFFIC}}
+    traffic = {"id": "traffic", "title": "Giao thông", "points": 10}
+    unit = {"unit": "an", "title": "Xã An"}
+    if in_slot:
+        traffic["registered"] = {"unfilled": "zero"}
+        unit["slots"] = {"traffic": {"title": "Giảm tai nạn", **scoring}}
+    else:
+        traffic |= scoring
+    covenant = {
+        "covenant": "cum",
+        "edition": "2026",
+        "title": "Cụm",
+        "when_missing": "zero",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "measures": {name: {"title": name, "unit": "count", "low": 0, "high": 999} for name in TRAFFIC},
+        "contents": [{"id": "1", "title": "An toàn", "points": 10, "criteria": [traffic]}],
+    }
+    units = {"covenant": "cum", "units": [unit]}
+    rows = [{"unit": "an", **dict.fromkeys(TRAFFIC, 5), missing: None}]
+    # Only this year's figures are the better the lower they are.
+    expected = [] if missing.endswith("_before") else [missing]
+
+    def named(warnings):
+        return [one.values["measure"].vi for one in warnings if one.code == "W529"]
+
+    assert named(cr.load(covenant, registrations=units, reports=rows).warnings) == expected
+    assert named(cr.score(cr.load(covenant, registrations=units), pl.DataFrame(rows)).warnings) == expected
+
+
 @pytest.mark.parametrize(
     ("use", "title_in_0_8"),
     [

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.tree import ZERO, Apply, Node, Op, Symbol, rewrite
 from covenant_rules.model.terms import Unknown
 from covenant_rules.rules.rule import Better
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
@@ -24,7 +25,7 @@ def check_absent_zeros(
     bloc: Bloc, locate_unit: Callable[[str], Span | None]
 ) -> Iterator[Diagnostic]:
     """Name every unit that lacks such a figure; those with a report come before those without."""
-    if not best_at_zero(bloc.covenant):
+    if not best_at_zero(bloc.covenant) and not _may_lose_in_a_slot(bloc):
         return
     registered = roster_of(bloc).registrations
     named: set[tuple[str, str]] = set()
@@ -34,6 +35,12 @@ def check_absent_zeros(
                 if (unit, key) not in named:
                     named.add((unit, key))
                     yield diagnostic(ABSENT_ZERO, locate_unit(unit), unit=unit, measure=key)
+
+
+def _may_lose_in_a_slot(bloc: Bloc) -> bool:
+    """Say whether some unit has filled a slot with a line that gives nothing without its figure."""
+    fillings = {filling for choice in roster_of(bloc).choices for _, filling in choice}
+    return any(_is_lost_without_figure(line) for filling in fillings for line in filling.lines)
 
 
 def absent_zeros(evidence: UnitEvidence) -> list[str]:
@@ -71,25 +78,45 @@ def best_at_zero(covenant: Covenant, *with_arguments: str) -> Mapping[str, list[
     For the lines *with_arguments* it is enough that a unit's own numbers may make less better.
     """
     by_line: dict[str, list[str]] = {}
-    for line in covenant.lines:
-        if line.when_missing is Unknown.ZERO and line.effect in (Effect.AWARD, Effect.BONUS):
-            wanted = [Direction.FALLING]
-            if line.id in with_arguments:
-                wanted.append(Direction.UNKNOWN)
-            for name in line.measures:
-                if _counts_from_zero(name, line, covenant) and _direction(line, name) in wanted:
-                    by_line.setdefault(line.id, []).append(name)
+    for criterion in covenant.criteria:
+        for line, name, found in _directions(criterion):
+            may_fall = found is Direction.UNKNOWN and line.id in with_arguments
+            if (found is Direction.FALLING or may_fall) and _counts_from_zero(name, line, covenant):
+                by_line.setdefault(line.id, []).append(name)
     return by_line
 
 
+@once_per_value
+def _directions(criterion: Criterion) -> list[tuple[Line, str, Direction]]:
+    """Return each line that gives nothing without a measure, that measure, and how the points move with it."""
+    lines = filter(_is_lost_without_figure, criterion.lines)
+    return [(line, name, _direction(line, name)) for line in lines for name in line.measures]
+
+
+def _is_lost_without_figure(line: Line) -> bool:
+    return line.when_missing is Unknown.ZERO and line.effect in (Effect.AWARD, Effect.BONUS)
+
+
 def _direction(line: Line, name: str) -> Direction:
-    """Return how the points of a line move with a measure; a rule that asks for exactly 0 can only declare it."""
+    """Return how the points of a line move with a measure; where that cannot be proved, its rule may declare it."""
     proved = direction(line.formula, name)
+    if proved is Direction.UNKNOWN:
+        proved = direction(rewrite(line.formula, _as_ceiling), name)
     if proved is Direction.UNKNOWN and line.rule.better is Better.LOWER and len(line.sources) == 1:
         [source] = line.sources.values()
         if direction(source.node, name) is Direction.RISING:
             return Direction.FALLING
     return proved
+
+
+def _as_ceiling(node: Node) -> Node:
+    """Return `count == 0` as `count <= 0`, which is the same condition and has a direction."""
+    match node:
+        case Apply(Op.EQUAL, (Symbol() as count, limit)) if (
+            limit == ZERO and count.quantity.low == 0
+        ):
+            return Apply(Op.AT_LEAST, (ZERO, count))
+    return node
 
 
 def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:
