@@ -109,6 +109,9 @@ KINDS = {
         "TT|Nội dung|Cách chấm|Điểm / 1|Hồ sơ|≥ 90%|10 / ^|^|Từ 70% - dưới 90%|6 / ^|^|Dưới 70%|0 / 2|Họp|Khối chấm|5", "15(10:banded 5)",
     ),
     "levels with a formula": (HEAD + "1|Hồ sơ|2 / |Đạt 100%|2 / |Từ 80% tính theo công thức| / |Dưới 80%|0", "2(2)"),
+    "the method before the criteria": (
+        "Cách chấm|Điểm chuẩn|Tiêu chí / Mỗi lần vắng trừ 1 điểm|10|Dự họp / Khối chấm|5|Y tế", "15(10:full-per_case 5)",
+    ),
     "rates in the column of points": (HEAD + "1|Dự họp|10 / |Vắng họp|-1/lần / 2|Y tế|5 / 3|Thu thuế|5 / |Có giải|+2", "20(10:full-per_case 5 5+yes_no)"),
     "words that only look like rules": (
         HEAD + "1|Vệ sinh nơi công cộng (5 điểm)|5 / 2|Công tác Đảng - 10 điểm|10 / 3|Tổng số hộ nghèo|2 / 4|Chi theo tỷ lệ quy định|3", "20(5 10 2 3)",

@@ -130,6 +130,8 @@ def choose_columns(
         or hinted(wordy, Hint.STANDARD)
         or hinted(sorted({*wordy} & beside_points), Hint.TEXT)
     )
+    if not choice.text and hints.get(text) is Hint.METHOD and hints.get(method) is Hint.TEXT:
+        text, method = method, text  # the criteria stand to the right of their method
     group_points = 0
     if (
         detail and hints.get(method) is Hint.TEXT
