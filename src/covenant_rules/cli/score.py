@@ -64,7 +64,9 @@ def _folders_inside(path: Path) -> list[Folder]:
     if not path.is_dir() or covenant_in(path).exists():
         return []
     folders = folders_under(path)
-    return [] if [folder.path for folder in folders] == [path] else folders
+    if [folder.path for folder in folders] == [path]:  # nothing was found inside
+        return []
+    return folders
 
 
 def _refused_options(

@@ -96,11 +96,9 @@ class Scorer:
                 findings += doubted_targets(part, chunk)
             is_refused = self._note(chunk, findings)
             for part in parts_of_year:
-                sound = (
-                    part.filter(~is_refused[part.table[AT].to_numpy()])
-                    if is_refused.any()
-                    else part
-                )
+                sound = part
+                if is_refused.any():
+                    sound = part.filter(~is_refused[part.table[AT].to_numpy()])
                 named, more = absent_zero_rows(sound, self._year)
                 gaps += named
                 self._unnamed_gaps += more
