@@ -4,6 +4,7 @@ from zipfile import ZipFile
 
 import openpyxl
 import pytest
+from attrs import evolve
 from hypothesis import given as for_all
 from hypothesis import settings
 from hypothesis import strategies as st
@@ -125,6 +126,21 @@ def test_a_bonus_changes_nothing_without_bonus(level, bonus, compare):
     rows = [{"unit": "a", "c1": 57, "c2": 38, "ky_luat": 0}, {"unit": "b", "c1": 57, "c2": 37.99, "ky_luat": 0}]
     year = cr.load(sheet.encode(), reports=rows, awards={"covenant": "vi-du", "compare": compare, "awards": [award]})
     assert given(cr.conclude(cr.score(year)), "k") == ["a"]
+
+
+def test_a_scenario_keeps_its_weights_without_bonus():
+    line = '{bonus: core.banded, with: {table: {">= 1": 5, otherwise: 0}}, from: {value: c1}}'
+    sheet = SHEET.replace("lines:", f"lines:\n          - {line}")
+    # 50 points, and twice 20.
+    award = {"id": "k", "title": "K", "when": [{"without_bonus": "90 .. 90"}], "quota": {"at_most": "none"}}
+    rows = [{"unit": "a", "c1": 50, "c2": 20, "ky_luat": 0}]
+    year = cr.load(sheet.encode(), reports=rows, awards={"covenant": "vi-du", "compare": "exact", "awards": [award]})
+    standings = cr.score(year)
+    scenario = cr.what_if(year, [cr.Assumption("weight", "2", [2])])
+    weighted = evolve(standings, results=(evolve(standings["a"], card=scenario.cards["a"][0]),))
+
+    assert given(cr.conclude(standings), "k") == []
+    assert given(cr.conclude(weighted), "k") == ["a"]
 
 
 def test_the_weakest_content_may_lie_above_its_standard():

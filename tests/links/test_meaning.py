@@ -162,6 +162,15 @@ def test_a_linked_group_bears_a_quota(quota, last, expected):
     assert " ".join(state(bloc, "cup", unit) for unit in "abcd") == expected
 
 
+def test_a_member_of_one_group_may_still_take_the_place_of_a_linked_one():
+    source = year({"a": 90, "b": None})
+    links = {"sources": {"s": {}}, "groups": {"high": {"from": "s", "take": "points", "is": ">= 50"}}}
+    cup = award("cup", quota={"order": "rank", "ties": "none", "unused": "lost", "at_most": 1, "within": "group"})
+    facts = {"groups": {"hills": ["b"]}}
+    bloc = year({"a": 1, "b": 2}, links=links, sources={"s": source}, awards=[cup], facts=facts)
+    assert state(bloc, "cup", "a") == "open"
+
+
 @pytest.mark.bulk
 @pytest.mark.parametrize(("title", "figure", "growth"), [("Thu (triệu đồng)", "0.04", True), ("Thu", "0.04", False)])
 def test_the_report_compares_the_same_units_in_the_same_multiplier(title, figure, growth):
