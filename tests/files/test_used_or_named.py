@@ -175,7 +175,7 @@ def test_an_empty_cell_is_named_under_a_rule_of_several_figures_and_in_a_slot(mi
     expected = [] if missing.endswith("_before") else [missing]
 
     def named(warnings):
-        return [one.values["measure"].vi for one in warnings if one.code == "W529"]
+        return [warning.values["measure"].vi for warning in warnings if warning.code == "W529"]
 
     assert named(cr.load(covenant, registrations=units, reports=rows).warnings) == expected
     assert named(cr.score(cr.load(covenant, registrations=units), pl.DataFrame(rows)).warnings) == expected

@@ -131,7 +131,10 @@ def choose_columns(
         or hinted(sorted({*wordy} & beside_points), Hint.TEXT)
     )
     if not choice.text and hints.get(text) is Hint.METHOD and hints.get(method) is Hint.TEXT:
-        text, method = method, text  # the criteria stand to the right of their method
+        # The criteria stand to the right of their method.
+        criteria_column = method
+        method = text
+        text = criteria_column
     group_points = 0
     if (
         detail and hints.get(method) is Hint.TEXT
