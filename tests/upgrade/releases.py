@@ -22,6 +22,7 @@ RELEASES = {
     "a1647b93": 9,
     "33710616": 10,
     "57331fa9": 11,
+    "58098b31": 12,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
