@@ -306,3 +306,17 @@ def test_a_form_asks_for_income_in_the_unit_of_its_title(tmp_path, added_by_earl
     )
     assert not bloc.warnings
     assert cr.score(bloc)["an"].total == 9
+
+
+@pytest.mark.parametrize("text", [FOREST, POVERTY])
+def test_an_edited_target_keeps_its_question_in_both_languages(text):
+    covenant = typed("Chỉ tiêu", ASSIGNED, text)
+    (measure,) = covenant["measures"].values()
+    measure["title"] = {"vi": measure["title"], "en": "The result"}
+    stricter = text.replace(IN_PROPORTION, OR_NOTHING)
+    edited = cr.apply_wording(covenant, "1", stricter)
+    penalised = cr.apply_wording(covenant, "1", f"{stricter}.\nMỗi báo cáo chậm trừ 1 điểm")
+
+    assert edited["measures"] == covenant["measures"]
+    assert sorted(points(edited, [19, 21], target=20)) == [0, 10]
+    assert measure in penalised["measures"].values()

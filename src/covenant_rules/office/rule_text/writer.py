@@ -116,6 +116,8 @@ class Writer:
         """Let a per cent pass 100 where its lines allow that, and note a question that is asked twice."""
         asked: list[Body] = []
         for name, measure in self.measures.items():
+            if name in self.taken:
+                continue  # a question of the old rule stays as it is stored
             owners = [line for line in self.lines if line.asking(name)]
             clauses = [clause for line in owners for clause in line.clauses]
             if measure["unit"] == "percent" and measure["high"] == ALL:
