@@ -83,6 +83,7 @@ __all__ = [
     "label",
     "load",
     "next_year",
+    "pair_by_title",
     "papers",
     "prove",
     "questions",
@@ -167,6 +168,7 @@ _HOMES = {
     "label": "text.labels",
     "load": "files.loader",
     "next_year": "files.next_year",
+    "pair_by_title": "compiled.pairing",
     "papers": "office.papers",
     "prove": "analysis.proofs.proof",
     "questions": "files.reports.form_layout",
@@ -204,6 +206,7 @@ if TYPE_CHECKING:
     from covenant_rules.compat.watch import Watch
     from covenant_rules.compiled.bloc import Bloc, Registration, Report
     from covenant_rules.compiled.covenant import Covenant
+    from covenant_rules.compiled.pairing import pair_by_title
     from covenant_rules.compiler.listed_criteria import covenant_of
     from covenant_rules.criterion_words import describe_targets, rule_in_words
     from covenant_rules.engine import batch, score
