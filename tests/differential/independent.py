@@ -94,6 +94,14 @@ def towards_target(value, s):
     return clamp(1 - missed / abs(s["target"]))
 
 
+def target_ratio(value, s):
+    """Return the share of the points: for a miss, the smaller of result and target over the greater."""
+    if value == s["target"] or (value > s["target"]) == (s["better"] == "higher"):
+        return 1
+    smaller, greater = sorted([value, s["target"]])
+    return smaller / greater if smaller > 0 else 0
+
+
 def against_leader(value, s):
     """Return the share of the points: half for the own target, and half for the excess against the leader's."""
     if s["target"] <= 0:
@@ -117,6 +125,7 @@ RULES = {  # v is the evidence, s the settings, p the standard points
     "scaled": lambda v, s, p: p * clamp((v - s["worst"]) / (s["best"] - s["worst"])) if s["best"] != s["worst"] else ZERO,
     "target_met": lambda v, s, p: p * (v == s["target"] or (v > s["target"]) == (s["better"] == "higher")),
     "towards_target": lambda v, s, p: p * towards_target(v, s),
+    "target_ratio": lambda v, s, p: p * target_ratio(v, s),
     "against_leader": lambda v, s, p: p * against_leader(v, s),
     "base_and_steps": lambda v, s, p: base_and_steps(v, s),
     "banded": lambda v, s, p: Fraction(banded(s["table"], v)),

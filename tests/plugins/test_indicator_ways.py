@@ -48,6 +48,8 @@ def award(result, target, sign, below):
         return TEN
     if below == "nothing" or target == 0:
         return Fraction(0)
+    if below == "ratio":
+        return TEN * (result / target) ** sign if min(result, target) > 0 else Fraction(0)
     return max(TEN - TEN * miss / abs(target), Fraction(0))
 
 
@@ -102,7 +104,7 @@ def as_typed(value, quantity):
 
 
 def ways_of(ready, indicator, quantity):
-    ways = [{"below": "nothing"}, {"below": "proportion"}, {"against": "best"}, {"against": "mean"}]
+    ways = [{"below": "nothing"}, {"below": "proportion"}, {"below": "ratio"}, {"against": "best"}, {"against": "mean"}]
     if indicator.is_declared or "each" not in ready.optional:
         ways += [
             {"below": "nothing", "each": 2, "per": 3, "counted": "points", "steps_of": "whole"},

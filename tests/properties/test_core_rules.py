@@ -29,6 +29,7 @@ SETTINGS = {
     "scaled": {"worst": [-1, 2, 8], "best": [0, 2, 5]},
     "target_met": {"target": [-2, 0, 4], "better": BETTER},
     "towards_target": {"target": [-2, 0, HALF, 4], "better": BETTER},
+    "target_ratio": {"target": [-2, 0, HALF, 4], "better": BETTER},
     "against_leader": {"target": [0, HALF, 4], "best_rate": [50, 100, 200], "best_result": [0, HALF, 7]},
     "banded": {"table": [BANDS, OPEN_BANDS]},
     "banded_share": {"table": [BANDS], "target": [5]},

@@ -120,6 +120,23 @@ def towards_target(
     return when(miss > 0, points * clamp(1 - lost, 0, 1), points)
 
 
+@core.rule(vi="Đạt chỉ tiêu, chưa đạt thì theo tỷ số", en="Target met, or else by the ratio")
+def target_ratio(
+    actual: Whatever, /, *, target: LikeActual, better: Literal["higher", "lower"], points: Points
+) -> Points:
+    """Give the standard where the target is met; a missed ceiling gives the standard times target / actual.
+
+    With `better: higher` a miss gives the standard times actual / target. A miss gives nothing where the target
+    or the result is zero or less.
+    """
+    of_target = ratio(actual, maximum(target, 0), if_zero=0)
+    if better == "higher":
+        return points * when(actual >= target, 1, clamp(of_target, 0, 1))
+    # With a divisor of at least 1, proofs and advice can see that the points fall as the result rises.
+    share = when(target > 0, 1 / maximum(of_target, 1), 0)
+    return points * when(actual <= target, 1, share)
+
+
 @core.rule(
     vi="Theo chỉ tiêu của đơn vị và mức vượt của đơn vị dẫn đầu",
     en="Against the own target and the leader's excess",

@@ -19,13 +19,15 @@ OF_THE_BONUS = (EACH, "per", "counted", "steps_of", "most")
 SETTINGS = (TARGET, AGAINST, "below", *OF_THE_BONUS)
 CHOICES = {
     AGAINST: ("best", "mean", LEADER),
-    "below": ("nothing", "proportion"),
+    "below": ("nothing", "proportion", "ratio"),
     "counted": ("points", "relative"),
     "steps_of": ("part", "whole"),
 }
 MET = "core.target_met@1"
 TOWARDS_TARGET = "core.towards_target"
 IN_PROPORTION = f"{TOWARDS_TARGET}@1"
+# The rule for each choice of `below`.
+AWARDS = {"nothing": MET, "proportion": IN_PROPORTION, "ratio": "core.target_ratio@1"}
 LEADER_RULE = "core.against_leader"
 OF_THE_LEADER = ("best_rate", "best_result")  # its settings that the bloc gives
 AGAINST_LEADER = f"{LEADER_RULE}@1"
@@ -33,8 +35,8 @@ EXCESS = "core.exceed_points@1"
 RELATIVE_EXCESS = "core.exceed_relative@1"
 # The settings that stand in no line, with the rules among which they choose.
 CHOOSING = {
-    AGAINST: (MET, IN_PROPORTION, AGAINST_LEADER),
-    "below": (MET, IN_PROPORTION),
+    AGAINST: (*AWARDS.values(), AGAINST_LEADER),
+    "below": tuple(AWARDS.values()),
     "counted": (EXCESS, RELATIVE_EXCESS),
 }
 USUAL = {"below": "nothing", "per": 1, "counted": "points", "steps_of": "part"}
@@ -111,9 +113,8 @@ class Indicator:
             evidence = {"actual": self.achieved}
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
         usual = "proportion" if AGAINST in words else self.defaults["below"]
-        is_proportional = words.get("below", usual) == "proportion"
         return {
-            "award": IN_PROPORTION if is_proportional else MET,
+            "award": AWARDS.get(words.get("below", usual), MET),
             "with": {TARGET: self._target(words), "better": self.better},
             "from": {"actual": self.figure},
         }

@@ -119,6 +119,16 @@ def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Cl
     return first_of(cases, missed)
 
 
+def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clause:
+    cases = [Case(_meets(actual, target, better), Amount(points))]
+    if better == "lower" or _can_be(actual, Side.BELOW, ZERO):
+        side = Side.TO if _can_be(target, Side.BELOW, ZERO) else Side.EQUAL
+        cases.append(Case(compared(target, side, ZERO), NOTHING))
+    if better == "higher":
+        return first_of(cases, _share(points, actual, target))
+    return first_of(cases, Amount(_times(points, quotient(target, actual))))
+
+
 def _against_leader(
     actual: Node, target: Node, best_rate: Node, best_result: Node, points: Node
 ) -> Clause:
@@ -294,6 +304,7 @@ CORE_CLAUSES: Mapping[str, Callable[..., Clause]] = FrozenDict(
         "core.scaled": _scaled,
         "core.stepped": _stepped,
         "core.target_met": _target_met,
+        "core.target_ratio": _target_ratio,
         "core.towards_target": _towards_target,
         "core.yes_no": _yes_no,
     }

@@ -102,7 +102,7 @@ def expand(
     if declared is None:
         return None
     if rule is None:
-        chosen = _choose_way(declared, shape.with_ or {}, points, path, problems)
+        chosen = _choose_way(declared, shape.with_ or {}, points, path, scope)
     else:
         chosen = _way_of_slot(declared, shape.with_ or {}, rule, path, problems)
     if chosen is None:
@@ -205,9 +205,10 @@ class _Setting:
 
 
 def _choose_way(
-    ready: Ready, written: Mapping[str, Plain], points: Fraction, path: PathKey, problems: Problems
+    ready: Ready, written: Mapping[str, Plain], points: Fraction, path: PathKey, scope: LineScope
 ) -> tuple[Ready, dict[str, _Setting]] | None:
     """Return *ready* with the lines that the settings ask for, and the settings by their names in those lines."""
+    problems = scope.problems
     before = len(problems.found)
     known = all_settings(ready)
     for key in written:
@@ -219,7 +220,7 @@ def _choose_way(
                 UNKNOWN_SETTING, at, key=True, setting=key, settings=known, name=ready.id
             )
     given = {key: _Setting(key, value) for key, value in written.items() if key in known}
-    if is_shared_way(ready, given, points):
+    if is_shared_way(ready, given, points) or _lacks_choice(ready, given, scope):
         given = _by_shared_names(ready, given, path, problems)
         ready = scored_by(ready, _choices(ready, given, path, problems))
         _check_all_count(ready, given, path, problems)
@@ -228,6 +229,25 @@ def _choose_way(
     if len(problems.found) > before:
         return None
     return ready, given
+
+
+def _lacks_choice(ready: Ready, given: Mapping[str, _Setting], scope: LineScope) -> bool:
+    """Say whether `below` is one that every indicator takes, and the criterion's own rule does not."""
+    indicator = indicator_of(ready)
+    key = next((key for key in given if shared_name(ready, key) == "below"), None)
+    if indicator is None or key is None:
+        return False
+    value = given[key].value
+    line = ready.definition["lines"][indicator.line]
+    rule = str(line.get("award"))
+    if not isinstance(value, Scalar) or value.text not in CHOICES["below"]:
+        return False
+    if rule not in scope.registry:
+        return False
+    for setting in scope.registry[rule].settings:
+        if line.get("with", {}).get(setting.name) == PLACEHOLDER + key:
+            return value.text not in setting.choices
+    return False
 
 
 def _way_of_slot(

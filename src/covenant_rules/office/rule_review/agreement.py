@@ -124,7 +124,8 @@ def _write_terms(
 ) -> None:
     """Write *terms* into *body*. What an office's words leave open is taken from the applied *target*."""
     line = target.line
-    unsaid = {"below": "nothing" if line.rule.id == "core.target_met" else "proportion"}
+    misses = {"core.target_met": "nothing", "core.target_ratio": "ratio"}
+    unsaid = {"below": misses.get(line.rule.id, "proportion")}
     unit = {Unit.PERCENT: "%", Unit.MONEY: "đồng"}.get(target.quantity.unit, "số")
     better = "higher" if target.direction > 0 else "lower"
     name = f"{quotable(terms.title)} ({unit})"

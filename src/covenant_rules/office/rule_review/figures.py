@@ -82,6 +82,8 @@ def changed_figure(criterion: Criterion) -> Text | None:
 def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) -> Text | None:
     """Return what the *words* of a slot state of a miss or of the bonus, and its *rule* does otherwise."""
     misses = [way for way, pattern in _MISSES.items() if re.search(pattern, words, re.IGNORECASE)]
+    if "proportion" in misses:
+        misses.append("ratio")  # Offices call both formulas `theo tỷ lệ`.
     if misses and rule["below"] not in (*misses, REGISTERED):
         ways = (word(f"choices.slot.below.{way}") for way in (misses[0], rule["below"]))
         return word("rule_review.miss_differs").filled(*ways)

@@ -71,7 +71,7 @@ def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
 
 def draw_indicator_rule(drawing: Drawing) -> Document:
     """Return the settings by which a slot scores every indicator."""
-    rule: Document = {"below": drawing.tape.of(("nothing", "proportion"))}
+    rule: Document = {"below": drawing.tape.of(("nothing", "proportion", "ratio"))}
     if drawing.tape.chance(2):
         rule["each"] = drawing.tape.of(WEIGHTS)
         rule |= drawing.optional(
