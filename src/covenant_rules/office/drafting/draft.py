@@ -22,6 +22,7 @@ from covenant_rules.model.caps import Limits
 from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
 from covenant_rules.office.drafting.heading import document_title, lists_results, year_of
+from covenant_rules.office.drafting.items import unread_rules
 from covenant_rules.office.drafting.outside_text import OutsideRule, rules_outside
 from covenant_rules.office.drafting.rule_text import printed_words
 from covenant_rules.office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
@@ -302,13 +303,25 @@ def _unused(rows: Sequence[RowAccount]) -> list[RowAccount]:
     return [row for row in rows if row.role is Role.UNUSED and not row.questions]
 
 
+def _unread_columns(candidate: Candidate) -> dict[ScoringTable, list[int]]:
+    """Return the columns of each table that hold points, weights or rules, and are not read."""
+    unread = {table: set(table.unread_columns) for table in candidate.tables}
+    for row in candidate.rows.values():
+        unread[row.table].update(unread_rules(row))
+    return {table: sorted(columns) for table, columns in unread.items()}
+
+
+def _column_name(table: ScoringTable, column: int) -> str:
+    return " ".join(table.headers.get(column, ())) or column_letters(column)
+
+
 def _column_doubts(candidate: Candidate) -> Iterator[tuple[str, Text]]:
     """Yield each row that has a cell in a column that is not read, with the doubt about that cell."""
-    unread = {table: table.unread_columns for table in candidate.tables}
+    unread = _unread_columns(candidate)
     for name, row in candidate.rows.items():
         for column in unread[row.table]:
             if cell := row.cell(column):
-                header = " ".join(row.table.headers[column])
+                header = _column_name(row.table, column)
                 yield name, Note(Origin(name), "column", (header, cell)).reason
 
 
@@ -392,9 +405,9 @@ def _warnings(
     for rule in outside:
         yield diagnostic(RULE_OUTSIDE, rule.location, text=rule.text)
     unread = {
-        " ".join(table.headers[column]): table.grid.span(1, column)
-        for table in reversed(candidate.tables)
-        for column in table.unread_columns
+        _column_name(table, column): table.grid.span(1, column)
+        for table, columns in reversed(_unread_columns(candidate).items())
+        for column in columns
     }
     for header, location in unread.items():
         yield diagnostic(COLUMN_NOT_APPLIED, location, column=header)

@@ -252,19 +252,36 @@ def _figure_headers(row: PrintedRow) -> Iterator[str]:
             yield from row.table.headers.get(column, ())
 
 
-def _remarks(row: PrintedRow) -> Iterator[str]:
-    """Yield the notes of a row, and what any other column of words says about its points."""
+def unread_rules(row: PrintedRow) -> list[int]:
+    """Return the unread columns in which a row speaks of points, if its table has no column of methods."""
+    if row.table.columns.method or row.is_total:
+        return []
+    return [column for column, _ in _words_about_points(row) if not _holds_rules(row, column)]
+
+
+def _remarks(row: PrintedRow) -> list[str]:
+    return [text for column, text in _words_about_points(row) if _holds_rules(row, column)]
+
+
+def _holds_rules(row: PrintedRow, column: int) -> bool:
+    """Say whether a column follows the titles, and is not where a unit may explain its own score."""
+    table = row.table
+    if column < table.columns.text or table.hint(column) is Hint.SCORE:
+        return False
+    return not re.search(_OWN_ACCOUNT, unmarked(" ".join(table.headers.get(column, ()))))
+
+
+def _words_about_points(row: PrintedRow) -> Iterator[tuple[int, str]]:
+    """Yield the notes of a row, and what any other column of words says about its points, by column."""
     table = row.table
     columns = table.columns
     read = {columns.points, columns.detail, columns.method, columns.bonus, columns.penalty}
+    read |= {columns.text, *columns.groups, *columns.numbers}
     for column in table.body.get(row.number, {}):
         text = row.cell(column)[:MAX_RULE_TEXT]
-        if column <= columns.text or column in read or not is_wording(text):
+        if column in read or not is_wording(text):
             continue
         header = unmarked(" ".join(table.headers.get(column, ())))
-        # There a unit explains the score that it gave itself.
-        if table.hint(column) is Hint.SCORE or re.search(_OWN_ACCOUNT, header):
-            continue
         statements = parse(text, row.points or Fraction())
         if re.search(_EVIDENCE, header):
             statements = [
@@ -279,7 +296,7 @@ def _remarks(row: PrintedRow) -> Iterator[str]:
         is_about_points |= bool(changes_rule or figures_about_points(text) - {row.points})
         is_about_points |= says("not_for_all", text) and not re.search(_EVIDENCE, header)
         if is_about_points or (statements and re.search(_NOTES, header)):
-            yield text
+            yield column, text
 
 
 def _header_rules(row: PrintedRow) -> Iterator[str]:
