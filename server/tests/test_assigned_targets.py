@@ -169,3 +169,17 @@ def test_a_slot_takes_the_rule_that_a_proposal_filled_in(database):
     (slot,) = content["criteria"]
     assert slot["registered"]["with"] == {"below": "proportion", "each": "1", "per": "10%", "steps_of": "whole"}
     assert slot["limits"] == {"bonus": "2"}
+
+
+@pytest.mark.parametrize("words", [f"{WORDS}.", WORDS.replace("tính theo tỷ lệ", "0 điểm")])
+def test_other_words_alone_leave_the_rule_and_its_levels(database, words):
+    head, cluster = open_cluster(words=WORDS)
+    head.change(PAGE, FOREST)
+    clerk = clerk_of(cluster)
+    register(head, clerk, cluster, "200")
+    report(clerk, cluster, "150")
+
+    assert "Chỉ in lời ấy" in head.submit(PAGE, {"wording": words}).main.get_element_by_id("id_wording_error").text
+    head.change(PAGE, {"wording": words, "words_only": "on"})
+
+    assert cluster.total("xa-a") == 75

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from fractions import Fraction
@@ -57,6 +58,7 @@ KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "sour
 DESCRIPTIVE_KEYS = ("title", "owner", "source", "wording", "review")  # they change no points
 FINGERPRINTS = ("read", "confirmed")
 LIMITS = ("floor", "ceiling")
+READING = re.compile(r'\b(Hỏi|Ask) [“"]')  # a sentence as the worksheet Review writes it
 
 
 class CriterionForm(DraftForm):
@@ -301,13 +303,15 @@ class CriterionForm(DraftForm):
         if typed["words_only"] or not (is_reworded or is_rule_changed):
             return self.with_covenant(self.covenant)
         has_typed_rule = typed["way"] or any(name.startswith(tuple(self.lines)) for name in self.changed_data)
-        if is_reworded and wording and not (has_typed_rule or has_slot_rule):
+        # An office's words do not name the indicator, so a rule read from them would lose the targets.
+        has_target_rule = has_slot_rule or (assigned_target.is_assigned(self.node) and not READING.search(wording))
+        if is_reworded and wording and not (has_typed_rule or has_target_rule):
             return self.with_covenant(self._scored_by(wording))
         edited = self.with_covenant(self.covenant)
         unseen = ""
         if wording and not (is_reworded or is_first_rule):
             unseen = str(_("Cách tính đã đổi, còn lời quy định vẫn như cũ."))
-        elif wording and has_slot_rule and not is_rule_changed:
+        elif wording and has_target_rule and not is_rule_changed:
             unseen = str(_("Lời quy định đã đổi, còn cách tính ở các ô bên dưới vẫn như cũ."))
         self._check_wording(edited, unseen)
         return self.with_covenant(self.covenant) if self._drop_fingerprints() else edited
@@ -341,7 +345,7 @@ class CriterionForm(DraftForm):
         else:
             return
         remedy = _("Viết lại lời ấy hoặc xóa nó đi. Nếu lời ấy vẫn đúng, đánh dấu “Chỉ in lời ấy lên phiếu”.")
-        if "with" in (self.node.get("registered") or {}):
+        if "with" in (self.node.get("registered") or {}) or assigned_target.is_assigned(self.node):
             remedy = _("Sửa các ô bên dưới hoặc lời ấy cho khớp nhau. Nếu đã khớp, đánh dấu “Chỉ in lời ấy lên phiếu”.")
         raise forms.ValidationError({"wording": f"{problem} {remedy}"})
 
