@@ -17,7 +17,7 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import symbols
 from covenant_rules.model.terms import Combine, Stage, Unknown
 from covenant_rules.scoring.cards import score_units
-from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.whole import whole
 from covenant_rules.testing.years.covenant import ROUNDING_MODES
@@ -159,7 +159,7 @@ def award_of(card, bloc):
     """Return a unit's points before bonuses and penalties, which a scorecard does not show."""
     evidence = evidence_of(bloc, "final").of(card.unit)
     formulas = Formulas([whole(card.filled, evidence.participation.stated).overall.award])
-    (award,) = Evaluation(formulas, evidence).values()
+    (award,) = formulas.evaluate(evidence).values()
     return award.exact
 
 

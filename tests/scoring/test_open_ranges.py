@@ -6,7 +6,6 @@ from tests.support.years import year_of
 from covenant_rules.formula.direction import tight_ranges
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation
 from covenant_rules.scoring.evidence import evidence_of, known_values
 
 
@@ -17,11 +16,11 @@ def test_every_number_of_a_card_equals_the_reference(seed):
     every = evidence_of(bloc, "final")
     for evidence in map(every.of, every.registrations):
         compiled = compile_covenant(evidence.covenant, frozenset(evidence.report.stated))
-        formulas, _ = compiled.points
+        formulas = compiled.points
         known = known_values(evidence.covenant, compiled.symbols, evidence)
         outer = ranges(formulas.roots, known)
         places = formulas.calculation.results
         remaining = formulas.calculation.remaining(places, formulas.compute(evidence)[0])
         tight = tight_ranges([remaining[place] for place in places if place in remaining], known)
-        for root, place, value in zip(formulas.roots, places, Evaluation(formulas, evidence).values(), strict=True):
+        for root, place, value in zip(formulas.roots, places, formulas.evaluate(evidence).values(), strict=True):
             assert value == (tight[remaining[place]] if place in remaining else outer[root])

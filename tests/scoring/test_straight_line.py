@@ -15,10 +15,10 @@ from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.straight_line import compile_formulas
 from covenant_rules.formula.tree import Symbol, symbols
-from covenant_rules.scoring import evaluation
+from covenant_rules.scoring._shortcuts import generated_code
+from covenant_rules.scoring._shortcuts.straight_line import StraightLine
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.straight_line import StraightLine
 
 
 @pytest.mark.parametrize("number", [(-1, 1), (21, 2), (1, 4), (1, 3), (3, 10)])
@@ -53,14 +53,14 @@ def test_units_of_the_shared_strategy_get_the_numbers_of_the_fold():
         bloc = load_without_lints(year_of(seed, complete=seed % 3 > 0))
         for unit in bloc.registrations:
             evidence = evidence_of(bloc, "final").of(unit.unit)
-            formulas, _ = compile_covenant(evidence.covenant, evidence.participation.stated).points
+            formulas = compile_covenant(evidence.covenant, evidence.participation.stated).points
             try:
                 numbers = StraightLine(formulas.roots, evidence).numbers(evidence)
             except BeyondError:
                 continue
             if numbers is not None:
                 compiled_units += 1
-                folded = evaluation.Evaluation(formulas, evidence).values()
+                folded = formulas.evaluate(evidence).values()
                 assert [Fraction(*number) for number in numbers] == [value.exact for value in folded], seed
     assert compiled_units > 30
 
@@ -91,8 +91,8 @@ def rows_of(count):
 @pytest.mark.parametrize(("count", "compiles"), [(150, False), (250, True)])
 def test_only_a_bloc_that_gains_from_it_is_compiled(count, compiles, monkeypatch):
     calls = []
-    compile_ = evaluation._compile
-    monkeypatch.setattr(evaluation, "_compile", lambda *args: calls.append(args) or compile_(*args))
+    compile_ = generated_code._compile
+    monkeypatch.setattr(generated_code, "_compile", lambda *args: calls.append(args) or compile_(*args))
     rows = rows_of(count)
     standings = cr.score(cr.with_frame(bloc_of(count), rows))
 
@@ -103,8 +103,8 @@ def test_only_a_bloc_that_gains_from_it_is_compiled(count, compiles, monkeypatch
 @pytest.mark.parametrize(("units", "requests", "functions"), [(300, 15, 0), (100, 100, 0), (300, 50, 2), (300, 300, 2)])
 def test_single_reports_compile_checks_and_points_once_if_many_more_may_come(units, requests, functions, monkeypatch):
     calls = []
-    compile_ = evaluation._compile
-    monkeypatch.setattr(evaluation, "_compile", lambda *args: calls.append(args) or compile_(*args))
+    compile_ = generated_code._compile
+    monkeypatch.setattr(generated_code, "_compile", lambda *args: calls.append(args) or compile_(*args))
     bloc = bloc_of(units)
     bloc = evolve(bloc, covenant=evolve(bloc.covenant))  # without what other tests compiled
     rows = rows_of(requests)

@@ -15,8 +15,9 @@ from covenant_rules.compiled.printed_numbers import format_points, printed_point
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Rounding
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
 from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.whole import OVERALL
 from covenant_rules.text.language import Language, say
@@ -98,7 +99,7 @@ def steps_of(evidence: UnitEvidence, content: Content | None) -> dict[str, Inter
     """Return what each step of a content, or of the whole covenant, changes; cheaper than a ledger."""
     key = OVERALL if content is None else ("node", content.id)
     kinds, formulas = _running_points(evidence.covenant, evidence.participation.stated, key)
-    values = Evaluation(formulas, evidence).values()
+    values = evaluate_often(formulas, evidence).values()
     return dict(zip(kinds[1:], (after - before for before, after in pairwise(values)), strict=True))
 
 

@@ -15,8 +15,9 @@ from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import symbols
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.memo import once_per_value
 
@@ -131,7 +132,7 @@ class _CriterionSearch:
 
     def period_points(self, evidence: UnitEvidence) -> dict[str | None, Fraction]:
         """Return the points of each period in which they are known."""
-        numbers = Evaluation(self._points, evidence).numbers(slice(None))
+        numbers = evaluate_often(self._points, evidence).results
         known = zip(self._periods, numbers, strict=True)
         return {period: Fraction(*number) for period, number in known if number}
 

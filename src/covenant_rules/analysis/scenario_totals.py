@@ -29,8 +29,9 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.open_ranges import point
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
 from covenant_rules.scoring.cards import score_units
-from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
+from covenant_rules.scoring.evaluation import Formulas, values_of
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.whole import whole
@@ -108,7 +109,7 @@ class _Unit:
         self.evidence = evidence
         self.form = form
         self.numbers = list(form.rest.start)
-        fixed = Evaluation(form.fixed, evidence).numbers(slice(None))
+        fixed = evaluate_often(form.fixed, evidence).results
         for number, pair in enumerate(fixed):
             self.numbers[form.places[f"{_FIXED}{number}"]] = pair
         self.has_gaps = bool(form.changing) or None in fixed

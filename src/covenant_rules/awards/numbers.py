@@ -23,10 +23,10 @@ from covenant_rules.formula.interval import Interval, maximum, minimum
 from covenant_rules.model.conditions import OVER_THE_YEAR
 from covenant_rules.model.policy import ALL, Below, Policy
 from covenant_rules.model.terms import Method
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
 from covenant_rules.scoring.assessment import Assessment, assess_nearest, standards_of
 from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, value_of
 from covenant_rules.scoring.participation import Participation
 from covenant_rules.scoring.scorecard import Scorecard
@@ -155,7 +155,7 @@ class Numbers:
             return self._total(card) - card.bonus
         evidence = self._evidence(card.unit)
         compiled = compile_covenant(evidence.shared, evidence.participation.stated)
-        total, unrounded = Evaluation(compiled.without_bonus, evidence).values()
+        total, unrounded = evaluate_often(compiled.without_bonus, evidence).values()
         without = total if self.policy.rounded else unrounded
         signed = scorecard_of(self.standings.bloc, card.unit, self.standings.stage)
         if signed.unrounded != card.unrounded:  # a scenario weighs the parts otherwise

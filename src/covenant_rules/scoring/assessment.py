@@ -13,8 +13,9 @@ from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
 from covenant_rules.scoring.compiled import compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.parts import STAYS
 from covenant_rules.scoring.standards import TOTAL, Standards
 from covenant_rules.text.memo import once_per_value
@@ -123,7 +124,7 @@ def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
     participation = evidence.participation
     formula, parts, formulas = _formulas(evidence.shared, participation.stated)
     # Exemptions and dates are never open, so each of these is one number.
-    numbers = [value.exact or Fraction(0) for value in Evaluation(formulas, evidence).values()]
+    numbers = [value.exact or Fraction(0) for value in evaluate_often(formulas, evidence).values()]
     standards = {}
     for part, declared, portion, applies in zip(
         parts, numbers[::3], numbers[1::3], numbers[2::3], strict=True

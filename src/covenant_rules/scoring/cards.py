@@ -15,6 +15,8 @@ from collections.abc import Mapping
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
+from covenant_rules.scoring._shortcuts import quick_totals
+from covenant_rules.scoring.compiled import Totals, compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.gaps import required_gaps, slots_that_may_veto, why_unclassified
 from covenant_rules.scoring.lazy_card import CardDetails, lazy_card
@@ -23,6 +25,18 @@ from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.semantics import undone
+
+
+def unit_totals(evidence: UnitEvidence) -> Totals:
+    """Compute a unit's points in the ordinary way: put its evidence into the formula of its covenant.
+
+    `evidence.shared` is the covenant that the unit signed, with variables for its own targets. Where its report
+    states the points of a criterion itself, the formula takes those in place of the rule.
+    """
+    compiled = compile_covenant(evidence.shared, evidence.participation.stated)
+    evaluation = compiled.points.evaluate(evidence)
+    values = evaluation.values(compiled.sections["totals"])
+    return compiled.totals(values, evaluation)
 
 
 def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
@@ -42,10 +56,9 @@ def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Sco
 
 
 def _card(evidence: UnitEvidence) -> Scorecard:
-    """Evaluate the unit's formula. The points of its contents and criteria are computed when first read."""
+    """Return the unit's card. The fields for its contents and criteria are filled in when first read."""
     registration = evidence.registration
-    details = CardDetails(evidence)
-    totals = details.totals()
+    totals = quick_totals(evidence, otherwise=unit_totals)  # a shortcut gives the same numbers
     vetoes, open_vetoes = _split_vetoes(totals.vetoes)
 
     gaps: tuple[str, ...] = ()
@@ -62,7 +75,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         status = Status.FINAL
 
     return lazy_card(
-        details,
+        CardDetails(evidence, totals),
         unit=registration.unit,
         title=registration.title,
         stage=evidence.report.stage,

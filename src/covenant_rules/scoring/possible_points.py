@@ -12,7 +12,7 @@ from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
-from covenant_rules.scoring.evaluation import Evaluation, Formulas, values_of
+from covenant_rules.scoring.evaluation import Formulas, values_of
 from covenant_rules.scoring.evidence import (
     OFF,
     BlocEvidence,
@@ -90,7 +90,7 @@ def compiled_for(
 
 def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
     """Return the points, or their range, that a unit's figures give a content or criterion, `ID` or `ID@PERIOD`."""
-    return Evaluation(_derived_points(evidence.shared, node_key), evidence).values()[0]
+    return _derived_points(evidence.shared, node_key).evaluate(evidence).values()[0]
 
 
 def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:

@@ -18,7 +18,7 @@ from covenant_rules.compiled.switches import role_of
 from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.tree import Constant, Node, substitute
-from covenant_rules.scoring.evaluation import Evaluation, Formulas
+from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.frozen import FrozenDict
@@ -38,7 +38,7 @@ class Replay:
         if self.shown.supposed:
             supposed = self.shown.supposed.items()
             node = substitute(node, {name: Constant(value) for name, value in supposed})
-        points = Evaluation(Formulas([node]), self.evidence).values()[0].exact
+        points = Formulas([node]).evaluate(self.evidence).values()[0].exact
         return None if points is None else evolve(self.shown, points=points)
 
 

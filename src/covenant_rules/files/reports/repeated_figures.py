@@ -25,9 +25,9 @@ from covenant_rules.formula import rationals, tree
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
+from covenant_rules.scoring._shortcuts.computed_card import computed_card
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.lazy_card import computed_card
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.diagnostics import Span
 from covenant_rules.text.language import word
@@ -123,9 +123,9 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
         return None
     compiled = compile_covenant(example.shared, frozenset())
-    formulas, sections = compiled.points
+    contents = compiled.points.roots[compiled.sections["contents"]]
     formula = compiled.formula
-    numbers = [formula.total, formula.overall.points, *formulas.roots[sections["contents"]]]
+    numbers = [formula.total, formula.overall.points, *contents]
     conditions = failure_conditions(example.shared).values()
     roots = _of_arguments_alone([*numbers, *conditions], example)
     if roots is None:

@@ -11,21 +11,22 @@ from collections.abc import Mapping, Sequence
 from covenant_rules.compiled.bloc import before_filling, filled_slots, shared_slots
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect
 from covenant_rules.compiled.roster import roster_of
+from covenant_rules.formula.open_ranges import point
 from covenant_rules.formula.rationals import ZERO, Pair
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS, Stage, Unknown
-from covenant_rules.scoring.compiled import compile_covenant
+from covenant_rules.scoring.compiled import Totals, compile_covenant
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.whole import Whole, before_caps, slot_variables
+from covenant_rules.scoring.whole import before_caps, slot_variables
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import is_replay
 
 MANY_ALIKE = 8  # so many units with the same indicators are quicker with a formula of their own
 
 
-def standing_through_slots(evidence: UnitEvidence) -> tuple[Whole, list[Pair]] | None:
-    """Return the bloc's formula with the unit's numbers for ranks; None where the unit needs its own formula."""
+def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
+    """Return the unit's totals from the bloc's formula; None where the unit needs its own formula."""
     covenant = evidence.shared
     common = before_filling(covenant)
     if common is covenant or covenant.periods or evidence.participation.stated or is_replay():
@@ -39,11 +40,12 @@ def standing_through_slots(evidence: UnitEvidence) -> tuple[Whole, list[Pair]] |
     if given is None:
         return None
     compiled = compile_covenant(common, frozenset())
-    formulas, sections = compiled.points
-    numbers, _ = formulas.compute(evidence, given=given)
-    standing = [numbers[place] for place in formulas.calculation.results[sections["standing"]]]
-    known = [number for number in standing if number is not None]
-    return (compiled.formula, known) if len(known) == len(standing) else None
+    numbers, _ = compiled.points.compute(evidence, given=given)
+    places = compiled.points.calculation.results[compiled.sections["totals"]]
+    results = [numbers[place] for place in places]
+    if None in results:
+        return None
+    return compiled.totals(map(point, results))
 
 
 def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:

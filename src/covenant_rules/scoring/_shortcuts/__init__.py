@@ -1,0 +1,18 @@
+"""Quicker ways to the numbers of `cards.unit_totals`. No result depends on them, so a reader may skip them all."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from covenant_rules.scoring._shortcuts.generated_code import totals_by_code
+from covenant_rules.scoring._shortcuts.slot_numbers import totals_through_slots
+from covenant_rules.scoring.compiled import Totals
+from covenant_rules.scoring.evidence import UnitEvidence
+
+
+def quick_totals(evidence: UnitEvidence, *, otherwise: Callable[[UnitEvidence], Totals]) -> Totals:
+    """Return a unit's totals by a shortcut, or from *otherwise* if none applies."""
+    totals = totals_through_slots(evidence)
+    if totals is None:
+        totals = totals_by_code(evidence, otherwise)
+    return totals
