@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line, lines_of
 from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
@@ -54,6 +54,7 @@ class Method:
     targets: Targets = NO_TARGETS
     is_gate_told: bool = False
     usual_if_zero: Fraction | None = None
+    _clauses: dict[str, LineClause] = field(factory=dict, init=False, eq=False, repr=False)
 
     def texts(self, without: Iterable[Line] = ()) -> list[str]:
         """Return a paragraph for each line and group, and for each computed figure; *without* those lines."""
@@ -131,9 +132,12 @@ class Method:
         return format_figure(points, POINTS, self.language, exactly=True)
 
     def _clause(self, line: Line) -> LineClause:
-        if any(line_id == line.id for line_id, _ in self.targets):
-            return line_clause(line, self.targets)
-        return clause_in(self.covenant, line)
+        if line.id not in self._clauses:
+            if any(line_id == line.id for line_id, _ in self.targets):
+                self._clauses[line.id] = line_clause(line, self.targets)
+            else:
+                self._clauses[line.id] = clause_in(self.covenant, line)
+        return self._clauses[line.id]
 
     def _by_figure(self, items: Iterable[Item]) -> list[list[Item]]:
         """Return *items* in runs, each of which needs the name of its figure once."""
