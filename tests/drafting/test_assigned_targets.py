@@ -320,3 +320,17 @@ def test_an_edited_target_keeps_its_question_in_both_languages(text):
     assert edited["measures"] == covenant["measures"]
     assert sorted(points(edited, [19, 21], target=20)) == [0, 10]
     assert measure in penalised["measures"].values()
+
+
+@pytest.mark.parametrize(
+    ("amounts", "at_210", "at_400"),
+    [
+        ("2% điểm chuẩn, tối đa 6% điểm chuẩn", "10.2", "10.6"),
+        ("11,25 % điểm chuẩn, tối đa 3 điểm", "11.125", "13"),
+        ("1 điểm, tối đa 25% điểm chuẩn", "11", "12.5"),
+    ],
+)
+def test_a_bonus_may_be_a_per_cent_of_the_points(amounts, at_210, at_400):
+    covenant = typed("Rừng", ASSIGNED, f"{FOREST}; cứ tốt hơn chỉ tiêu đủ 5% thì cộng {amounts}")
+
+    assert points(covenant, [210, 400], target=200) == [Fraction(at_210), Fraction(at_400)]

@@ -122,7 +122,9 @@ class _Retyper:
                 elif not _is_of_reading(sentence.text, self.language):
                     if not self._take_term(sentence.text):
                         others.append(self._unquoted(sentence.text))
-                elif target := read_target(sentence.text, self.quotations, self.language):
+                elif target := read_target(
+                    sentence.text, self.quotations, self.writer.points, self.language
+                ):
                     self._take_target(target, sentence.number)
                 elif sentence.is_member and members is not None:
                     members += self._lines(sentence)

@@ -7,6 +7,7 @@ what a miss earns, and the bonus. It stands for the key `indicator` with `target
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from fractions import Fraction
 from typing import Any
 
 from attrs import frozen
@@ -25,13 +26,10 @@ from covenant_rules.office.rule_text.reading_forms import (
     match,
     number_of,
     quotable,
-    show_number,
     show_points,
-    typed_amount,
-    typed_number,
 )
-from covenant_rules.office.rule_text.retyped_lines import split_riders
 from covenant_rules.office.rule_text.statements import NotUnderstoodError, Origin
+from covenant_rules.office.rule_text.target_rule import read_rule, rule_text
 from covenant_rules.office.rule_text.target_terms import TargetTerms, step_of
 from covenant_rules.office.rule_text.writer import Body
 from covenant_rules.rules.indicators import EACH, OF_THE_BONUS, TARGET, with_usual
@@ -39,7 +37,6 @@ from covenant_rules.text.language import Language, say
 
 _DIRECTIONS = ("higher", "lower")
 _MERGES = ("sum", "mean")
-_MISSES = ("nothing", "proportion")
 _PERCENT = ("%", "phần trăm", "per cent")
 _NO_FIGURES = (Unit.POINTS, Unit.LEVEL, Unit.YES_NO, Unit.DATE)
 
@@ -81,7 +78,7 @@ def sentence_of(criterion: Body, measures: Body, language: Language) -> str:
     traits = [indicator["better"]]
     if measure.get("merge") in _MERGES:
         traits.append(measure["merge"])
-    return _sentence(name, traits, with_usual(settings), language)
+    return _sentence(name, traits, rule_text(with_usual(settings), language), language)
 
 
 def proposal_of(terms: TargetTerms) -> str:
@@ -106,43 +103,26 @@ def reading_of_terms(
         settings["below"] = terms.below
     if bonus := terms.bonus:
         settings |= {EACH: bonus.points, "per": f"{step_of(bonus)}%", "most": bonus.at_most}
-    rows = [_sentence(name, traits, settings, "vi"), *(clause.text for clause in terms.others)]
+    sentence = _sentence(name, traits, rule_text(settings, "vi"), "vi")
+    rows = [sentence, *(clause.text for clause in terms.others)]
     if any(clause.sign == "penalty" for clause in terms.others):
         rows.append(say("reading.limit_floor", "vi", points=show_points(number_of(0), "vi")))
     return "\n".join(f"{row[0].upper()}{row[1:]}." for row in rows)
 
 
-def _sentence(name: str, traits: Sequence[str], settings: Body, language: Language) -> str:
-    if settings["below"] not in _MISSES:
-        raise NoSentenceError
-    text = say(
-        "reading.target",
-        language,
-        name=f"“{name}”",
-        traits=", ".join(say(f"reading.target_{trait}", language) for trait in traits),
-        miss=say(f"reading.target_{settings['below']}", language),
-    )
-    return f"{text}; {_bonus(settings, language)}" if EACH in settings else text
+def _sentence(name: str, traits: Sequence[str], rule: str, language: Language) -> str:
+    words = traits_text(traits, language)
+    return say("reading.target", language, name=f"“{name}”", traits=words, rule=rule)
 
 
-def _bonus(settings: Body, language: Language) -> str:
-    per = str(settings["per"])
-    step = show_number(number_of(per.rstrip("% ")), language)
-    each = say("reading.bonus", language, points=show_points(number_of(settings[EACH]), language))
-    if settings.get("counted") == "relative":
-        text = say("reading.target_relative", language, share=f"{step}%", each=each)
-    else:
-        sign = "%" if per.endswith("%") else ""
-        text = say("reading.target_excess", language, per=f"{step}{sign}", each=each)
-    if settings["steps_of"] == "part":
-        text = say("reading.with_parts", language, rest=text)
-    if settings.get("most") is not None:
-        most = show_points(number_of(settings["most"]), language)
-        text = say("reading.with_at_most", language, rest=text, points=most)
-    return text
+def traits_text(traits: Sequence[str], language: Language) -> str:
+    """Return the words for a direction, and for how the figures add up."""
+    return ", ".join(say(f"reading.target_{trait}", language) for trait in traits)
 
 
-def read_target(text: str, quotations: Sequence[str], language: Language) -> StatedTarget | None:
+def read_target(
+    text: str, quotations: Sequence[str], points: Fraction, language: Language
+) -> StatedTarget | None:
     """Return what *text* states, or None if it is another sentence. Its quotations stand as their numbers.
 
     Raises:
@@ -153,10 +133,6 @@ def read_target(text: str, quotations: Sequence[str], language: Language) -> Sta
     # Without a direction, earlier releases gave such a sentence to the grammar.
     if gaps is None or say("reading.target_direction", language) not in gaps["traits"].casefold():
         return None
-    rule, _, bonus = text.partition(";")
-    gaps = match("target", rule.strip(), language)
-    if gaps is None:
-        raise NoSentenceError
     name = quotations[int(gaps["name"].strip("“”"))]
     traits = [trait.strip(" :") for trait in gaps["traits"].split(",")]
     if traits[0].startswith("(") and traits[0].endswith(")"):
@@ -169,11 +145,9 @@ def read_target(text: str, quotations: Sequence[str], language: Language) -> Sta
     merge = _chosen(traits, _MERGES, language)
     if traits:
         raise NotUnderstoodError(Origin(), "target_merge", traits[0])
-    below = _chosen([gaps["miss"].strip()], _MISSES, language)
-    if below is None:
-        raise NoSentenceError
-    settings = {TARGET: REGISTERED, "below": below}
-    return StatedTarget(name, better, merge, settings | _read_bonus(bonus.strip(), language))
+    rule = text.partition(gaps["traits"])[2].lstrip(" ,:")
+    settings = {TARGET: REGISTERED, **read_rule(rule, points, language)}
+    return StatedTarget(name, better, merge, settings)
 
 
 def _chosen(phrases: list[str], keys: Sequence[str], language: Language) -> str | None:
@@ -184,29 +158,6 @@ def _chosen(phrases: list[str], keys: Sequence[str], language: Language) -> str 
                 phrases.remove(phrase)
                 return key
     return None
-
-
-def _read_bonus(text: str, language: Language) -> dict[str, Any]:
-    if not text:
-        return {}
-    rule, riders = split_riders(text, language)
-    gaps = match("target_relative", rule, language) or match("target_excess", rule, language)
-    if gaps is None or not riders.keys() <= {"at_most", "parts"}:
-        raise NoSentenceError
-    effect, each = typed_amount(gaps[EACH], language)
-    if effect != "bonus":
-        raise NoSentenceError
-    settings: dict[str, Any] = {EACH: each}
-    if "share" in gaps:
-        settings |= {"per": typed_number(gaps["share"], language), "counted": "relative"}
-    elif gaps["per"].endswith("%"):
-        settings["per"] = f"{show_number(typed_number(gaps['per'], language), 'en')}%"
-    else:
-        settings["per"] = typed_number(gaps["per"], language, may_group=True)
-    settings["steps_of"] = "part" if "parts" in riders else "whole"
-    if "at_most" in riders:
-        settings["most"] = typed_number(riders["at_most"], language)
-    return settings
 
 
 def new_measure(name: str) -> dict[str, Any]:
