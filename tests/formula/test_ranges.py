@@ -124,7 +124,7 @@ def test_a_divisor_that_may_be_zero_is_named_where_it_was_written(op, divisor, s
         range_of(Apply(op, (*before, divisor.node), None, place))
     (found,) = caught.value.diagnostics
     assert (found.code, found.span) == ("P103", place)
-    assert found.message("en").endswith(f": {said}")
+    assert f"{found.values['divisor'].en} ranges over {found.values['range'].en}" == said
 
 
 def test_quantities_are_the_ranges_unless_more_is_known():

@@ -136,26 +136,26 @@ def test_division_by_zero_is_found_by_proof(name, underlined, divisor):
     assert found.code == "P103"
     assert span.file == faulty_rules.__file__
     assert span.text[span.column - 1 :][: span.length] == underlined
-    assert divisor in found.message("vi")
-    assert ("0..240" if divisor != "…" else "-15..225") in found.message("en")
-    assert "ratio(a, b, if_zero=…)" in found.help("en")
+    assert divisor == found.values["divisor"].vi
+    assert ("0..240" if divisor != "…" else "-15..225") == found.values["range"].en
+    assert "ratio(a, b, if_zero=0)" in found.help("en")
 
 
 @pytest.mark.parametrize(
     ("name", "shown"),
     [
-        ("more_than_the_standard", "1..241"),
-        ("may_be_negative", "-239..1"),
-        ("grows_beyond_the_standard", "1000000..1000000"),  # right for a standard of one point alone
+        ("more_than_the_standard", "at most the standard `points`"),
+        ("may_be_negative", "at least 0 points"),
+        ("grows_beyond_the_standard", "at most the standard `points`"),  # right for a standard of one point alone
     ],
 )
 def test_points_outside_the_promise(name, shown):
-    """A rule whose points may leave what it promises is refused, the reachable range named."""
+    """A rule whose points may leave what it promises is refused, with the limit that was not proved."""
     with pytest.raises(RuleError) as caught:
         built(name)
     (found,) = caught.value.diagnostics
     assert found.code == "P104"
-    assert f" {shown} " in found.message("en")
+    assert found.message("en").endswith(shown)
     assert found.span.text.startswith(f"def {name}(")
 
 

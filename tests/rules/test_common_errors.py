@@ -22,7 +22,7 @@ TWO = "(value: Share, other: Share, /, *, points: Points) -> Points"
 WITH_TARGET = "(value: Share, /, *, target: Share, points: Points) -> Points"
 MISTAKES = [
     ("points * value / other", "P103", ["a / b if b != 0 else 0"]),
-    ("points * value", "P104", ["if", "min(…)", "clamp(…)"]),
+    ("points * value", "P104", ["if", "clamp(result, 0, points)"]),
     ("points / math.pi", "P120", ["3.14159265359"]),
     ("points * math.sqrt(value) / 10", "P122", ["root(x, 2, decimals=9)"]),
     ("points * 0.9**value", "P176", ["bands(x, table)"]),

@@ -100,7 +100,8 @@ class _Caller:
         words = {choice.name: kwargs.get(choice.name, choice.default) for choice in choices}
         key = tuple(words.items())
         if key not in self._readers:
-            reader = Reader(self._function, parameters, words, result)
+            # The first proof may end the trace of a sound rule before it has met all its levels.
+            reader = Reader(self._function, parameters, words, result, second_proof=True)
             if any(parameter.quantity.names for parameter in parameters):
                 with suppress(CovenantError):  # loading the rule says what is wrong
                     reader.trace(parameters)

@@ -11,7 +11,7 @@ from fractions import Fraction
 from functools import reduce
 from operator import mul
 
-from attrs import define, field, frozen
+from attrs import define, evolve, field, frozen
 
 from covenant_rules.formula import interval
 from covenant_rules.formula.inequalities import (
@@ -62,28 +62,30 @@ def is_whole(node: Node) -> bool:
 
 
 @frozen(eq=False)
-class _Quotient:
+class Quotient:
     """A number as two polynomials, of which the lower is above zero."""
 
     top: Polynomial
     bottom: Polynomial = _ONE
 
-    def plus(self, other: _Quotient, factor: int = 1) -> _Quotient:
+    def plus(self, other: Quotient, factor: int = 1) -> Quotient:
+        """Return the sum with *factor* times *other*."""
         if self.bottom == other.bottom:
-            return _Quotient(add(self.top, other.top, factor), self.bottom)
+            return Quotient(add(self.top, other.top, factor), self.bottom)
         top = add(multiply(self.top, other.bottom), multiply(other.top, self.bottom), factor)
-        return _Quotient(top, multiply(self.bottom, other.bottom))
+        return Quotient(top, multiply(self.bottom, other.bottom))
 
-    def times(self, other: _Quotient) -> _Quotient:
+    def times(self, other: Quotient) -> Quotient:
+        """Return the product."""
         top = multiply(self.top, other.top)
         bottom = multiply(self.bottom, other.bottom)
         if set(bottom) == {()}:
-            return _Quotient(add({}, top, 1 / bottom[()]))
-        return _Quotient(top, bottom)
+            return Quotient(add({}, top, 1 / bottom[()]))
+        return Quotient(top, bottom)
 
 
-def _number(value: Fraction) -> _Quotient:
-    return _Quotient({(): value} if value else {})
+def _number(value: Fraction) -> Quotient:
+    return Quotient({(): value} if value else {})
 
 
 @define(eq=False)
@@ -103,19 +105,18 @@ class Facts:
     inequalities: list[Inequality] = field(factory=list)
     not_zero: list[Polynomial] = field(factory=list)
     limits: dict[int, Interval] = field(factory=dict)
-    lasting: dict[Node, _Quotient] = field(factory=dict)
-    _quotients: dict[Node, _Quotient] = field(factory=dict, init=False)
+    lasting: dict[Node, Quotient] = field(factory=dict)
+    _quotients: dict[Node, Quotient] = field(factory=dict, init=False)
     _ranges: dict[Node, Interval] = field(factory=dict, init=False)
 
     def given(self, condition: Node, *, holds: bool) -> Facts | None:
         """Return the facts once *condition* is known to hold or to fail; None where it cannot."""
-        facts = Facts(
-            self.variables,
-            self.whole,
-            [*self.inequalities],
-            [*self.not_zero],
-            dict(self.limits),
-            dict(self.lasting),
+        facts: Facts = evolve(
+            self,
+            inequalities=[*self.inequalities],
+            not_zero=[*self.not_zero],
+            limits=dict(self.limits),
+            lasting=dict(self.lasting),
         )
         if not facts._assume(condition, holds=holds):
             return None
@@ -128,7 +129,7 @@ class Facts:
         for node in arrange([greater, smaller]):
             quotient = self._quotient(node)
             if node in self.variables:  # conditions that came later may have narrowed it
-                self.inequalities += _between(quotient, self.range_of(node))
+                self.inequalities += between(quotient, self.range_of(node))
         difference = self._quotient(greater).plus(self._quotient(smaller), -1).top
         difference = self._without_common_factor(difference)
         opposite = Inequality.of(negate(difference), strict=True)
@@ -217,7 +218,7 @@ class Facts:
         system = [*asked, *connected(self.inequalities, variables)[:most]]
         products = {term for one in system for term in one.terms if len(term) > 1}
         for product in sorted(products):
-            system += _between(_Quotient({product: Fraction(1)}), self._range_of_product(product))
+            system += between(Quotient({product: Fraction(1)}), self._range_of_product(product))
         return system
 
     def _range_of_product(self, product: Monomial) -> Interval:
@@ -264,7 +265,7 @@ class Facts:
                 if usable.issuperset(factor):
                     yield fact.times(factor)
 
-    def _quotient(self, root: Node) -> _Quotient:
+    def _quotient(self, root: Node) -> Quotient:
         waiting = [root]
         while waiting:
             node = waiting.pop()
@@ -282,10 +283,10 @@ class Facts:
             known[node] = quotient or self._variable(node)
         return self.lasting.get(root) or self._quotients[root]
 
-    def _known(self, node: Node) -> _Quotient | None:
+    def _known(self, node: Node) -> Quotient | None:
         return self.lasting.get(node) or self._quotients.get(node)
 
-    def _arithmetic(self, node: Node) -> _Quotient | None:
+    def _arithmetic(self, node: Node) -> Quotient | None:
         """Return *node* by the quotients of its arguments, or None where it has to be a variable."""
         if isinstance(node, Constant):
             return _number(node.value)
@@ -297,35 +298,35 @@ class Facts:
             case Op.LABEL:
                 result = args[0]
             case Op.ADD:
-                result = reduce(_Quotient.plus, args)
+                result = reduce(Quotient.plus, args)
             case Op.SUBTRACT:
                 result = args[0].plus(args[1], -1)
             case Op.MULTIPLY:
-                result = reduce(_Quotient.times, args)
+                result = reduce(Quotient.times, args)
             case Op.DIVIDE | Op.RATIO:
                 result = self._divided(args[0], args[1])
         if result is None or len(result.top) + len(result.bottom) > MAX_TERMS:
             return None
         return result
 
-    def _divided(self, part: _Quotient, whole: _Quotient) -> _Quotient | None:
+    def _divided(self, part: Quotient, whole: Quotient) -> Quotient | None:
         if not self._allows(Inequality.of(negate(whole.top))):
-            return part.times(_Quotient(whole.bottom, whole.top)) if whole.top else None
+            return part.times(Quotient(whole.bottom, whole.top)) if whole.top else None
         if not self._allows(Inequality.of(whole.top)):
-            return part.times(_Quotient(negate(whole.bottom), negate(whole.top)))
+            return part.times(Quotient(negate(whole.bottom), negate(whole.top)))
         return None
 
-    def _variable(self, node: Node) -> _Quotient:
+    def _variable(self, node: Node) -> Quotient:
         """Return *node* as a variable, and note what its quantity or its operator tells of it."""
         variable = self.variables.setdefault(node, len(self.variables))
         if is_whole(node):
             self.whole.add(variable)
-        quotient = _Quotient({(variable,): Fraction(1)})
+        quotient = Quotient({(variable,): Fraction(1)})
         if variable in self.limits:
             return quotient
         limits = _plain_range(node)
         self.limits[variable] = limits
-        self.inequalities += _between(quotient, limits)
+        self.inequalities += between(quotient, limits)
         if isinstance(node, Apply):
             args = [self._quotient(arg) for arg in node.args]
             self.inequalities += _relations(node, quotient, args)
@@ -354,14 +355,15 @@ def _common(first: Interval, second: Interval) -> Interval:
     return Interval(interval.maximum(both).low, interval.minimum(both).high)
 
 
-def _between(value: _Quotient, limits: Interval) -> Iterator[Inequality]:
+def between(value: Quotient, limits: Interval) -> Iterator[Inequality]:
+    """Yield the inequalities that hold *value* to *limits*."""
     if limits.low is not None:
         yield Inequality.of(value.plus(_number(limits.low), -1).top)
     if limits.high is not None:
         yield Inequality.of(_number(limits.high).plus(value, -1).top)
 
 
-def _relations(node: Apply, result: _Quotient, args: Sequence[_Quotient]) -> Iterator[Inequality]:
+def _relations(node: Apply, result: Quotient, args: Sequence[Quotient]) -> Iterator[Inequality]:
     """Yield how the result of an operator that is no arithmetic lies to its arguments."""
     if node.op is Op.MINIMUM:
         yield from (Inequality.of(arg.plus(result, -1).top) for arg in args)

@@ -68,6 +68,7 @@ class Trace:
 
     Attributes:
         is_literal: whether the function itself is traced, as before 0.4.0, and not its copy with exact decimals.
+        start: what is known before any condition.
         faults: what refuses the rule, but lets the trace go on to find more of its kind.
         doubts: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
@@ -81,6 +82,7 @@ class Trace:
     spellings: Spellings = field(factory=Spellings)
     int_paths: IntPaths = IntPaths.WHERE_FEW
     is_literal: bool = False
+    start: Facts = field(factory=Facts)
     paths: list[Path] = field(factory=list)
     faults: list[Diagnostic] = field(factory=list)
     doubts: list[Diagnostic] = field(factory=list)
@@ -89,7 +91,6 @@ class Trace:
     has_decisions: bool = False
     has_int_paths: bool = False
     numpy_place: Span | None = None
-    _start: Facts = field(factory=Facts, init=False)
     _waiting: list[Sequence[Decision]] = field(factory=list, init=False)
     _script: Sequence[Decision] = field(default=(), init=False)
     _made: list[Decision] = field(factory=list, init=False)
@@ -98,7 +99,7 @@ class Trace:
     @property
     def facts(self) -> Facts:
         """What is known at this point of the present call."""
-        return self._made[-1].facts if self._made else self._start
+        return self._made[-1].facts if self._made else self.start
 
     def explore(self, call: Callable[[], Node]) -> None:
         """Repeat *call* until it has taken every path.

@@ -240,6 +240,20 @@ def with_proved_limits(formula: Node, traced: Trace, *, standard: Node | None) -
     return formula
 
 
+def with_proved_range(formula: Node, traced: Trace, limits: Interval) -> Node:
+    """Return the *formula* of a figure held to each of its *limits* that the paths prove; no value changes."""
+    shown = range_of(formula)
+    if limits.low is not None and not shown.within(Interval(limits.low, None)):
+        low = Constant(limits.low)
+        if all(path.facts.proves_at_least(path.result, low) for path in traced.paths):
+            formula = Apply(Op.MAXIMUM, (formula, low))
+    if limits.high is not None and not shown.within(Interval(None, limits.high)):
+        high = Constant(limits.high)
+        if all(path.facts.proves_at_least(high, path.result) for path in traced.paths):
+            formula = Apply(Op.MINIMUM, (formula, high))
+    return formula
+
+
 def _is_never_negative(path: Path) -> bool:
     low = path.facts.range_of(path.result).low
     return (low is not None and low >= 0) or path.facts.proves_at_least(path.result, ZERO)

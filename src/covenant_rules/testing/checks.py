@@ -24,7 +24,7 @@ from covenant_rules.formula.levels import NEVER_FOUND
 from covenant_rules.formula.lowering import Shape, lower
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.reading import ParameterKind, Yield, read
+from covenant_rules.formula.reading import ParameterKind, Yield
 from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
@@ -219,7 +219,7 @@ def pure(subject: Subject, rule: Rule) -> Failures:
         )
         if evolve(again, edition=rule.edition).fingerprint != rule.fingerprint:
             yield "two readings in one process differ"
-        if read(rule.function).parameters != rule.parameters:
+        if again.parameters != rule.parameters:
             yield "two readings have different parameters"
     name = edition_name(rule)
     for seed, marks in elsewhere(subject.name).items():
