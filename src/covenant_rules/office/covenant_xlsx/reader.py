@@ -50,6 +50,7 @@ from covenant_rules.office.covenant_xlsx.membership import (
     join_groups,
     resolve_post,
 )
+from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, find_renumbering
 from covenant_rules.office.covenant_xlsx.review import Reviewer, ReviewRow, review_rows
 from covenant_rules.office.covenant_xlsx.targets import is_target_header, target_columns
 from covenant_rules.office.covenant_xlsx.typed_rules import TypedRule, apply_typed_rules, is_typed
@@ -323,6 +324,7 @@ class _Reader:
     slot_targets: list[_Row] = field(factory=list)
     typed: list[TypedRule] = field(factory=list)
     review: list[ReviewRow] | None = None  # None without that worksheet
+    renumbering: Renumbering = field(factory=Renumbering)
     found: list[Diagnostic] = field(factory=Findings)
     named: dict[str, set[str]] = field(factory=dict)  # ids by the names of what has them
 
@@ -412,7 +414,8 @@ class _Reader:
         has_review = self.review is not None
         problems = list(apply_typed_rules(self.values, self.typed, keeps_words=has_review))
         if self.review:
-            Reviewer(self.values, self.cells, problems).apply(self.review)
+            self.renumbering = find_renumbering(self.review, self.values)
+            Reviewer(self.values, self.cells, problems).apply(self.renumbering.rows)
         for problem in problems:
             (self.warnings if problem.code.startswith("W") else self.found).append(problem)
 

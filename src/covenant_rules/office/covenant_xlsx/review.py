@@ -7,7 +7,7 @@ applied or named, and a row that nobody touched changes nothing.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice
 from typing import Any
 
@@ -54,6 +54,7 @@ STATE = "review.state"
 CORRECTION = "review.correction"
 ROW_KEY = "review.key"
 REVIEW_COLUMNS = (NUMBER, TITLE, POINTS, WORDING, READING, EXAMPLES, STATE, CORRECTION, ROW_KEY)
+ABOVE = "above"  # in the key of a row
 CHOICES = ("confirmed", "open", "proposed", "entered")  # of the cell STATE
 MAX_SENTENCES = 200  # whose hashes a key holds
 
@@ -65,20 +66,23 @@ def column_head(column: str) -> Text:
     return word(f"rule_{column}")
 
 
-def row_key(criterion: Mapping[str, Any], cells: Mapping[str, str]) -> str:
-    """Return the hidden key of the row that shows *criterion* in *cells*."""
+def row_key(
+    criterion: Mapping[str, Any], cells: Mapping[str, str], above: Mapping[str, str]
+) -> str:
+    """Return the hidden key of the row that shows *criterion* in *cells*, with the titles *above* it by id."""
     key = {
         "id": criterion["id"],
         "shown": fingerprint(criterion),
-        "lines": _lines_fingerprint(criterion),
+        "lines": lines_fingerprint(criterion),
         "cells": {column: text_hash(text) for column, text in cells.items()},
+        ABOVE: {number: text_hash(title) for number, title in above.items()},
         "sentences": [text_hash(row) for row in cells[READING].splitlines()[:MAX_SENTENCES]],
         REVIEW: criterion.get(REVIEW) or {},
     }
     return json.dumps(key, ensure_ascii=False)
 
 
-def _lines_fingerprint(criterion: Mapping[str, Any]) -> str:
+def lines_fingerprint(criterion: Mapping[str, Any]) -> str:
     """Return a fingerprint of what a correction replaces; the standard points are no part of that."""
     return fingerprint({**criterion, "points": None})
 
@@ -148,21 +152,13 @@ class Reviewer:
     cells: dict[PathKey, Span]
     problems: list[Diagnostic] = field(factory=list)
 
-    def apply(self, rows: list[ReviewRow]) -> None:
-        """Apply all rows."""
+    def apply(self, rows: Iterable[tuple[ReviewRow, str | None]]) -> None:
+        """Apply each row to the criterion whose id stands beside it."""
         criteria = {
             str(criterion.get("id")): (path, criterion)
             for path, criterion in criteria_with_paths(self.covenant.get("contents"), ("contents",))
         }
-        # A criterion that only got another id is still the one that its row shows.
-        named = {row.key.get("id") for row in rows}
-        renamed = {
-            fingerprint(body): name for name, (_, body) in criteria.items() if name not in named
-        }
-        for row in rows:
-            name = row.key.get("id")
-            if name not in criteria:
-                name = renamed.get(row.key.get("shown", ""))
+        for row, name in rows:
             if name in criteria:
                 self._apply(row, *criteria.pop(name))
             elif row.edits:
@@ -271,7 +267,7 @@ class Reviewer:
         self, box: Box, row: ReviewRow, path: PathKey, criterion: Body, review: Body
     ) -> list[Diagnostic] | None:
         """Replace the rule of a criterion. Return its assumptions, or None if it cannot be read."""
-        if not has_same_rule(_lines_fingerprint(criterion), row.key["lines"]):
+        if not has_same_rule(lines_fingerprint(criterion), row.key["lines"]):
             self._not_used(Box(None, self.cells[path]), "overruled")
         was_entered = all("core.graded" in line.values() for line in single_lines(criterion))
         if is_untitled_ready(criterion) and TITLE in row.cells:

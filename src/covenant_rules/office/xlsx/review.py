@@ -121,8 +121,17 @@ def _row(
         layout.CORRECTION: proposed or "",  # it counts only once it is edited or chosen
     }
     cells = {column: text(words) for column, words in cells.items()}
-    cells[layout.ROW_KEY] = layout.row_key(values, cells)
+    cells[layout.ROW_KEY] = layout.row_key(values, cells, _titles_above(criterion, covenant))
     return ShownRow(cells, verdict.state is State.OPEN or verdict.difference is not None, is_usable)
+
+
+def _titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:
+    """Return the titles of a criterion's content and headings, by their ids."""
+    titles = {}
+    for content in covenant.contents:
+        if any(other is criterion for other in content.criteria):
+            titles[str(content.id)] = content.title.vi
+    return titles | {heading.id: heading.title.vi for heading in criterion.headings}
 
 
 def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -> Iterator[str]:

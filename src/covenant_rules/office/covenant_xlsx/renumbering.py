@@ -1,0 +1,178 @@
+"""Which criteria have changed their numbers since a workbook was written.
+
+The hidden keys on Review describe the edition that was written, and the worksheet Criteria holds today's.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from attrs import field, frozen
+
+from covenant_rules.compiled.pairing import Description, pair_by_title
+from covenant_rules.office.covenant_xlsx.review import ABOVE, TITLE, ReviewRow, lines_fingerprint
+from covenant_rules.office.rule_review.fingerprints import fingerprint, text_hash
+from covenant_rules.office.rule_text.typed import measures_named
+from covenant_rules.text.semantics import undone
+
+Values = Mapping[str, Any]
+
+
+@frozen
+class Renumbering:
+    """The criteria of a workbook, then and now.
+
+    Attributes:
+        rows: each row of Review, with the number that its criterion has now; None if it is gone.
+        moved: the numbers that may have meant something else, with the title that each has now.
+    """
+
+    rows: Sequence[tuple[ReviewRow, str | None]] = ()
+    moved: Mapping[str, str] = field(factory=dict)
+
+    @property
+    def former_numbers(self) -> dict[str, str]:
+        """The number that each renumbered criterion had, by the one that it has."""
+        return {now: row.key["id"] for row, now in self.rows if now and now in self.moved}
+
+
+@frozen
+class _Traits:
+    """The hashes by which a criterion is known without its number."""
+
+    title: str
+    lines: str
+    above: tuple[str, ...]
+    has_measures: bool = True
+
+    @property
+    def rule(self) -> str:
+        return self.lines.partition("-")[2]
+
+    @property
+    def descriptions(self) -> Iterator[Description]:
+        yield (self.title, self.lines, *self.above)
+        yield (self.title, self.lines)
+        yield (self.title,)
+        if self.has_measures:  # without them, unrelated criteria have the same rule
+            yield (self.rule,)
+
+
+def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering:
+    """Pair the *rows* of Review with the criteria of *covenant*, before any row is applied."""
+    criteria = {}
+    headings = {}
+    now = {}
+    for node, above in _nodes(covenant.get("contents") or (), ()):
+        number = str(node.get("id"))
+        if "criteria" in node:
+            headings[number] = title_of(node)
+            continue
+        criteria[number] = node
+        has_measures = bool(measures_named(node, covenant.get("measures") or {}))
+        title = text_hash(title_of(node))
+        now[number] = _Traits(title, lines_fingerprint(node), above, has_measures)
+    if undone("renumbering-is-followed"):
+        return Renumbering(list(_by_number(rows, criteria)))
+
+    named = _named_rows(rows)
+    then = {name: _traits_of(row) for name, row in named.items() if row.key}
+    pairs, moved = _pair_criteria(then, now)
+    titles = {number: title_of(criteria[number]) for number in moved}
+    return Renumbering(
+        [(row, pairs.get(name)) for name, row in named.items()],
+        titles | _moved_headings(rows, headings),
+    )
+
+
+def title_of(node: Values) -> str:
+    """Return the Vietnamese title of a row, or else what stands in for it."""
+    title = node.get("title") or node.get("use") or ""
+    if isinstance(title, Mapping):
+        title = title.get("vi") or title.get("en") or ""
+    return str(title)
+
+
+def _nodes(
+    nodes: object, above: tuple[str, ...]
+) -> Iterator[tuple[dict[str, Any], tuple[str, ...]]]:
+    """Yield each content, heading and criterion, with the hashes of the titles above it."""
+    for node in nodes if isinstance(nodes, list) else ():
+        if isinstance(node, dict):
+            yield node, above
+            yield from _nodes(node.get("criteria"), (*above, text_hash(title_of(node))))
+
+
+def _named_rows(rows: Sequence[ReviewRow]) -> dict[str, ReviewRow]:
+    """Return the rows by their numbers. A copy of a row, or one without a key, gets a name that is no id."""
+    named = {}
+    for position, row in enumerate(rows):
+        name = row.key.get("id")
+        if name is None or name in named:
+            name = f"#{position}"
+        named[name] = row
+    return named
+
+
+def _headings_of(row: ReviewRow) -> dict[str, str]:
+    """Return the hashes of the titles above a row by their numbers; releases up to 0.10.0 wrote none."""
+    above = row.key.get(ABOVE)
+    if not isinstance(above, dict):
+        return {}
+    return {number: str(title) for number, title in above.items()}
+
+
+def _traits_of(row: ReviewRow) -> _Traits:
+    above = tuple(_headings_of(row).values())
+    return _Traits(str(row.key["cells"].get(TITLE)), row.key["lines"], above)
+
+
+def _pair_criteria(
+    then: Mapping[str, _Traits], now: Mapping[str, _Traits]
+) -> tuple[dict[str, str], list[str]]:
+    """Return today's number for each former one, and those of today's that may have meant another criterion."""
+    pairs = pair_by_title(
+        {number: traits.descriptions for number, traits in then.items()},
+        {number: traits.descriptions for number, traits in now.items()},
+    )
+    free = {number: traits for number, traits in now.items() if number not in pairs.values()}
+    former_titles = {traits.title for traits in then.values()}
+    unsure = []
+    for number, former in then.items():
+        if number not in pairs and number in free:
+            # Nothing else claims this number, so the row stays with it.
+            pairs[number] = number
+            present = free.pop(number)
+            is_retitled = present.rule == former.rule and present.title not in former_titles
+            if present.title != former.title and not is_retitled:
+                unsure.append(number)
+    for number, former in then.items():
+        twins = [other for other, traits in free.items() if traits.lines == former.lines]
+        if number not in pairs and twins:
+            pairs[number] = twins[0]
+            del free[twins[0]]
+    return pairs, [*_changed_hands(pairs, now), *unsure]
+
+
+def _changed_hands(pairs: Mapping[str, str], present: Mapping[str, object]) -> list[str]:
+    """Return those of the *present* numbers that something has left or taken."""
+    changed = {number for old, new in pairs.items() if old != new for number in (old, new)}
+    return [number for number in present if number in changed]
+
+
+def _moved_headings(rows: Sequence[ReviewRow], titles: Mapping[str, str]) -> dict[str, str]:
+    then = {number: title for row in rows for number, title in _headings_of(row).items()}
+    now = {number: text_hash(title) for number, title in titles.items()}
+    return {number: titles[number] for number in _changed_hands(pair_by_title(then, now), now)}
+
+
+def _by_number(
+    rows: Sequence[ReviewRow], criteria: Mapping[str, Values]
+) -> Iterator[tuple[ReviewRow, str | None]]:
+    """Pair as releases up to 0.10.0 did: a row looked for its criterion only if its number was gone."""
+    named = {row.key.get("id") for row in rows}
+    renamed = {fingerprint(body): name for name, body in criteria.items() if name not in named}
+    for row in rows:
+        name = row.key.get("id")
+        yield row, name if name in criteria else renamed.get(row.key.get("shown", ""))
