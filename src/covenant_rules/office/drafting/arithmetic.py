@@ -87,6 +87,14 @@ def is_group(item: Item) -> bool:
     return is_top or item.worth == item.parts_sum or any(part.label.parts for part in parts)
 
 
+def nodes_under(item: Item) -> Iterator[Item]:
+    """Yield the contents, headings and criteria under *item*."""
+    for child in item.items:
+        yield child
+        if is_group(child):
+            yield from nodes_under(child)
+
+
 def settle_choices(item: Item) -> None:
     """Give a heading without points those of its best level, where its rows are levels."""
     for child in item.items:

@@ -52,6 +52,7 @@ from covenant_rules.office.rule_text.target_terms import TargetTerms
 from covenant_rules.office.rule_text.unused import unused_plan, unused_words
 from covenant_rules.office.rule_text.writer import NOTHING_ASKED, Writer, WrittenLine
 from covenant_rules.office.scoring_tables.numbering import Label
+from covenant_rules.text.language import say
 
 
 class RuleState(StrEnum):
@@ -92,6 +93,8 @@ class CriterionReader:
         if writer.notes and not writer.lines and not item.is_how:
             self.is_left = True
             self._write_unapplied(writer)
+        if item.rule_source:
+            writer.notes.insert(0, Note(Origin(item.row), f"rule_from_{item.rule_source}"))
         members = [member for line in writer.lines for member in line.members]
         # Without its exemption a rule still holds for the other units, but it is not all read.
         if self.is_left or any(note.key == "exempt" for note in writer.notes):
@@ -171,6 +174,8 @@ class CriterionReader:
         listed = len(self.notes)
         writer = self._composed(statements, printed)
         left_out = self._unused_plan(writer)
+        if not printed and self._is_shared_target(terms, writer):
+            return self._shared_target(terms, listed)
         if terms is not None and (self.is_left or left_out):
             writer = self._of_terms(terms, listed) or writer
         elif left_out and _pays_by_size(writer):
@@ -180,6 +185,26 @@ class CriterionReader:
         if terms is not None and terms.is_assigned:
             self._propose_target(terms)
         return writer
+
+    def _is_shared_target(self, terms: TargetTerms | None, writer: Writer) -> bool:
+        """Say whether the row waits for the rule that it shares with other targets."""
+        item = self.item
+        if not item.has_shared_target_rule:
+            return False
+        is_for_many = item.rule_source in ("heading", "outside")
+        if terms is not None:
+            return is_for_many or bool(item.unit_of_measure)
+        rules = {member.get("award") for line in writer.lines for member in line.members}
+        # The sentence of a target has no bands, so those that were read stay.
+        return self.is_left or (is_for_many and "core.banded" not in rules)
+
+    def _shared_target(self, terms: TargetTerms | None, listed: int) -> Writer:
+        """Propose a target in place of what the grammar made of the words, and of its doubts after *listed*."""
+        del self.notes[listed:]
+        self.proposed = None
+        self.is_left = True
+        self._propose_target(terms)
+        return self.entered()
 
     def _unused_plan(self, writer: Writer) -> str | None:
         if self.proposed_target or not writer.lines:
@@ -200,9 +225,13 @@ class CriterionReader:
         write_percent_of_plan(writer, terms, Origin(self.item.row))
         return writer
 
-    def _propose_target(self, terms: TargetTerms) -> None:
-        self.proposed_target = proposal_of(terms)
-        self._note(self.item, "target_proposed")
+    def _propose_target(self, terms: TargetTerms | None) -> None:
+        self.proposed_target = proposal_of(self.item.title, self.item.unit_of_measure, terms)
+        lacks_unit = say("reading.target_blank_unit", "vi") in self.proposed_target
+        self._note(self.item, "target_proposed" if lacks_unit else "target_direction")
+        if terms is None:
+            self._note(self.item, "target_unread")
+            return
         if terms.below is None:
             self._note(self.item, "missed_target")
         if terms.bonus:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from enum import StrEnum
 from fractions import Fraction
 from textwrap import shorten
@@ -13,7 +13,7 @@ from attrs import define, field, frozen
 from covenant_rules.compiled.covenant import MAX_HEADINGS
 from covenant_rules.compiler.covenant.builder import MOST_LINES
 from covenant_rules.model.terms import NO_MAXIMUM
-from covenant_rules.office.drafting.arithmetic import is_group
+from covenant_rules.office.drafting.arithmetic import is_group, nodes_under
 from covenant_rules.office.drafting.criteria import CriterionReader, RuleState
 from covenant_rules.office.drafting.guesses import points_in_words
 from covenant_rules.office.drafting.items import Item, Question, ask
@@ -96,7 +96,7 @@ class DefinitionBuilder:
 
     def contents(self) -> list[Noted]:
         """Return a content for each printed section; a table without sections is one content."""
-        nodes = [node for node in _nodes(self.root) if node.label.id]
+        nodes = [node for node in nodes_under(self.root) if node.label.id]
         counts = Counter(node.label.id for node in nodes)
         self.repeated = {node.under for node in nodes if counts[node.label.id] > 1}
         self.notes += map(_open_note, self.questions)
@@ -391,17 +391,9 @@ def _has_lines(criteria: Sequence[Noted], effect: str) -> bool:
     return False
 
 
-def _nodes(item: Item) -> Iterator[Item]:
-    """Yield the contents, headings and criteria under *item*."""
-    for child in item.items:
-        yield child
-        if is_group(child):
-            yield from _nodes(child)
-
-
 def leaves_sum(item: Item) -> Fraction:
     """Return the standard points of all criteria under *item*."""
-    return sum((node.worth for node in _nodes(item) if not is_group(node)), Fraction())
+    return sum((node.worth for node in nodes_under(item) if not is_group(node)), Fraction())
 
 
 def _quote(item: Item) -> str:

@@ -26,6 +26,7 @@ from covenant_rules.office.drafting.items import unread_rules
 from covenant_rules.office.drafting.outside_text import OutsideRule, rules_outside
 from covenant_rules.office.drafting.rule_text import printed_words
 from covenant_rules.office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
+from covenant_rules.office.drafting.stated_once import carry_rules
 from covenant_rules.office.drafting.words import says
 from covenant_rules.office.drafting.writing import plain_values, values, written
 from covenant_rules.office.readers.old_word import convert_old_word
@@ -189,10 +190,12 @@ def draft(
             diagnostic(NO_SCORING_TABLE, grids[sorted({*tables}).index(min(unread))].span(1, 1))
         )
     skipped = [*(table.grid for table in (*others, *results)), *oversized]
+    carried = carry_rules(candidate) if rules else set()
+    outside = [rule for rule in rules_outside(candidate.tables) if rule.text not in carried]
     try:
-        result = _draft(candidate, skipped, name, rules=rules)
+        result = _draft(candidate, outside, skipped, name, rules=rules)
     except SpecError:  # some rule does not load: find it, and leave it to a person
-        result = _draft(candidate, skipped, name, rules=rules, checks_each=True)
+        result = _draft(candidate, outside, skipped, name, rules=rules, checks_each=True)
     if not pictures:
         return result
     unread_pages = diagnostic(PAGES_SKIPPED, Span(name, 1, 1), pages=", ".join(map(str, pictures)))
@@ -222,6 +225,7 @@ def _chosen_grids(grids: Sequence[Grid], positions: Sequence[int], name: str) ->
 
 def _draft(
     candidate: Candidate,
+    outside: Sequence[OutsideRule],
     skipped: Sequence[Grid],
     name: str,
     *,
@@ -235,7 +239,6 @@ def _draft(
     builder = DefinitionBuilder(outline.root, title, rules, [*outline.questions], loads)
     contents = builder.contents()
     is_scored = builder.asks_anything
-    outside = list(rules_outside(candidate.tables))
     contents += builder.further_content([*_passages(candidate, builder, outside)])
     builder.mark_criteria([*_column_doubts(candidate)])
     if builder.line_count > MOST_LINES:

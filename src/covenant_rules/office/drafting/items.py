@@ -48,6 +48,8 @@ class Item:
         is_section: whether it is a top section without a number.
         sign: what the section of bonuses or penalties around it does.
         limit: in such a section, the points that the row prints.
+        rule_source: where its rule stands, if not in its own row: `above`, `heading`, `outside` or `unknown`.
+        has_shared_target_rule: whether its words are about the plan, and are those of other rows too.
     """
 
     row: str
@@ -72,6 +74,9 @@ class Item:
     limit: Fraction | None = None
     under: Item | None = field(default=None, repr=False)
     items: list[Item] = field(factory=list)
+    unit_of_measure: str = ""
+    rule_source: str = ""
+    has_shared_target_rule: bool = False
 
     @property
     def position(self) -> list[int]:

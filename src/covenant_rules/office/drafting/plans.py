@@ -19,7 +19,7 @@ from covenant_rules.office.rule_text.parser import parse
 from covenant_rules.office.rule_text.plans import PERCENT_OF_PLAN, TARGET
 from covenant_rules.office.rule_text.questions import bands_of, may_pass_all
 from covenant_rules.office.rule_text.scales import ALL, EXCEEDED
-from covenant_rules.office.rule_text.statements import Clause, Origin, Rate, Statement
+from covenant_rules.office.rule_text.statements import Cap, Clause, Origin, Rate, Statement
 from covenant_rules.office.rule_text.steps import step_line
 from covenant_rules.office.rule_text.target_terms import TargetTerms, read_terms, step_of
 from covenant_rules.office.rule_text.unused import has_registered_target
@@ -36,7 +36,12 @@ def terms_of(item: Item, statements: Sequence[Statement]) -> TargetTerms | None:
         return None
     if not statements:  # `Đạt chỉ tiêu được giao`, beside the points
         statements = parse(f"{wording_of(item).rstrip('.')}: đủ điểm", item.worth)
-    return read_terms(item.title, statements, item.worth)
+    terms = read_terms(item.title, statements, item.worth)
+    if terms is not None and item.rule_source in ("heading", "outside"):
+        # There a further penalty or a cap may be for each row, or for all of them together.
+        has_cap = any(isinstance(statement, Cap) for statement in statements)
+        return None if terms.others or has_cap else terms
+    return terms
 
 
 def ask_for_percent_of_plan(writer: Writer) -> None:

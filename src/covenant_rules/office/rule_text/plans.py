@@ -20,7 +20,7 @@ _OF_A_RESULT = r"%|hoàn thành|thực hiện|đạt|được|kết quả|vượ
 _A_PER_CENT = rf"(?:{NUMBER} ?)?%|\bt[ỷỉ] lệ|\bphần trăm|\bmức độ"
 PERCENT_OF_PLAN = (
     rf"(?:(?:{_A_PER_CENT})(?: ?(?:{_OF_A_RESULT})){{0,5}}|\bso(?: với)?|/|\bchia(?: cho)?)"
-    rf" ?{TARGET}{_UNSTATED}|{TARGET}(?: {_ASSIGNED})? ?/"
+    rf" ?(?:(?:tổng )?số |mức )?{TARGET}{_UNSTATED}|{TARGET}(?: {_ASSIGNED})? ?/"
 )
 _COMPARED = (
     r"\b(?:đạt|hoàn thành|vượt|quá|hơn|dưới|bằng|thiếu|hụt|bảo đảm|đảm bảo|giới hạn|giữ vững|duy trì)"

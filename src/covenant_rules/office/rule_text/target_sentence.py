@@ -81,17 +81,25 @@ def sentence_of(criterion: Body, measures: Body, language: Language) -> str:
     return _sentence(name, traits, rule_text(with_usual(settings), language), language)
 
 
-def proposal_of(terms: TargetTerms) -> str:
-    """Return the reading of *terms*, with a blank for each thing that only a person can say."""
-    title, unit = stated_unit_of(quotable(terms.title))
+def proposal_of(title: str, unit: str, terms: TargetTerms | None) -> str:
+    """Return the reading of a row, with a blank for each thing that only a person can say.
+
+    *unit* is what its column of units of measure says. Without *terms*, it refers to a shared rule.
+    """
+    title, in_title = stated_unit_of(quotable(title))
+    unit = quotable(unit) or in_title
+    if in_title and in_title.casefold() != unit.casefold():
+        unit = ""  # the table names two
     traits = ["blank_better"] if unit in _PERCENT else ["blank_better", "blank_merge"]
-    name = f"{title} ({unit or say('reading.target_blank_unit', 'vi')})"
+    name = with_unit(title, unit or say("reading.target_blank_unit", "vi"))
+    if terms is None:
+        return _sentence(name, traits, say("reading.target_shared", "vi"), "vi") + "."
     return reading_of_terms(terms, name, traits, {})
 
 
 def has_blanks(proposal: str) -> bool:
     """Say whether a proposal must be edited before it can be applied."""
-    return say("reading.target_blank_better", "vi") in proposal
+    return any(say(f"reading.target_{key}", "vi") in proposal for key in ("blank_better", "shared"))
 
 
 def reading_of_terms(
@@ -99,7 +107,8 @@ def reading_of_terms(
 ) -> str:
     """Return *terms* as a Vietnamese reading. *unsaid* has settings for what their words leave open."""
     settings: dict[str, Any] = {"below": "nothing", "steps_of": "whole", **unsaid}
-    if terms.below:
+    # Offices call both formulas `theo tỷ lệ`.
+    if terms.below and (terms.below, settings["below"]) != ("proportion", "ratio"):
         settings["below"] = terms.below
     if bonus := terms.bonus:
         settings |= {EACH: bonus.points, "per": f"{step_of(bonus)}%", "most": bonus.at_most}

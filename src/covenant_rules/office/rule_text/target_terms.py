@@ -19,6 +19,8 @@ from covenant_rules.office.rule_text.vocabulary import SHARE_WORD, find
 _IF = r"(?:(?:nếu|khi|trường hợp|đơn vị|xã|phường|kết quả|thực hiện|giảm|tăng|còn) ){0,3}"
 # A few words may say who assigned the target, but none may add a condition.
 _NAMED = rf"{TARGET}(?: (?!và\b|nhưng\b|nếu\b|hoặc\b|không\b|điểm\b|trước\b)\w+){{0,7}}"
+_THE_PLAN = rf"^(?:(?:tổng )?số |mức )?{_NAMED}$"
+_THE_RESULT = r"^(?:số |mức )?(?:kết quả|thực hiện|thực tế|TH)(?: thực hiện| thực tế| đạt được)?$"
 _OBJECT = rf"(?: (?:từ |đủ |được |mức )?100 ?%)?(?:(?: so với| của| mức| được| đủ)? {_NAMED})?"
 _BEYOND = r"(?:vượt(?: quá| mức)?|cao hơn|thấp hơn|tốt hơn|trên|dưới)"
 _REACHED = r"(?:đạt|hoàn thành|bằng|bảo đảm|đảm bảo|giữ(?: vững| được)?|duy trì)"
@@ -45,6 +47,7 @@ _STEP = (
     rf"^{_IF}(?:(?:cứ|mỗi|thêm|đủ|vượt|mức|tăng|giảm|cao hơn|thấp hơn|tốt hơn|so với|của|thì"
     rf"|\d{{1,3}}(?:[.,]\d{{1,2}})? ?%|{TARGET}|được|giao|đăng k[ýí])[ ,:]*){{2,14}}$"
 )
+_PARTIAL = ("proportion", "ratio")
 _COMPLETION = r"\bt[ỷỉ] lệ (?:% |phần trăm )?hoàn thành"
 _GIVEN_LEVEL = r"đăng k[ýí]|chỉ tiêu(?: \w+){0,3} (?:giao|phân bổ)"
 _LEVEL_OF_EACH_UNIT = r"chỉ tiêu|mục tiêu|dự toán|định mức|\bgiao\b|đăng k[ýí]|phân bổ"
@@ -57,7 +60,7 @@ class TargetTerms:
     Attributes:
         met: the words that give the standard points for meeting the target, if there are any.
         missed: the words about a miss, if there are any.
-        below: what a miss earns, `nothing` or `proportion`; None where the words do not say.
+        below: what a miss earns, as the setting of that name; None where the words do not say.
         bonus: the clause that adds points for each step beyond the target.
         others: the bonuses and penalties that are about something else.
         may_be_ceiling: whether the words punish a result above the target, or reward one below it.
@@ -85,7 +88,7 @@ class TargetTerms:
         if not self.is_percent_of_plan:
             # `Hoàn thành kế hoạch: 5 điểm` may be about a plan of work, which has no level.
             has_level = find(_LEVEL_OF_EACH_UNIT, f"{self.title}\n{words}")
-            return bool(has_level or self.below == "proportion" or self.bonus)
+            return bool(has_level or self.below in _PARTIAL or self.bonus)
         # The target of a rate is seldom 100 %, and may be a ceiling.
         is_rate = find(SHARE_WORD, self.title) and not find(TARGET, self.title)
         return bool(is_rate or find(_GIVEN_LEVEL, words) or find("chỉ tiêu|giao", self.met))
@@ -105,11 +108,11 @@ def read_terms(title: str, statements: Sequence[Statement], points: Fraction) ->
         is_title = isinstance(statement, Clause) and names_the_standard(statement, points)
         if not (is_title or _take(terms, statement, points)):
             return None
-    has_award = bool(terms.met) or terms.below == "proportion"
+    has_award = bool(terms.met) or terms.below in _PARTIAL
     if not has_award or (terms.others and terms.below is None):
         return None  # the other penalties may be what a miss costs
     words = f"{title}\n{terms.met}\n{terms.missed}"
-    return terms if find(AGAINST_PLAN, words) else None
+    return terms if terms.below == "ratio" or find(AGAINST_PLAN, words) else None
 
 
 def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
@@ -127,8 +130,8 @@ def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
     condition = name_of(statement)
     missed = find(rf"^(?:{_MISSED})?$", condition)
     if statement.share:
-        is_formula = missed and _divides_by_plan(statement, points)
-        return bool(is_formula) and _take_miss(terms, "proportion", statement.text, missed)
+        below = _way_of_formula(statement, points)
+        return below is not None and _take_miss(terms, below, statement.text, missed)
     if not statement.points:
         return bool(missed) and _take_miss(terms, "nothing", condition, missed)
     if terms.met or statement.points != points or not find(_MET, condition):
@@ -137,13 +140,17 @@ def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
     return not has_figure(re.sub("100 ?%", "", terms.met))
 
 
-def _divides_by_plan(formula: Clause, points: Fraction) -> bool:
+def _way_of_formula(formula: Clause, points: Fraction) -> str | None:
+    """Return `proportion` for the result divided by the plan, and `ratio` for the reverse."""
     share = formula.share
     if share is None or len(share.parts) > 1 or formula.points != points or share.target != ALL:
-        return False
-    if share.whole:
-        return find(rf"^{_NAMED}$", share.whole) is not None
-    return find(PERCENT_OF_PLAN, share.parts[0][0]) is not None
+        return None
+    dividend = share.parts[0][0]
+    if not share.whole:
+        return "proportion" if find(PERCENT_OF_PLAN, dividend) else None
+    if find(_THE_PLAN, share.whole):
+        return "proportion"
+    return "ratio" if find(_THE_PLAN, dividend) and find(_THE_RESULT, share.whole) else None
 
 
 def _take_miss(terms: TargetTerms, below: str, words: str, missed: re.Match[str] | None) -> bool:
@@ -151,7 +158,7 @@ def _take_miss(terms: TargetTerms, below: str, words: str, missed: re.Match[str]
         return False
     terms.below = below
     terms.missed = words
-    terms.may_be_ceiling |= bool(missed["over"])
+    terms.may_be_ceiling |= bool(missed["over"]) or below == "ratio"
     return True
 
 
