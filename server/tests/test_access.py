@@ -48,7 +48,7 @@ RIGHTS = [
     ("members assign", {"head", "admin"}, {"head", "admin"}),
     ("approve publish next_year remove_year", None, {"head"}),
     ("add_election edit_election add_personal_award setup settings changes add_units add_award remove_award", {"head"}, {"head"}),
-    ("edit_ranking edit_classes edit_award edit_merger edit_staff add_link edit_member_blocs", {"head"}, {"head"}),
+    ("edit_targets edit_ranking edit_classes edit_award edit_merger edit_staff add_link edit_member_blocs", {"head"}, {"head"}),
     ("edit_upload edit_open_rows edit_criterion edit_unit edit_texts edit_links", {"head"}, {"head"}),
 ]
 ALLOWED = {name: {"get": get, "post": post} for names, get, post in RIGHTS for name in names.split()}

@@ -121,7 +121,7 @@ def on_the_server(case, better):
     head.change("setup/units", {"names": "\n".join(UNITS.values())})
     typed = {"way": "assigned", "counted_in": case.unit, "better": better, "adds_up": case.merge, "below": case.below}
     if case.step:
-        typed |= {"each": "1", "per": str(case.step), "steps_of": "whole", "at_most": str(case.most)}
+        typed |= {"each": "1", "per": str(case.step), "counted": "relative", "at_most": str(case.most)}
     head.change("setup/criteria/1", typed)
     head.at(cluster.year.rounds.get(kind="targets"))
     for unit, level in zip(UNITS, case.levels, strict=True):

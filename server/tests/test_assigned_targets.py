@@ -183,3 +183,53 @@ def test_other_words_alone_leave_the_rule_and_its_levels(database, words):
     head.change(PAGE, {"wording": words, "words_only": "on"})
 
     assert cluster.total("xa-a") == 75
+
+
+@pytest.mark.parametrize(
+    ("name", "unit"),
+    [
+        ("Tỷ lệ hộ đạt “Gia đình văn hóa”", "%"),
+        ("Bảo hiểm y tế (BHYT)", "%"),
+        ("Tăng trưởng", "% (so với 2025)"),
+        ("Sản xuất (ước): ‘nông – lâm’; ”khác… {0}?", "tỷ đồng (giá 2010)"),
+        ("a) Mô hình", "tổ “dân vận” [mới]"),
+    ],
+)
+def test_a_name_and_a_unit_come_back_as_typed(database, name, unit):
+    head, cluster = open_cluster()
+    typed = {"indicator": name, "counted_in": unit, "adds_up": "" if "%" in unit else "sum"}
+
+    head.change(PAGE, FOREST | typed)
+
+    assert typed.items() <= head.get(PAGE).form()[1].items()
+    clerk = clerk_of(cluster)
+    register(head, clerk, cluster, "90")
+    assert report(clerk, cluster, "72") == 80
+
+
+def test_a_request_of_an_earlier_page_keeps_its_meaning(database):
+    head, cluster = open_cluster()
+
+    head.change(PAGE, FOREST | BONUS | {"per": "4", "counted": None, "steps_of": None})
+
+    clerk = clerk_of(cluster)
+    register(head, clerk, cluster, "200")
+    assert report(clerk, cluster, "206") == 101.5
+
+
+def test_a_content_caps_its_bonus_and_goes_with_its_last_criterion(database):
+    head = account("truong-cum", (None, "board", ""))
+    table = "TT;Nội dung;Điểm\nI;Kinh tế;60\n1;Trồng rừng;60\nII;Quy định khác;40\n2;Báo cáo;40"
+    cluster = head.open_year("Cụm xã", covenant=upload("bang.csv", table))
+    head.change("setup/units", {"names": "Xã A"})
+    forest, other = (f"setup/criteria/{one.id}" for one in draft_of(cluster.year).rules.bloc.covenant.criteria)
+
+    head.change(other, {"way": "removed"})
+    head.change(forest, FOREST | BONUS)
+    head.change("setup/criteria/I", {"bonus": "2"})
+
+    assert "ít nhất một tiêu chí" in head.submit(forest, {"way": "removed"}).text
+    assert len(draft_of(cluster.year).rules.bloc.covenant.contents) == 1
+    clerk = clerk_of(cluster)
+    register(head, clerk, cluster, "200")
+    assert report(clerk, cluster, "300") == 62

@@ -75,6 +75,7 @@ round_pages = [
     path("setup/upload", setup.edit, {"form_class": UploadForm}, name="edit_upload"),
     path("setup/open-rows", setup.edit, {"form_class": OpenRowsForm}, name="edit_open_rows"),
     path("setup/criteria/<str:name>", setup.edit, {"form_class": CriterionForm}, name="edit_criterion"),
+    path("setup/targets", setup.shared_rule, name="edit_targets"),
     path("setup/units", setup.edit, {"form_class": PastedUnitsForm}, name="add_units"),
     path("setup/units/<str:name>", setup.edit, {"form_class": UnitForm}, name="edit_unit"),
     path("setup/units/<str:name>/merger", setup.edit, {"form_class": MergerForm}, name="edit_merger"),

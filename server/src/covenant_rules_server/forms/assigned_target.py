@@ -14,19 +14,25 @@ from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import outline, put, vietnamese
 from covenant_rules_server.forms.fields import ValueField, stored_number
-from covenant_rules_server.forms.slot_rule import OF_THE_BONUS
+from covenant_rules_server.forms.open_rows import proposal_of
+from covenant_rules_server.forms.slot_rule import step_settings
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS
 from covenant_rules_server.state.ready_indicators import DIRECTIONS
+from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.targets import ADDS_UP, own_title
 from covenant_rules_server.wording import labels
 
 # The library reads this sentence as it does in a workbook, so a unit of measure means the same in both.
-SENTENCE = "Hỏi “{title}”, {better}: {rule}"
+# A typed name is never put into it, since it may hold any sign.
+SENTENCE = "Hỏi “x ({unit})”, càng cao càng tốt: {rule}"
 BETTER = {"higher": "càng cao càng tốt", "lower": "càng thấp càng tốt"}
 ALL_OR_NOTHING = "đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm."
-PROPOSAL = re.compile(r"[^“]*“(?P<title>.*)”[^:]*: (?P<rule>.*)", re.DOTALL)
-TITLE = re.compile(r"(?P<name>.*?)(?: \((?P<unit>[^()]*)\))?", re.DOTALL)
-RATES = ("%", "‰")
+UNSTATED = "theo quy tắc chung."  # in a proposal, for words that a person must read
+PROPOSAL = re.compile(r"Hỏi “(?P<title>[^”]*)”, (?P<traits>càng [^:]*): (?P<rule>[^\n]*)\n?(?P<more>.*)", re.DOTALL)
+UNIT = re.compile(r"(?:[^()]|\([^()]*\))*")
+TITLE = re.compile(rf"(?P<name>.*?)(?: \((?P<unit>{UNIT.pattern})\))?", re.DOTALL)
+PER_CENT = ("%", "phần trăm", "per cent")
+RATES = (*PER_CENT, "‰")
 
 
 @frozen
@@ -62,27 +68,34 @@ def in_force(covenant: Mapping[str, Any], node: Mapping[str, Any]) -> Assigned |
     if not isinstance(figure, str) or figure not in measures:
         return None
     measure = measures[figure]
-    name, unit = _name_and_unit(vietnamese(measure["title"]))
-    if measure.get("unit") == "percent":
-        unit = unit or "%"
+    title = vietnamese(measure["title"])
+    name, unit = name_and_unit(title)
+    # A per cent is stored without its sign, so its last brackets mostly belong to its name.
+    if measure.get("unit") == "percent" and (unit == "%" or _bare(unit).casefold() not in PER_CENT):
+        name = title
+        unit = "%"
     return Assigned(name, unit, node["indicator"]["better"], measure.get("merge", ""), node["with"], figure)
 
 
-def proposed(covenant: Mapping[str, Any], criterion: str, proposal: str) -> Assigned | None:
-    """Return what a *proposal* of this kind knows. The direction, and mostly the unit, are left to a person."""
-    parts = PROPOSAL.fullmatch(proposal)
+def proposed(node: Mapping[str, Any]) -> Assigned | None:
+    """Return what the proposal for *node* knows, if it is of this kind. Its blanks are left to a person."""
+    parts = PROPOSAL.fullmatch(proposal_of(node))
     if parts is None:
         return None
-    try:
-        applied = _apply(covenant, criterion, "x (%)", "higher", parts["rule"])
-    except cr.CovenantError:
-        return None
-    node = find_node(applied, criterion)
-    if not is_assigned(node):
-        return None
-    name, unit = _name_and_unit(parts["title"])
-    rule = {setting: _as_written(value) for setting, value in node["with"].items()}
-    return Assigned(name, "" if unit.endswith("?") else unit, rule=rule, more=parts["rule"].partition("\n")[2])
+    rule = {}
+    if parts["rule"] != UNSTATED:
+        alone = {"contents": [{"id": "1", "points": node["points"]}]}
+        try:
+            settings = find_node(_apply(alone, "1", "%", parts["rule"]), "1")["with"]
+        except cr.CovenantError:
+            return None
+        rule = {setting: _as_written(value) for setting, value in settings.items()}
+    name, unit = name_and_unit(parts["title"])
+    printed = vietnamese(node.get("title", ""))[: len(name)]
+    if re.sub("[“”]", '"', printed) == name:  # a sentence has straightened the marks
+        name = printed
+    better = next((key for key, words in BETTER.items() if words in parts["traits"]), "")
+    return Assigned(name, "" if unit.endswith("?") else unit, better, rule=rule, more=parts["more"])
 
 
 def indicator_fields(known: Assigned) -> dict[str, forms.Field]:
@@ -116,7 +129,7 @@ def indicator_fields(known: Assigned) -> dict[str, forms.Field]:
 def check_answers(typed: Mapping[str, Any], known: Assigned) -> None:
     """Refuse what the head left open, since a guess could let the worst result win."""
     needed = ["indicator", "better", "below"]
-    is_rate = typed["counted_in"] in RATES
+    is_rate = _bare(typed["counted_in"]).casefold() in RATES
     if not known.measure or typed["counted_in"] != known.unit:  # a criterion from a file may do without these
         needed += ["counted_in"] if is_rate else ["counted_in", "adds_up"]
     if typed["at_most"]:
@@ -124,6 +137,8 @@ def check_answers(typed: Mapping[str, Any], known: Assigned) -> None:
     problems = {name: _("Cách tính đã chọn cần ô này.") for name in needed if not typed[name]}
     if is_rate and typed["adds_up"] == "sum":
         problems["adds_up"] = _("Tỷ lệ của các đơn vị không cộng lại được; hãy để trống ô này.")
+    if not UNIT.fullmatch(typed["counted_in"]):
+        problems["counted_in"] = _("Xem lại dấu ngoặc. Ví dụ: tỷ đồng (giá 2010).")
     if problems:
         raise forms.ValidationError(problems)
 
@@ -132,21 +147,22 @@ def write_assigned(
     covenant: dict[str, Any], node: dict[str, Any], typed: Mapping[str, Any], changed: Container[str], known: Assigned
 ) -> None:
     """Make *node* such a criterion. It keeps its measure, and so its figures, while its unit stays the same."""
-    title = own_title(typed["indicator"], typed["counted_in"])
+    unit = typed["counted_in"]
     is_new = not known.measure or "counted_in" in changed
     if not known.measure:
-        _replace_rule(covenant, node, title, typed["better"], known.more)
+        _replace_rule(covenant, node, unit, known.more)
     elif is_new:
-        _replace_measure(covenant, node, title, typed["better"])
+        _replace_measure(covenant, node, unit)
     measure = covenant["measures"][node["indicator"]["figure"]]
-    if not is_new and "indicator" in changed:
-        measure["title"] = typed["indicator"] if measure["unit"] == "percent" else title
+    if is_new or "indicator" in changed:
+        is_plain_rate = measure["unit"] == "percent" and unit == "%"
+        measure["title"] = typed["indicator"] if is_plain_rate else own_title(typed["indicator"], unit)
     if is_new or "adds_up" in changed:
         put(measure, "merge", typed["adds_up"])
     node["indicator"]["better"] = typed["better"]
 
     rule = {**node["with"], "below": typed["below"]}
-    bonus = {"each": typed["each"], **{name: typed[name] for name in OF_THE_BONUS}, "most": typed["at_most"]}
+    bonus = {"each": typed["each"], **step_settings(typed), "most": typed["at_most"]}
     has_bonus = typed["each"] or rule.get("each") == LEFT_TO_UNITS
     for name, value in bonus.items():
         if not has_bonus:
@@ -154,6 +170,17 @@ def write_assigned(
         elif value or rule.get(name) != LEFT_TO_UNITS:
             put(rule, name, value)
     node["with"] = rule
+
+
+def fitting_levels(rules: Rules, covenant: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the registrations of *rules* with the levels that still fit their criteria in the edited *covenant*."""
+    registrations = rules.definition("registrations")
+    for before, _siblings in outline(rules.definition("covenant")["contents"]):
+        after = find_node(covenant, before["id"])
+        if is_assigned(before) and any(before.get(key) != after.get(key) for key in ("indicator", "with")):
+            keeps_figure = before["indicator"]["figure"] == (after.get("indicator") or {}).get("figure")
+            move_levels(registrations, rules.bloc.covenant.nodes[before["id"]], after if keeps_figure else {})
+    return registrations
 
 
 def move_levels(registrations: dict[str, Any], before: Any, node: Mapping[str, Any]) -> None:
@@ -179,20 +206,22 @@ def find_node(covenant: Mapping[str, Any], criterion: str) -> dict[str, Any]:
     return next((node for node, _siblings in outline(covenant["contents"]) if node["id"] == criterion), {})
 
 
-def _replace_rule(covenant: dict[str, Any], node: dict[str, Any], title: str, better: str, more: str) -> None:
+def _replace_rule(covenant: dict[str, Any], node: dict[str, Any], unit: str, more: str) -> None:
     """Score *node* by an indicator and by *more* sentences. It keeps the office's words."""
-    applied = _apply(covenant, node["id"], title, better, f"{ALL_OR_NOTHING}\n{more}")
+    applied = _apply(covenant, node["id"], unit, f"{ALL_OR_NOTHING}\n{more}")
     scored = find_node(applied, node["id"])
     for key in ("wording", "review"):
         put(scored, key, node.get(key))
+    put(scored, "not_applicable", node.get("not_applicable") or scored.get("not_applicable"))
+    put(scored, "limits", {**scored.get("limits", {}), **(node.get("limits") or {})})
     node.clear()
     node |= scored
     covenant["measures"] = applied["measures"]
 
 
-def _replace_measure(covenant: dict[str, Any], node: dict[str, Any], title: str, better: str) -> None:
+def _replace_measure(covenant: dict[str, Any], node: dict[str, Any], unit: str) -> None:
     """Give the indicator of *node* a new measure, and leave its other lines as they are."""
-    applied = _apply(covenant, node["id"], title, better, ALL_OR_NOTHING)
+    applied = _apply(covenant, node["id"], unit, ALL_OR_NOTHING)
     old = node["indicator"]["figure"]
     new = find_node(applied, node["id"])["indicator"]["figure"]
     if old not in applied["measures"]:  # no other criterion uses it
@@ -201,11 +230,18 @@ def _replace_measure(covenant: dict[str, Any], node: dict[str, Any], title: str,
     node["indicator"]["figure"] = new
 
 
-def _apply(covenant: Mapping[str, Any], criterion: str, title: str, better: str, rule: str) -> dict[str, Any]:
-    return cr.apply_wording(covenant, criterion, SENTENCE.format(title=title, better=BETTER[better], rule=rule))
+def _apply(covenant: Mapping[str, Any], criterion: str, unit: str, rule: str) -> dict[str, Any]:
+    return cr.apply_wording(covenant, criterion, SENTENCE.format(unit=_bare(unit), rule=rule))
 
 
-def _name_and_unit(title: str) -> tuple[str, str]:
+def _bare(unit: str) -> str:
+    """Return a unit without its remark in brackets, and without the signs that a sentence reserves."""
+    first, *_remarks = re.split(r"[(\[]", unit)
+    return " ".join(re.sub(r'[“”"?)\]]', " ", first).split()) or "số"
+
+
+def name_and_unit(title: str) -> tuple[str, str]:
+    """Return a title without its last brackets, and what stands in them."""
     parts = TITLE.fullmatch(title)
     assert parts is not None
     return parts["name"], parts["unit"] or ""

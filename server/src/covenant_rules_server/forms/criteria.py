@@ -57,7 +57,12 @@ COUNTED = ("declining", "rising", "bonus", "penalty")
 KEPT_KEYS = ("id", "title", "points", "weight", "not_applicable", "owner", "source", "wording", "review")
 DESCRIPTIVE_KEYS = ("title", "owner", "source", "wording", "review")  # they change no points
 FINGERPRINTS = ("read", "confirmed")
-LIMITS = ("floor", "ceiling")
+LIMITS = {
+    "bonus": _("Tổng điểm thưởng của cả nội dung này không quá số này."),
+    "floor": _("Ghi 0 để mục này không bị trừ thành điểm âm."),
+    "ceiling": _("Điểm cao nhất của mục này, nếu cần chặn."),
+}
+SELDOM = ("words_only", "combine", "not_applicable", "floor", "ceiling")
 READING = re.compile(r'\b(Hỏi|Ask) [“"]')  # a sentence as the worksheet Review writes it
 
 
@@ -65,6 +70,7 @@ class CriterionForm(DraftForm):
     """The title and points of a content or criterion, and one of the usual ways to score it."""
 
     title = _("Sửa tiêu chí")
+    seldom_title = _("Các lựa chọn ít dùng")
 
     name = ValueField(label=_("Tên"), required=True, widget=forms.Textarea({"rows": 2}))
     points = ValueField(AMOUNT, label=_("Điểm chuẩn"), required=True)
@@ -78,8 +84,8 @@ class CriterionForm(DraftForm):
         self.slot_rule = (self.node.get("registered") or {}).get("with")
         loaded = draft.rules.bloc.covenant.nodes.get(name)
         self.shown_title = self.node.get("title") or (both_languages(loaded.title) if loaded else name)  # a ready one
-        self.loaded = loaded
-        self.proposed = assigned_target.proposed(self.covenant, name, proposal_of(self.node))
+        self.anchor = f"row-{name}"
+        self.proposed = assigned_target.proposed(self.node)
         self.assigned = (
             self.proposed
             or assigned_target.in_force(self.covenant, self.node)
@@ -118,10 +124,9 @@ class CriterionForm(DraftForm):
             )
         limits = self.node.get("limits") or {}
         if is_content or "criteria" not in self.node:
-            hints = (_("Ghi 0 để mục này không bị trừ thành điểm âm."), _("Điểm cao nhất của mục này, nếu cần chặn."))
-            for key, hint in zip(LIMITS, hints, strict=True):
+            for key in LIMITS if is_content else ("floor", "ceiling"):
                 self.fields[key] = ValueField(
-                    ANY_NUMBER, label=label(f"limits.{key}"), help_text=hint, initial=limits.get(key)
+                    ANY_NUMBER, label=label(f"limits.{key}"), help_text=LIMITS[key], initial=limits.get(key)
                 )
         rows = open_rows(self.draft)
         self.intro = "\n".join(self._present_rule(rows))
@@ -134,11 +139,21 @@ class CriterionForm(DraftForm):
         }
         self.add_section(_("Lưu xong thì các dòng sau đã rõ"), self.row_boxes)
 
+    def visible_fields(self) -> list[forms.BoundField]:
+        """Return the fields that most criteria need."""
+        return [field for field in super().visible_fields() if field.name not in SELDOM]
+
+    def seldom_fields(self) -> list[forms.BoundField]:
+        """Return the others, which the page collapses."""
+        return [self[name] for name in SELDOM if name in self.fields]
+
     def _add_target_rule(self, assigned_rule: Mapping[str, str]) -> None:
         """Offer the rule of a slot or of assigned levels; the style sheet hides it while another way is chosen."""
         self.fields.update(rule_fields(assigned_rule or self.slot_rule))
         for name in ("each", "at_most", *OF_THE_BONUS):  # what a miss earns comes before the bonus
             self.fields[name] = self.fields.pop(name)
+        for name in ("each", "at_most"):
+            self.fields[name].widget.attrs["class"] = "of-cases"
         if assigned_rule:
             self.initial["each"] = fixed_number(assigned_rule.get("each"))
             self.initial["at_most"] = fixed_number(assigned_rule.get("most"))
@@ -162,20 +177,8 @@ class CriterionForm(DraftForm):
                 if slot in (entry.get("slots") or {}):
                     entry["slots"][slot] = under_rule(entry["slots"][slot], rule)
         if self.was_assigned:
-            parts["registrations"] = self._with_levels(covenant)
+            parts["registrations"] = assigned_target.fitting_levels(self.draft.rules, covenant)
         return super().with_covenant(covenant, moved, **parts)
-
-    def _with_levels(self, covenant: dict[str, Any]) -> dict[str, Any]:
-        """Return the registrations with the levels that still fit this criterion in *covenant*."""
-        rules = self.draft.rules
-        registrations = rules.definition("registrations")
-        before = assigned_target.find_node(rules.definition("covenant"), self.node["id"])
-        after = assigned_target.find_node(covenant, self.node["id"])
-        if all(before.get(key) == after.get(key) for key in ("indicator", "with")):
-            return registrations
-        keeps_figure = before["indicator"]["figure"] == (after.get("indicator") or {}).get("figure")
-        assigned_target.move_levels(registrations, self.loaded, after if keeps_figure else {})
-        return registrations
 
     def _ways(self) -> dict[str, Any]:
         if proposal_of(self.node):
@@ -270,11 +273,22 @@ class CriterionForm(DraftForm):
         elif way:
             self._drop_scoring()
         if way == "removed":
-            self.siblings.remove(self.node)
+            self._remove()
         elif way == "crossed":
             self.node |= self._cross_scoring()
         elif way and way != "proposed":
             self.node |= self._scoring(way)
+
+    def _remove(self) -> None:
+        """Remove the criterion, and each heading or content that it leaves empty, with their open rows."""
+        self.siblings.remove(self.node)
+        rows = open_rows(self.draft)
+        for node, siblings in reversed([*outline(self.covenant["contents"])]):
+            if node.get("criteria") == []:
+                siblings.remove(node)
+                self.cleaned_data |= {f"row-{place}": True for place, row in enumerate(rows) if is_row_of(row, node)}
+        if not self.covenant["contents"]:
+            raise forms.ValidationError({"way": _("Bảng điểm phải còn ít nhất một tiêu chí.")})
 
     def _take_proposal(self) -> None:
         """Score the criterion by the proposed rule. It keeps the office's words, and stays open until it is ticked."""
@@ -372,7 +386,7 @@ class CriterionForm(DraftForm):
             raise forms.ValidationError({"points": message.format(WAYS["rising"])})
 
     def _set_limits(self) -> None:
-        """Write the floor and the ceiling. A page of an earlier version sends neither, and changes neither."""
+        """Write the limits. One that a page of an earlier version does not send stays."""
         limits = self.node.get("limits") or {}
         way = self.cleaned_data.get("way")
         takes_proposal = way == "proposed" or (way == "assigned" and self.proposed is not None)

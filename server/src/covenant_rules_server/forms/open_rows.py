@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Mapping
 from typing import Any
 
 from attrs import evolve
@@ -47,7 +47,7 @@ class OpenRowsForm(DraftForm):
 def open_rows(draft: Draft) -> list[Row]:
     """Return the rows that the upload of a table left open, then those that a `covenant.xlsx` or YAML marks."""
     cautioned = {criterion.id: criterion for criterion in draft.rules.bloc.covenant.criteria if criterion.caution}
-    differing = _differing(draft)
+    differing = differing_words(draft)
     marked = []
     for node, _siblings in outline(draft.rules.definition("covenant")["contents"]):
         is_open = "review" in node and node["id"] in cautioned
@@ -60,7 +60,7 @@ def open_rows(draft: Draft) -> list[Row]:
     return [*draft.open_rows, *marked]
 
 
-def _differing(draft: Draft) -> dict[str, str]:
+def differing_words(draft: Draft) -> dict[str, str]:
     """Return the fingerprint of each criterion whose words seem to give another rule, by its id."""
     warnings = (warning for warning in draft.rules.bloc.warnings if warning.code == WORDS_DIFFER)
     return {warning.values["criterion"].vi: warning.values["fingerprint"].vi for warning in warnings}
@@ -78,7 +78,7 @@ def is_marked_by(row: Row, node: dict[str, Any]) -> bool:
     return is_row_of(row, node) or node["id"] in row.get("marks", ())
 
 
-def proposal_of(node: dict[str, Any]) -> str:
+def proposal_of(node: Mapping[str, Any]) -> str:
     """Return the rule that is only proposed for a criterion, or nothing."""
     return str((node.get("review") or {}).get("proposed") or "")
 
@@ -108,7 +108,7 @@ def settle_rows(form: DraftForm, covenant: dict[str, Any]) -> tuple[list[Row], s
 
 def with_confirmed(draft: Draft, ids: Container[str]) -> Draft:
     """Return the draft in which a person's word for these criteria outweighs the library's guess at their words."""
-    doubted = {name: fingerprint for name, fingerprint in _differing(draft).items() if name in ids}
+    doubted = {name: fingerprint for name, fingerprint in differing_words(draft).items() if name in ids}
     if not doubted:
         return draft
     covenant = draft.rules.definition("covenant")

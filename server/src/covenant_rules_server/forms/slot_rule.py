@@ -14,31 +14,43 @@ from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES
 from covenant_rules_server.state.targets import RESULT, RULE_CHOICES, RULE_LABELS
 
 OF_THE_BONUS = ("per", "counted", "steps_of")
+IN_PER_CENT = "percent"  # a choice of `counted` that is stored as the sign of `per`
+FIRST_STEP = {"per": "1%", "steps_of": "whole"}  # as in the sentence of a workbook
 
 
 def rule_fields(rule: Mapping[str, str] | None) -> dict[str, forms.Field]:
     """Return the fields that only a slot has, filled in from its *rule*."""
-    stated = {"below": "nothing", "counted": "points", "steps_of": "part", **(rule or {})}
-    misses = dict(RULE_CHOICES["below"])
+    stated = {"below": "nothing", "per": "1", "steps_of": "part", **(rule or {})}
+    choices = {name: dict(options) for name, options in RULE_CHOICES.items()}
+    choices["counted"][IN_PER_CENT] = _("Điểm phần trăm nếu là tỷ lệ; phần trăm của chỉ tiêu nếu không")
     if rule is None:
         stated["below"] = ""
-        misses = {"": _("Chưa quy định"), **misses}
+        choices["below"] = {"": _("Chưa quy định"), **choices["below"]}
     if "each" not in stated:
-        stated["counted"] = "relative"  # the one way that means the same for money and for cases
+        stated |= FIRST_STEP
+    if "counted" not in stated:
+        stated["counted"] = IN_PER_CENT if stated["per"].endswith("%") else "points"
+        stated["per"] = stated["per"].rstrip("% ")
     fields: dict[str, forms.Field] = {
-        "below": keeping_choice(RULE_LABELS["below"], misses, stated["below"]),
-        "per": StepField(AMOUNT, label=RULE_LABELS["per"], initial=fixed_number(stated.get("per", "1"))),
+        name: keeping_choice(RULE_LABELS[name], options, stated[name]) for name, options in choices.items()
     }
-    choices = {name: dict(RULE_CHOICES[name]) for name in ("counted", "steps_of")}
-    if rule and "counted" not in rule and rule.get("per", "").endswith("%"):
-        stated["counted"] = ""
-        choices["counted"][""] = _("Điểm phần trăm nếu là tỷ lệ; phần trăm của chỉ tiêu nếu không")
-    for name, options in choices.items():
-        fields[name] = keeping_choice(RULE_LABELS[name], options, stated[name])
+    fields["per"] = StepField(AMOUNT, label=RULE_LABELS["per"], initial=fixed_number(stated["per"]))
+    fields["below"].help_text = _(
+        "Với mức trần 4 và kết quả 5, “Theo tỷ lệ hoàn thành” cho 75 trên 100 điểm, còn chỉ tiêu ÷ kết quả cho 80."
+    )
     for field in fields.values():
         field.required = False  # a page of an earlier version sends none of them
         field.widget.attrs["class"] = "of-slot"
     return fields
+
+
+def step_settings(typed: Mapping[str, Any]) -> dict[str, str]:
+    """Return the typed step of a bonus as a rule stores it; a setting that is left out is empty."""
+    settings = {name: typed[name] for name in OF_THE_BONUS}
+    if settings["counted"] == IN_PER_CENT:
+        settings["counted"] = ""
+        settings["per"] = f"{settings['per'].removesuffix('%') or 1}%"
+    return settings
 
 
 def fixed_number(setting: str | None) -> str | None:
@@ -58,9 +70,10 @@ def write_rule(node: dict[str, Any], typed: Mapping[str, Any], changed: Containe
     if "each" in rule and "below" not in rule and "with" not in slot and node.get("wording"):
         raise forms.ValidationError({"below": _("Đã có điểm thưởng thì chọn cả cách tính khi chưa đạt chỉ tiêu.")})
     if "each" in rule:
-        for name in OF_THE_BONUS:
-            if name in changed or not had_bonus:
-                put(rule, name, typed[name])
+        for name, value in step_settings(typed).items():
+            may_change_sign = name == "per" and value and "counted" in changed
+            if name in changed or may_change_sign or not had_bonus:
+                put(rule, name, value)
     else:
         for name in (*OF_THE_BONUS, "most"):
             rule.pop(name, None)

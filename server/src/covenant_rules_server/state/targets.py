@@ -29,7 +29,11 @@ RULE_LABELS = {
     "most": _("Điểm thưởng cao nhất"),
 }
 RULE_CHOICES = {
-    "below": {"proportion": _("Theo tỷ lệ hoàn thành"), "nothing": _("Không được điểm")},
+    "below": {
+        "proportion": _("Theo tỷ lệ hoàn thành"),
+        "ratio": _("Theo tỷ lệ; mức trần: chỉ tiêu ÷ kết quả"),
+        "nothing": _("Không được điểm"),
+    },
     "counted": {"relative": _("Phần trăm của chỉ tiêu"), "points": _("Số chênh lệch tuyệt đối, hoặc điểm phần trăm")},
     "steps_of": {"part": _("Được tính theo tỷ lệ"), "whole": _("Không được tính")},
 }

@@ -12,10 +12,12 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
+from covenant_rules_server.forms.assigned_target import proposed
 from covenant_rules_server.forms.drafts import DraftForm, RenamesForm, outline
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.open_rows import is_row_of, open_rows
+from covenant_rules_server.forms.shared_rule import SharedRuleForm
 from covenant_rules_server.forms.staff import counts_staff
 from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
@@ -49,6 +51,7 @@ def setup(request: Request) -> HttpResponse:
         "has_newer": has_newer,
         "total": sum(content.points for content in bloc.covenant.contents),
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
+        "waiting_targets": sum(proposed(node) is not None for node in nodes),
         "warnings": list(_linked_warnings(draft.rules)),
         "rows": sample_rows(draft.rules),
         "counts_staff": counts_staff(draft.rules),
@@ -72,6 +75,12 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **subject: obje
             messages.warning(request, _new_warnings(form.draft.rules, form.edited.rules))
             return redirect("setup", request.round.pk)
     return render(request, form.template, {"title": form.title, "intro": form.intro, "form": form})
+
+
+@for_head
+def shared_rule(request: Request) -> HttpResponseBase:
+    """Edit the rule that most targets share, or that of the criterion which the address names."""
+    return edit(request, request.round.pk, form_class=SharedRuleForm, name=request.GET.get("of", ""))
 
 
 @for_head

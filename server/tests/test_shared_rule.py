@@ -1,0 +1,122 @@
+"""The head states the rule of many assigned targets once. Expected points are worked out beside each test."""
+
+from fractions import Fraction
+
+import pytest
+
+from covenant_rules_server.forms.assigned_target import find_node
+from covenant_rules_server.services.editions import draft_of
+
+from .people import account, upload
+from .test_assigned_targets import WORDS, clerk_of, fields_of
+
+pytestmark = pytest.mark.slow
+PAGE = "setup/targets"
+RULE = {"below": "ratio", "each": "2,5%", "per": "5", "most": "10%"}
+ROWS = {"better:1": "higher", "adds_up:1": "sum", "better:2": "lower"}
+UNITS = {"counted_in:1": "ha", "counted_in:2": "%"}
+
+
+def open_cluster(words=""):
+    head = account("truong-cum", (None, "board", ""))
+    table = f"TT\tNội dung\tĐiểm\tCách chấm\n1\tTrồng rừng (ha)\t45\t{words}\n2\tHộ “nghèo” (%)\t55\t{words}"
+    cluster = head.open_year("Cụm xã", covenant=upload("bang.csv", table))
+    head.change("setup/units", {"names": "Xã A"})
+    return head, cluster
+
+
+def state(head, typed, page=PAGE):
+    return head.change(head.submit(page, typed | {"preview": ""}))
+
+
+def report(head, cluster, levels, results):
+    clerk = clerk_of(cluster)
+    clerk.fill("xa-a", dict(zip(fields_of(clerk), levels, strict=True)), then="hand-in")
+    head.at(cluster.year.rounds.get(kind="targets")).approve("xa-a")
+    keys = [name for line in draft_of(cluster.year).rules.bloc.covenant.lines for name in line.measures]
+    clerk.at(cluster.round).fill("xa-a", dict(zip(dict.fromkeys(keys), results, strict=True)))
+
+
+def rule_of(cluster, criterion):
+    return find_node(draft_of(cluster.year).rules.definition("covenant"), criterion).get("with")
+
+
+def test_one_edit_changes_every_row_and_keeps_levels_and_figures(database):
+    head, cluster = open_cluster()
+    state(head, RULE | ROWS | UNITS)
+    report(head, cluster, ["200", "4%"], ["224", "5"])
+    assert cluster.total("xa-a") == 45 + 2 * Fraction("1.125") + 44
+    assert not draft_of(cluster.year).rules.bloc.warnings
+    assert RULE.items() <= head.get(PAGE).form()[1].items()
+
+    state(head, {"below": "proportion", "each": "", "most": ""})
+    assert cluster.total("xa-a") == 45 + Fraction("41.25")
+    state(head, {"each": "1", "most": "20%"})
+    assert cluster.total("xa-a") == 45 + 9 + Fraction("41.25")
+
+
+def test_a_rule_is_saved_only_after_its_example(database):
+    head, cluster = open_cluster()
+
+    page = head.submit(PAGE, RULE | ROWS | UNITS)
+
+    assert rule_of(cluster, "1") is None
+    points = page.main.xpath(".//*[@id='example']//td/b/text()")
+    assert points == ["80", "100", "100", "105", "110", "75", "102,5", "80", "100", "0"]
+    assert "Chưa lưu" in head.submit(page, {"each": "3"}).text
+    head.change(page)
+    assert rule_of(cluster, "1")["most"] == "4.5"
+
+
+def test_a_proposal_asks_only_for_directions_and_sums(database):
+    head, cluster = open_cluster(WORDS)
+    assert "Có 2 chỉ tiêu" in head.get("setup").text
+    assert head.submit(PAGE, {"better:1": "higher"}).main.xpath(".//p[@class='problem']/@id") == ["id_adds_up:1_error"]
+
+    assert "Có 1 chỉ tiêu" in head.change(PAGE, {"better:2": "lower"}).text
+    head.change(PAGE, ROWS)
+
+    draft = draft_of(cluster.year)
+    assert not draft.open_rows
+    assert {warning.code for warning in draft.rules.bloc.warnings} <= {"W410"}
+    assert {one.title.vi for one in draft.rules.bloc.covenant.measures.values()} == {"Trồng rừng (ha)", "Hộ “nghèo”"}
+    head.change(PAGE)
+    assert draft_of(cluster.year).version == draft.version
+
+
+@pytest.mark.parametrize("remedy", [{"wording": "Đạt chỉ tiêu được giao: đủ điểm; không đạt: 0 điểm"}, {"words_hold": "on"}])
+def test_the_words_do_not_stay_behind_the_rule_unseen(database, remedy):
+    head, cluster = open_cluster(WORDS)
+    head.change(PAGE, ROWS)
+
+    page = head.submit(head.submit(PAGE, {"below": "nothing"}))
+
+    assert "không khớp với quy tắc ở các dòng: 1, 2" in page.text
+    head.change(page, remedy)
+    assert rule_of(cluster, "2")["below"] == "nothing"
+    assert draft_of(cluster.year).rules.bloc.covenant.nodes["2"].wording == remedy.get("wording", WORDS)
+
+
+def test_a_row_keeps_a_rule_of_its_own(database):
+    head, cluster = open_cluster()
+    state(head, RULE | ROWS | UNITS)
+    head.change("setup/criteria/2", {"way": "assigned", "below": "nothing"})
+
+    state(head, {"per": "2"})
+    assert [rule_of(cluster, row)["per"] for row in "12"] == ["2%", "5%"]
+    state(head, {"per": "3", "counted": "points"}, f"{PAGE}?of=2")
+    assert [rule_of(cluster, row)["per"] for row in "12"] == ["2%", "3"]
+
+
+def test_the_page_and_the_sentence_of_a_workbook_store_the_same_rule(database):
+    head, cluster = open_cluster()
+    state(head, RULE | ROWS | UNITS | {"below": "nothing"})
+    from_page = rule_of(cluster, "1")
+    sentence = (
+        "Hỏi “Trồng rừng (ha)”, càng cao càng tốt, cộng lại: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm; "
+        "cứ tốt hơn chỉ tiêu đủ 5% thì cộng 2,5% điểm chuẩn, tối đa 10% điểm chuẩn."
+    )
+
+    head.change("setup/criteria/1", {"wording": sentence})
+
+    assert rule_of(cluster, "1") == from_page
