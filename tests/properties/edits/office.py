@@ -1,0 +1,176 @@
+"""An office that edits its year, mends only what a message points at, and must then have the model's results."""
+
+import os
+from contextlib import contextmanager
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from unittest.mock import patch
+
+from tests.properties.edits import workbook
+from tests.properties.edits.model import ASSIGNED, FINAL, Year
+from tests.properties.edits.reports import fill_forms, fill_table, measure_of
+from tests.properties.edits.workbook import Workbook, WronglyRefusedError
+
+import covenant_rules as cr
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.output.wording.overview import Overview
+from covenant_rules.rules.registry import ALLOWED
+
+EQUAL = "equal"
+TOLD = "told"
+WAYS_TO_REPORT = {"forms": fill_forms, "table": fill_table}
+
+NUMBER_MOVED = "W985"
+OTHER_QUESTION = "W986"
+
+
+class SilentlyWrongError(AssertionError):
+    """A result is not the model's, and no message is left that points at the cause."""
+
+
+def expect(found, wanted, *what):
+    if found != wanted:
+        raise SilentlyWrongError(f"{what}: {found} for {wanted}")
+
+
+@contextmanager
+def finished_year(language, way):
+    """Give an office whose year has all its targets and figures."""
+    # The lists of the sectors' criteria would take most of the time of writing a workbook.
+    with TemporaryDirectory() as root, patch.dict(os.environ, {ALLOWED: "core"}):
+        folder = Path(root, "2026")
+        for name, data in _first_files(language, way).items():
+            (folder / name).parent.mkdir(exist_ok=True, parents=True)
+            (folder / name).write_bytes(data)
+        yield Office(Workbook(folder, Year(), language), way)
+
+
+@cache
+def _first_files(language, way):
+    with TemporaryDirectory() as root:
+        folder = Path(root, "2026")
+        year = Year()
+        office = Office(Workbook.imported(folder, year, language), way)
+        office.unanswered = {(one, FINAL, unit) for one in year.criteria for unit in year.units}
+        office.report()
+        return {path.relative_to(folder): path.read_bytes() for path in folder.rglob("*.*")}
+
+
+class Office:
+    def __init__(self, book, way):
+        self.book = book
+        self.year = book.year
+        self.way = way
+        self.unanswered = set()
+        self.previous = None
+        self.record = None
+
+    def complete(self):
+        self.unanswered |= self.year.complete()
+
+    def report(self):
+        self.book.save()
+        WAYS_TO_REPORT[self.way](self.book, self.unanswered)
+        self.unanswered = set()
+
+    def settle(self, *excuses):
+        """Follow the messages with one of these codes, and compare all results. Return whether there were any."""
+        bloc, outcome = self.follow_messages(*excuses)
+        for stage in self.year.stages:
+            self._compare(bloc, stage)
+        return outcome
+
+    def follow_messages(self, *excuses):
+        if self.book.is_renumbered:
+            excuses = (*excuses, NUMBER_MOVED)
+        done = []
+        while True:
+            bloc, messages = self._load()
+            told = [message for message in messages if message.code in excuses]
+            remedies = [one for one in dict.fromkeys(map(self._remedy, told)) if one not in done]
+            # Forms are made from the workbook, so that is mended first.
+            remedies = [one for one in remedies if one != self.report] or remedies
+            is_to_rewrite = any(one.code in (NUMBER_MOVED, OTHER_QUESTION) for one in told)
+            if not remedies and is_to_rewrite and self.book.rewrite not in done:
+                remedies = [self.book.rewrite]
+            if not remedies:
+                break
+            for remedy in remedies:
+                remedy()
+            done += remedies
+        left = [one for one in messages if one.code[0] == "E" or one.code in (NUMBER_MOVED, OTHER_QUESTION)]
+        if left:
+            raise WronglyRefusedError([(one.code, one.message("en")) for one in left])
+        return bloc, TOLD if done else EQUAL
+
+    def _load(self):
+        self.book.save()
+        try:
+            bloc = cr.load(self.book.folder)
+        except cr.CovenantError as error:
+            if all(Path(one.span.file) != self.book.path for one in error.diagnostics):
+                return None, [*error.diagnostics, *cr.load(self.book.folder, reports=[]).warnings]
+            return None, cr.check(self.book.folder)
+        return bloc, [warning for warning in bloc.warnings if warning.affects_results]
+
+    def _remedy(self, message):
+        """Return what the office types again: only the worksheet or the file that the message points at."""
+        book = self.book
+        if Path(message.span.file) != book.path:
+            return self.report
+        remedies = {
+            book.name_of(workbook.AWARDS): book.type_award,
+            book.name_of(workbook.GENERAL): book.type_tie_breaker,
+            book.name_of(workbook.SLOT_RULES): book.type_slot_rules,
+            book.name_of(workbook.SLOT_TARGETS): book.type_slot_targets,
+            book.name_of(workbook.UNITS): self._type_targets,
+        }
+        return remedies[message.span.sheet.name]
+
+    def _type_targets(self):
+        self.book.type_targets(*(one for one in self.year.of_kind(ASSIGNED) if one in self.book.written))
+
+    def _compare(self, bloc, stage):
+        year = self.year
+        standings = cr.score(bloc, stage=stage)
+        expect({one.unit: one.title.vi for one in standings}, {one.id: one.title for one in year.units})
+        for unit in year.units:
+            card = standings[unit.id].card
+            for criterion in year.criteria:
+                self._compare_criterion(standings, criterion, unit)
+            total = sum(year.points(criterion, stage, unit) for criterion in year.criteria)
+            expect(card.unrounded.exact, total, "total", unit)
+            expect(card.ties[0].exact, year.points(year.tie_breaker_of, stage, unit), "tie-breaker")
+        if stage == FINAL:
+            expect({award.unit for award in cr.conclude(standings).awards}, year.awarded(), "award")
+            if self.previous is not None:
+                self._compare_last_year(standings)
+
+    def _compare_criterion(self, standings, criterion, unit):
+        stage = standings.stage
+        card = standings[unit.id].card
+        where = (criterion.title, unit.title, stage)
+        points = card.criteria[criterion.number].points.exact
+        expect(points, self.year.points(criterion, stage, unit), "points", *where)
+        measure = measure_of(card.filled, criterion)
+        figure = standings.bloc.at(stage)[unit.id].values.get(measure.id)
+        expect(figure, criterion.typed(criterion.figures[stage, unit]), "figure", *where)
+        if criterion.has_targets:
+            (line,) = card.filled.nodes[criterion.number].lines
+            signed = next(one for one in standings.bloc.registrations if one.unit == unit.id)
+            target = signed.targets.get((line.id, "target"), line.settings.get("target"))
+            expect(target, criterion.typed(criterion.targets[unit]), "target", *where)
+
+    def _compare_last_year(self, standings):
+        """Ask where the report takes last year's figures from; to write the paper would take too long."""
+        last_year = Overview(standings, "vi", self.previous).last_year
+        for unit in self.year.units:
+            for criterion in self.year.criteria:
+                measure = measure_of(standings[unit.id].card.filled, criterion)
+                found = last_year.figure(unit.id, Symbol(measure.id, measure.quantity), None)
+                is_retitled = criterion.title != criterion.last_title
+                if found is None and (is_retitled or unit.id not in last_year.predecessors):
+                    continue  # no comparison is printed where the partner is unsure
+                before = criterion.last_year.get(unit)
+                expect(found, before and criterion.typed(before), "last year", criterion.title)

@@ -1,0 +1,236 @@
+"""Types a year into the visible cells of `covenant.xlsx`, and runs the commands of the manual."""
+
+import csv
+from contextlib import redirect_stderr, redirect_stdout
+from io import StringIO
+
+import openpyxl
+from tests.properties.edits.model import ASSIGNED, AWARD_FROM, DEDUCTION, PERCENT, SLOT
+
+from covenant_rules.cli import run
+
+# Each worksheet is known by a hidden key that only it has.
+CRITERIA = "kind"
+UNITS = "merged_from"
+AWARDS = "sort"
+GENERAL = "meaning"
+MEASURES = "unit"
+SLOT_RULES = "slot.below"
+SLOT_TARGETS = "slot.indicator"
+REVIEW = "review.key"
+FIRST_ROW = 3
+
+
+class WronglyRefusedError(AssertionError):
+    """An edit that should succeed got a message, or one that names another cause."""
+
+
+def command(language, *words):
+    """Run a command that must succeed, and return all that it printed."""
+    printed = StringIO()
+    with redirect_stdout(printed), redirect_stderr(printed):
+        code = run([*map(str, words), "--lang", language])
+    if code:
+        raise WronglyRefusedError(printed.getvalue())
+    return printed.getvalue()
+
+
+def words_of(criterion):
+    """Return the rule as the office's table words it."""
+    if criterion.kind == DEDUCTION:
+        return f"Mỗi trường hợp trừ {criterion.each} điểm"
+    if criterion.kind == ASSIGNED:
+        return f"Đạt chỉ tiêu được giao: đủ điểm; {_miss(criterion)}"
+    return ""
+
+
+def sentence_of(criterion):
+    """Return what is typed into the yellow cell."""
+    if criterion.kind == DEDUCTION:
+        return words_of(criterion)
+    traits = "càng cao càng tốt" if criterion.more_is_better else "càng thấp càng tốt"
+    if criterion.counted_in != PERCENT:
+        traits += ", cộng lại"
+    question = f"{criterion.question} ({criterion.counted_in})"
+    return f"Hỏi “{question}”, {traits}: đạt chỉ tiêu thì đủ điểm, {_miss(criterion)}."
+
+
+def _miss(criterion):
+    return "không đạt thì tính theo tỷ lệ" if criterion.in_proportion else "không đạt thì 0 điểm"
+
+
+class Worksheet:
+    """A worksheet whose cells are found by the keys of their columns."""
+
+    def __init__(self, cells):
+        self.cells = cells
+        self.columns = {cell.value: cell.column for cell in cells[1]}
+
+    def rows(self, key, value):
+        rows = range(FIRST_ROW, self.cells.max_row + 1)
+        return [row for row in rows if self.cells.cell(row, self.columns[key]).value == value]
+
+    def row(self, key, value):
+        (row,) = self.rows(key, value)
+        return row
+
+    def type(self, row, values):
+        for key, value in values.items():
+            self.cells.cell(row, self.columns[key]).value = value
+
+    def append(self, values):
+        self.type(self.cells.max_row + 1, values)
+
+    def cut(self, row, count):
+        values = list(self.cells.iter_rows(row, row + count - 1, values_only=True))
+        self.cells.delete_rows(row, count)
+        return values
+
+    def paste(self, row, rows):
+        self.cells.insert_rows(row, len(rows))
+        for number, values in enumerate(rows, row):
+            for column, value in enumerate(values, 1):
+                self.cells.cell(number, column).value = value
+
+    def replace_rows(self, rows):
+        self.cells.delete_rows(FIRST_ROW, self.cells.max_row)
+        for values in rows:
+            self.append(values)
+
+
+class Workbook:
+    """The workbook of a *year*, open in Excel."""
+
+    def __init__(self, folder, year, language):
+        self.folder = folder
+        self.path = folder / "covenant.xlsx"
+        self.year = year
+        self.language = language
+        self._open()
+
+    @classmethod
+    def imported(cls, folder, year, language):
+        """Write the year afresh, from its scoring table."""
+        table = folder.with_name("bang.csv")
+        rows = [[one.number, one.title, one.points, words_of(one)] for one in year.criteria]
+        with table.open("w", encoding="utf-8", newline="") as file:
+            csv.writer(file).writerows([["STT", "Tiêu chí", "Điểm chuẩn", "Cách chấm"], *rows])
+        command(language, "import", table, "--out", folder)
+        book = cls(folder, year, language)
+        book.type_setting("edition", str(year.edition))
+        book.type_setting("year.from", f"{year.edition}-01-01")
+        book.type_setting("year.to", f"{year.edition}-12-31")
+        for criterion in year.of_kind(ASSIGNED):
+            book.type_rule(criterion)
+        book[UNITS].replace_rows({"title.vi": unit.title, "id": unit.id} for unit in year.units)
+        book.type_slot_rules()
+        book.type_slot_targets()
+        book.type_award()
+        book.type_tie_breaker()
+        book.rewrite()
+        book.type_targets(*year.of_kind(ASSIGNED))
+        return book
+
+    def _open(self):
+        self.book = openpyxl.load_workbook(self.path)
+        self.worksheets = [Worksheet(cells) for cells in self.book]
+        # Until the workbook is written again, Review and the headers show these numbers.
+        self.written = {criterion: criterion.number for criterion in self.year.criteria}
+        self.corrected = set()
+        self.is_saved = True
+
+    def __getitem__(self, key):
+        self.is_saved = False
+        return next(one for one in self.worksheets if key in one.columns)
+
+    def name_of(self, key):
+        return next(one.cells.title for one in self.worksheets if key in one.columns)
+
+    @property
+    def is_renumbered(self):
+        return any(self.written.get(one) != one.number for one in self.year.criteria)
+
+    def save(self):
+        if not self.is_saved:
+            self.book.save(self.path)
+            self.is_saved = True
+
+    def rewrite(self):
+        self.save()
+        printed = command(self.language, "sheet", self.folder, "--out", self.path, "--replace")
+        self._open()
+        return printed
+
+    def row_of(self, criterion):
+        return self[CRITERIA].row("title.vi", criterion.title)
+
+    def type_criterion(self, criterion, values):
+        self[CRITERIA].type(self.row_of(criterion), values)
+
+    def cut_criterion(self, criterion):
+        """Take out the row of a criterion, and those of its lines."""
+        row = self.row_of(criterion)
+        lines = self[CRITERIA].rows("id", None)
+        count = 1
+        while row + count in lines:
+            count += 1
+        return self[CRITERIA].cut(row, count)
+
+    def type_numbers_and_points(self):
+        for criterion in self.year.criteria:
+            self.type_criterion(criterion, {"id": criterion.number, "points": criterion.points})
+        self[CRITERIA].type(FIRST_ROW, {"points": sum(one.points for one in self.year.criteria)})
+
+    def type_review(self, criterion, values):
+        self[REVIEW].type(self[REVIEW].row("review.number", self.written[criterion]), values)
+
+    def type_rule(self, criterion):
+        self.type_review(criterion, {"review.correction": sentence_of(criterion)})
+        self.corrected.add(criterion)
+
+    def header_of(self, criterion):
+        number = self.written[criterion]
+        labels = (f"Target {number}:", f"Chỉ tiêu {number}:")
+        return next(cell for cell in self[UNITS].cells[2] if str(cell.value).startswith(labels))
+
+    def type_targets(self, *criteria):
+        units = self[UNITS]
+        for criterion in criteria:
+            column = self.header_of(criterion).column
+            for unit in self.year.units:
+                target = criterion.typed(criterion.targets[unit])
+                units.cells.cell(units.row("id", unit.id), column).value = float(target)
+
+    def type_slot_rules(self):
+        self[SLOT_RULES].replace_rows(
+            {
+                "slot.criterion": slot.number,
+                "slot.below": "proportion" if slot.in_proportion else "nothing",
+            }
+            for slot in self.year.of_kind(SLOT)
+        )
+
+    def type_slot_targets(self):
+        self[SLOT_TARGETS].replace_rows(
+            {
+                "slot.body": unit.title,
+                "slot.criterion": slot.number,
+                "slot.indicator": slot.question,
+                "slot.unit": slot.counted_in,
+                "slot.better": "higher" if slot.more_is_better else "lower",
+                "slot.target": slot.targets[unit],
+            }
+            for unit in self.year.units
+            for slot in self.year.of_kind(SLOT)
+        )
+
+    def type_award(self):
+        condition = f'total points: {{of: "{self.year.award_of.number}", is: ">= {AWARD_FROM}"}}'
+        award = {"sort": "Award", "title.vi": "Giấy khen", "quota.at_most": "no limit"}
+        self[AWARDS].replace_rows([award | {"when": condition}])
+
+    def type_tie_breaker(self):
+        self.type_setting("ranking.tie_breakers", f"points of: {self.year.tie_breaker_of.number}")
+
+    def type_setting(self, key, value):
+        self[GENERAL].type(self[GENERAL].row("key", key), {"value": value})
