@@ -78,7 +78,6 @@ def _scoring(
         yield map(task, folders)
         return
     with worker_pool(workers) as pool:
-        # Nothing is cancelled: in Python 3.11 a pool that loses its workers fails on cancelled work.
         yield map_in_order(pool, task, folders, deque())
 
 

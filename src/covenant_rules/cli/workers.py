@@ -7,17 +7,21 @@ import gc
 import multiprocessing
 import os
 import signal
-import sys
+import traceback
 from collections.abc import Callable, Iterator
-from concurrent.futures import BrokenExecutor, Executor, Future, ProcessPoolExecutor
+from concurrent.futures import BrokenExecutor, Executor, Future, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from functools import partial
 from math import ceil
+from multiprocessing import resource_tracker
+from multiprocessing.connection import Connection
+from multiprocessing.process import BaseProcess
 from pathlib import Path
+from queue import SimpleQueue
 from threading import Thread
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 T = TypeVar("T")
-MAX_ON_WINDOWS = 61  # `ProcessPoolExecutor` refuses more
 CPU_QUOTA = Path("/sys/fs/cgroup/cpu.max")
 COLLECTOR_THRESHOLD = 100_000  # at Python's default, the collector takes a sixth of the time
 
@@ -36,27 +40,63 @@ def usable_cores() -> int:
 @contextmanager
 def worker_pool(count: int) -> Iterator[Executor]:
     """Yield a pool of *count* workers. An error inside ends them without waiting for their work."""
-    if sys.platform == "win32":
-        count = min(count, MAX_ON_WINDOWS)
-    others = set(multiprocessing.active_children())
-    with _Pool(count, multiprocessing.get_context("spawn"), _prepare_worker) as pool:
+    with _Pool(count) as pool:
         try:
+            for _ in range(count):
+                pool.start_worker()
             yield pool
         except BaseException:
-            for worker in set(multiprocessing.active_children()) - others:
+            for worker in pool.workers:
                 worker.terminate()
             raise
 
 
-class _Pool(ProcessPoolExecutor):
-    """Guards the start of workers, which happens in `submit`."""
+class _Pool(Executor):
+    """A process pool in which each worker has a pipe of its own, which its death closes.
 
-    def submit(self, task: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
+    The workers of a `ProcessPoolExecutor` share one pipe, so it waits for ever for the rest of a result
+    whose sender was killed.
+    """
+
+    def __init__(self, count: int) -> None:
+        self.workers: dict[BaseProcess, Connection] = {}
+        self._idle: SimpleQueue[Connection] = SimpleQueue()
+        self._threads = ThreadPoolExecutor(count)
+
+    def start_worker(self) -> None:
+        context = multiprocessing.get_context("spawn")
         try:
-            with _interrupts_blocked():
-                return super().submit(task, *args, **kwargs)
+            pipe, workers_end = context.Pipe()
+            with workers_end, _interrupts_blocked():
+                worker = context.Process(target=_work, args=(workers_end,))
+                worker.start()
+                self.workers[worker] = pipe
         except OSError as error:  # the system has no room for another process
             raise BrokenExecutor from error
+        self._idle.put(pipe)
+
+    def submit(self, task: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
+        return self._threads.submit(self._run, partial(task, *args, **kwargs))
+
+    def shutdown(self, wait: bool = True, *, cancel_futures: bool = False) -> None:  # noqa: FBT001, FBT002
+        self._threads.shutdown(wait, cancel_futures=cancel_futures)
+        for pipe in self.workers.values():
+            pipe.close()  # which tells its worker to end
+        for worker in self.workers:
+            worker.join()
+
+    def _run(self, task: Callable[[], T]) -> T:
+        pipe = self._idle.get()
+        try:
+            pipe.send(task)
+            result, failure = pipe.recv()
+        except (EOFError, OSError) as error:
+            raise BrokenExecutor from error
+        finally:
+            self._idle.put(pipe)
+        if failure is not None:
+            raise failure
+        return cast("T", result)
 
 
 @contextmanager
@@ -65,11 +105,25 @@ def _interrupts_blocked() -> Iterator[None]:
     if not hasattr(signal, "pthread_sigmask"):
         yield
         return
+    resource_tracker.ensure_running()  # if the first worker started it, that would lift the block
     earlier = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
     try:
         yield
     finally:
         signal.pthread_sigmask(signal.SIG_SETMASK, earlier)
+
+
+def _work(pipe: Connection) -> None:
+    """Answer each task with its result and its exception, until the command closes the pipe."""
+    _prepare_worker()
+    with pipe, suppress(EOFError, OSError):
+        while True:
+            task = pipe.recv()
+            try:
+                pipe.send((task(), None))
+            except Exception as error:  # noqa: BLE001  (the command raises it)
+                error.add_note(traceback.format_exc())  # a pickle holds no traceback
+                pipe.send((None, error))
 
 
 def _prepare_worker() -> None:
