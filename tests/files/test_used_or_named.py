@@ -205,3 +205,14 @@ def test_a_unit_whose_numbers_are_no_points_is_named():
     rows = ([1, "Tài chính", 60, 58, "5.45E+01", 50], [2, "Một cửa", 40, 39, "3.60E+01", 33])
 
     assert "Tân Hòa" in told(load(GRADED, header, *rows).warnings)
+
+
+@pytest.mark.parametrize("header", ["unit", "Đơn vị"])
+def test_a_dict_gives_its_keys_as_units_beside_lists_only(header):
+    rates = {"an": 50, "binh": 80}
+    columns = {header: rates, "rate": [50, 80], "revenue": [10, 20]}
+
+    assert totals(cr.load(FIGURES, reports=columns)) == [56, 34]
+    assert pl.DataFrame(cr.score(cr.load(FIGURES), columns))["unit"].sort().to_list() == ["an", "binh"]
+    with pytest.raises(cr.CovenantError, match="E801"):
+        cr.load(FIGURES, reports=columns | {"rate": rates})

@@ -183,6 +183,8 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
 
 def _of_one_kind(cells: Any) -> Any:
     """Return a list whose cells are of several types as texts: polars makes 1 of yes, and a number of a date."""
+    if isinstance(cells, Mapping):  # its keys are the units
+        cells = list(cells)
     kinds = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
     if kinds == {int} and max(map(abs, filter(None, cells)), default=0) > sys.maxsize:
         return [None if cell is None else str(cell) for cell in cells]

@@ -12,6 +12,7 @@ from attrs import frozen
 
 from covenant_rules.files.disk import BACKUPS
 from covenant_rules.files.reports.readers import report_files
+from covenant_rules.files.tabular.formats import USUAL_SUFFIXES
 from covenant_rules.files.year_files import (
     AWARDS,
     COVENANT,
@@ -147,7 +148,13 @@ def _alphabetical(name: str) -> tuple[list[str | int], str]:
 
 
 def _looks_like_a_year(folder: Path, files: list[str]) -> bool:
-    return REGISTRATIONS in files or bool(report_files(folder))
+    return REGISTRATIONS in files or any(map(_holds_reports, report_files(folder)))
+
+
+def _holds_reports(path: Path) -> bool:
+    """Say whether *path* is a file of reports or holds one. Other software has folders `reports` too."""
+    files = path.iterdir() if path.is_dir() else [path]
+    return any(file.suffix.lower() in USUAL_SUFFIXES for file in files)
 
 
 def _walk(

@@ -8,6 +8,7 @@ from io import BytesIO
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
+from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.frame_columns import (
     as_double_floats,
     check_single_floats,
@@ -16,6 +17,7 @@ from covenant_rules.files.tabular.frame_columns import (
     with_range_index,
 )
 from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
+from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.limits import (
     MAX_CELLS,
     MAX_COLUMNS,
@@ -190,9 +192,16 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
 def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type, ...]) -> None:
     """Refuse a column of these types: a mapping would give its keys, a text its letters, and a set any order."""
     for name, cells in columns.items():
-        if isinstance(cells, refused):
+        if isinstance(cells, refused) and not _has_units_as_keys(name, columns):
             reason = word("files.no_column").filled(key_text(name)[:80], type(cells).__name__)
             raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=reason))
+
+
+def _has_units_as_keys(name: object, columns: Mapping[Any, object]) -> bool:
+    """Say whether the column of units alone is a mapping. In `frame.to_dict()` all are, with the index as keys."""
+    mappings = [key for key, cells in columns.items() if isinstance(cells, Mapping)]
+    is_of_units = column_role(key_text(name)) in (UNIT, PERSON)
+    return is_of_units and mappings == [name] and len(columns) > 1
 
 
 def report_table(

@@ -26,7 +26,13 @@ def write_report(year: Year) -> bytes:
     """Return the report; judgements, lessons and next tasks are blanks."""
     overview = Overview(year.standings, year.language, year.previous)
     covenant = year.standings.covenant
-    contents = [_content(year, overview, content) for content in covenant.contents]
+    # An office's own template would lose the results of a slot that moved to a list which it lacks.
+    keeps_slots = not year.prints("bao-cao", "common_criteria") and year.prints(
+        "bao-cao", "targets"
+    )
+    contents = [
+        _content(year, overview, content, keeps_slots=keeps_slots) for content in covenant.contents
+    ]
     # A body with its own indicators has a paragraph that counts them.
     has_bodies = any(content["targets"] for content in contents)
     return year.write(
@@ -61,10 +67,14 @@ def _registered(year: Year) -> Iterator[str]:
             yield year.say("registered", len(names), len(year.standings), award)
 
 
-def _content(year: Year, overview: Overview, content: Content) -> dict[str, Any]:
+def _content(
+    year: Year, overview: Overview, content: Content, *, keeps_slots: bool
+) -> dict[str, Any]:
     language = year.language
     highlights = Highlights(overview)
-    outline = [(headings, overview.as_common(content, one)) for headings, one in content.outline()]
+    outline = list(content.outline())
+    if not keeps_slots:
+        outline = [(headings, overview.as_common(content, one)) for headings, one in outline]
     # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
     slots = [one for _, one in outline if one.slot is not None and not one.headings]
     if len(year.standings) > MAX_LISTED:
