@@ -30,7 +30,7 @@ def clean_text(text: str) -> str:
     >>> clean_text(" \uf02d Xã\u200b An Bình\r\n")
     '- Xã An Bình'
     """
-    if not text.isprintable():
+    if not text.replace("\n", "").isprintable():
         lines = "\n".join(text.translate(_SYMBOL_FONT).splitlines())
         text = "".join(character for character in lines if not is_invisible(character))
     return unicodedata.normalize("NFC", text).strip()

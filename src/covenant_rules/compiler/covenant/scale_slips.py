@@ -29,11 +29,12 @@ def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
         if key in seen:
             continue
         seen.add(key)
-        figures = sorted(
+        figures = [
             (report.values[key], report.unit)
             for report in reports
             if report.values.get(key, 0) > 0 and key not in report.invalid
-        )
+        ]
+        figures.sort(key=_by_size)
         if len(figures) <= FEWEST_OTHERS:
             continue
         usual, usual_unit = figures[len(figures) // 2]
@@ -50,6 +51,12 @@ def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
                     least=usual_unit,
                     at_least=usual,
                 )
+
+
+def _by_size(figure: tuple[Fraction, str]) -> tuple[float, Fraction, str]:
+    """Return the sort key of a figure. Floats keep the order, and leave only ties to the slower fractions."""
+    value, unit = figure
+    return float(value), value, unit
 
 
 def _scored_numbers(bloc: Bloc) -> Iterator[tuple[str, str, Quantity]]:

@@ -6,10 +6,13 @@ column `measure`; the key of a row that only says something begins with `#`.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from itertools import product
+from functools import cached_property
+from itertools import groupby, product
+from operator import attrgetter
 
 from attrs import evolve, field, frozen
 
@@ -34,14 +37,14 @@ from covenant_rules.compiled.covenant import (
     measures_behind,
 )
 from covenant_rules.compiled.links import LinkedValue
-from covenant_rules.compiled.switches import at_period, role_of
-from covenant_rules.compiled.titles import states_points, wording_text
+from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.titles import states_points
 from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
-from covenant_rules.formula.tree import Node, Symbol
+from covenant_rules.formula.tree import Node
 from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import expect
@@ -51,8 +54,8 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.text.reprs import brief_repr
 from covenant_rules.text.stages import FINAL, corrected_stages, is_half_year, stage_key
-from covenant_rules.wording.methods import Method, stands_alone
-from covenant_rules.wording.slot_rules import slot_rule_texts
+from covenant_rules.wording.form_rules import RuleTexts, only_measure, rule_texts
+from covenant_rules.wording.methods import Method
 
 COLUMNS = (
     "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",
@@ -62,8 +65,6 @@ HOW, SCORED = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
 SAYS = "#"
 YES = "có"
 NO = "không"
-# The rule of each line that is told beside its measure, and the rest of a criterion's method.
-RuleTexts = tuple[Mapping[str, str], Sequence[str]]
 
 
 class Kind(StrEnum):
@@ -231,10 +232,23 @@ def pages(
         more: by unit, further keys that have to find a row, such as those that a report already has.
         stage: the stage of the reports, which decides the figures that links give.
     """
+    *contents, last = lay_out_pages(bloc, units, language, more, stage)
+    rules = _RuleColumn(bloc, language)
+    worded = [evolve(page, rows=tuple(rules.add_to(page.rows))) for page in contents]
+    return (*worded, last)
+
+
+def lay_out_pages(
+    bloc: Bloc,
+    units: Iterable[str],
+    language: Language,
+    more: Mapping[str, Sequence[str]],
+    stage: str,
+) -> tuple[Page, ...]:
+    """Return `pages` without the words on how a row is scored, which reading a form does not need."""
     known = Vocabulary.of(bloc).reporters
     deciding = _deciding(bloc)
     inherited = _figures_of_successors(bloc)
-    rule_texts: dict[object, RuleTexts] = {}
     same_months = same_months_figures(bloc.covenant) if is_half_year(stage) else set()
     forms = [
         _Unit(
@@ -246,7 +260,6 @@ def pages(
             list(dict.fromkeys([*deciding, *inherited.get(one, ())])),
             _linked(bloc, one, stage),
             same_months,
-            rule_texts,
         )
         for one in units
     ]
@@ -365,6 +378,59 @@ def _by_unit_and_stage(bloc: Bloc) -> dict[tuple[str, str], Report]:
 
 
 @frozen
+class _RuleColumn:
+    """Says on the rows of one form how they are scored."""
+
+    bloc: Bloc
+    language: Language
+    worded: dict[object, RuleTexts] = field(factory=dict)
+
+    def add_to(self, rows: Iterable[Row]) -> Iterator[Row]:
+        """Yield the *rows* of a content's page with their rules."""
+        reporters = Vocabulary.of(self.bloc).reporters
+        for unit, own_rows in groupby(rows, key=attrgetter("unit")):
+            yield from self._add_to_unit(own_rows, reporters[unit])
+
+    def _add_to_unit(self, rows: Iterable[Row], registration: Registration) -> Iterator[Row]:
+        covenant = fill(self.bloc.covenant, registration)
+        criteria = {criterion.id: criterion for criterion in covenant.criteria}
+        number = ""  # of the criterion above
+        texts = RuleTexts({}, "")
+        for row in rows:
+            if row.kind is Kind.CRITERION:
+                number = row.number
+                texts = self._texts(criteria[number], covenant, registration)
+                yield _with_rule(row, texts.rest)
+            elif row.kind in (Kind.MEASURE, Kind.REMARK) and criteria[number].items:
+                measure = row.key.removeprefix(f"{SAYS}{number}:").partition("@")[0]
+                if own_rule := texts.by_measure.get(measure):
+                    yield _with_rule(row, own_rule)
+                else:
+                    see_above = say("papers.how_above", self.language, number)
+                    yield _with_rule(row, see_above, shared=True)
+            else:
+                yield row
+
+    def _texts(
+        self, criterion: Criterion, covenant: Covenant, registration: Registration
+    ) -> RuleTexts:
+        """Word a criterion once for all units that signed it with the same targets."""
+        signed = registration.targets
+        keys = ((line.id, one.name) for line in criterion.lines for one in line.rule.settings)
+        targets = {key: signed[key] for key in keys if key in signed}
+        alike = (criterion.id, registration.slots.get(criterion.id), *targets.items())
+        if alike not in self.worded:
+            self.worded[alike] = rule_texts(Method(criterion, covenant, self.language, targets))
+        return self.worded[alike]
+
+
+def _with_rule(row: Row, rule: str, *, shared: bool = False) -> Row:
+    texts = list(row.texts)
+    texts[HOW] = rule
+    return evolve(row, texts=tuple(texts), shared=shared)
+
+
+@frozen
 class _Unit:
     """The rows of one unit, page by page; a measure is asked for where it first occurs."""
 
@@ -376,8 +442,15 @@ class _Unit:
     deciding: Sequence[str]
     linked: Mapping[str, LinkedValue]
     same_months: set[str]
-    rule_texts: dict[object, RuleTexts]  # shared by the units of one form
     asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
+
+    @cached_property
+    def nodes(self) -> Mapping[str, Content | Criterion]:
+        return self.covenant.nodes
+
+    @cached_property
+    def lines(self) -> Mapping[str, Line]:
+        return {line.id: line for line in self.covenant.lines}
 
     def content(self, place: int) -> list[Row]:
         """Return the rows of one content."""
@@ -406,22 +479,15 @@ class _Unit:
             said[1] += say("links.same_months", self.language)
         return Row(self.unit, key, kind, tuple(said), quantity)
 
-    def _node(
-        self, node: Content | Criterion | Heading, kind: Kind, target: str = "", how: str = ""
-    ) -> Row:
+    def _node(self, node: Content | Criterion | Heading, kind: Kind, target: str = "") -> Row:
         points = number_text(node.points, self.language)
-        return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target, how)
+        return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target)
 
     def _criterion(self, criterion: Criterion) -> Iterator[Row]:
-        alone = {line.id: _only(line) for line in criterion.lines}
-        shared = [line for line in criterion.lines if alone[line.id] is None]
-        line_texts, other_texts = self._rule_texts(criterion)
-        wording = [] if criterion.is_read_whole else wording_text(criterion, self.language)
-        how = [*wording, *other_texts]
-        if not criterion.items:
-            how += slot_rule_texts(criterion, self.language)
-        told = "\n".join(filter(None, how))
-        yield self._node(criterion, Kind.CRITERION, self._targets(shared), told)
+        lines_by_measure = defaultdict(list)  # under None, those that rest on no single one
+        for line in criterion.lines:
+            lines_by_measure[only_measure(line)].append(line)
+        yield self._node(criterion, Kind.CRITERION, self._targets(lines_by_measure[None]))
         if not criterion.items and criterion.slot is not None:
             key = f"{SAYS}{criterion.id}:unfilled"
             yield self._row(key, Kind.REMARK, "", word("papers.unfilled"))
@@ -429,38 +495,20 @@ class _Unit:
             m for line in criterion.lines for m in _measures(line, self.covenant)
         ):
             if measure in self.covenant.measures:
-                lines = [line for line in criterion.lines if alone[line.id] == measure]
-                how_here = "\n".join(line_texts[line.id] for line in lines if line.id in line_texts)
-                how_above = say("papers.how_above", self.language, criterion.id)
+                targets = self._targets(lines_by_measure[measure])
                 for period in self.covenant.period_ids:
-                    key, targets = at_period(measure, period), self._targets(lines)
-                    row = self._measure(key, criterion.id, targets, how_here or how_above)
-                    yield evolve(row, shared=not how_here)
+                    yield self._measure(at_period(measure, period), criterion.id, targets)
 
-    def _rule_texts(self, criterion: Criterion) -> RuleTexts:
-        """Word a criterion once for all units that signed it with the same targets."""
-        ids = {line.id for line in criterion.lines}
-        targets = {key: value for key, value in self.registration.targets.items() if key[0] in ids}
-        alike = (id(criterion), *targets.items())
-        if alike not in self.rule_texts:
-            method = Method(criterion, self.covenant, self.language, targets)
-            alone = [
-                line for line in criterion.lines if _only(line) and stands_alone(line, criterion)
-            ]
-            line_texts = {line.id: method.line_text(line) for line in alone}
-            self.rule_texts[alike] = (line_texts, [*method.texts(without=alone), *method.limits()])
-        return self.rule_texts[alike]
-
-    def _measure(self, key: str, criterion: str, target: str, how: str) -> Row:
+    def _measure(self, key: str, criterion: str, target: str) -> Row:
         title, quantity = self._title(key), self.covenant.measures[key.partition("@")[0]].quantity
         if key in self.linked:
             said = word("links.not_asked").filled(title, self.linked[key].origin).in_(self.language)
-            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
+            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said)
         if key in self.asked:
             said = say("papers.once", self.language, title, self.asked[key])
-            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said, "", "", how)
+            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said)
         self.asked[key] = criterion
-        return self._row(key, Kind.MEASURE, "", title, "", target, how, quantity=quantity)
+        return self._row(key, Kind.MEASURE, "", title, "", target, quantity=quantity)
 
     def _title(self, key: str) -> str:
         """Return the title of a measure, with that of its period."""
@@ -477,10 +525,10 @@ class _Unit:
         """
         found: dict[str, None] = {}
         for line in lines:
-            signed = {s: v for (of, s), v in self.registration.targets.items() if of == line.id}
-            fixed = {s: v for s, v in line.settings.items() if s == "target"}
             for parameter in line.rule.settings:
-                value = {**fixed, **signed}.get(parameter.name)
+                value = self.registration.targets.get((line.id, parameter.name))
+                if value is None and parameter.name == "target":
+                    value = line.settings.get("target")
                 if value is not None:
                     like = line.sources.get(parameter.like or "")
                     quantity = parameter.quantity if like is None else like.quantity
@@ -526,7 +574,8 @@ class _Unit:
 
     def _names(self, kind: Kind) -> list[str]:
         """Return the nodes, lines or measures of which the last page asks for *kind*."""
-        nodes, lines = self.covenant.nodes, list(self.covenant.lines)
+        nodes = self.nodes
+        lines = self.lines.values()
         match kind:
             case Kind.NOT_APPLICABLE:
                 return [name for name, node in nodes.items() if node.not_applicable is not None]
@@ -547,11 +596,12 @@ class _Unit:
             row = self._other(key.removesuffix(period.mark))
             title = ", ".join(filter(None, (row.title, period.title.in_(self.language))))
             return evolve(row, key=key, texts=(row.number, title, *row.texts[2:]))
-        node = self.covenant.nodes.get(name)
-        lines = {line.id: line for line in self.covenant.lines} if kind is Kind.WAIVER else {}
+        node = self.nodes.get(name)
+        lines = self.lines
         if kind in (Kind.POINTS, Kind.NOT_APPLICABLE) and node is not None:
             unit = STATED_POINTS if kind is Kind.POINTS else None
-            return self._row(key, kind, *self._node(node, kind).texts, quantity=unit)
+            points = number_text(node.points, self.language)
+            return self._row(key, kind, node.id, node.title, points, quantity=unit)
         if kind is Kind.WAIVER and name in lines:
             title, rule = lines[name].title.in_(self.language), lines[name].rule.title
             # Two penalties of one criterion may differ in nothing but what they count.
@@ -641,13 +691,6 @@ def _deciding(bloc: Bloc) -> list[str]:
         at_period(name, period) for name in covenant.measures for period in covenant.period_ids
     )
     return [key for key in every if key in needed]
-
-
-def _only(line: Line) -> str | None:
-    """Return the measure of a line that rests on one alone, taken as it is."""
-    nodes = [source.node for source in line.sources.values()]
-    found = [role_of(node.name) for node in nodes if isinstance(node, Symbol)]
-    return found[0][1][0] if len(nodes) == len(found) == 1 and found[0][0] is None else None
 
 
 def _measures(line: Line, covenant: Covenant) -> Iterator[str]:

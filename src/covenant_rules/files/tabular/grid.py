@@ -167,16 +167,28 @@ class Grid:
 
     def at(self, row: int, column: int) -> Box:
         """Return a cell with its location; a merged one cannot be taken as a figure."""
-        value = self.value(row, column)
-        span = self.span(row, column)
+        return Box(self.value(row, column), self.span(row, column), self.problem(row, column))
+
+    def problem(self, row: int, column: int) -> Diagnostic | None:
+        """Return why a cell cannot be taken as a figure, if it cannot."""
         if (row, column) in self.anchors:
-            return Box(value, span, diagnostic(MERGED_CELL, span))
-        return Box(value, span, value.problem(span) if isinstance(value, BadCell) else None)
+            return diagnostic(MERGED_CELL, self.span(row, column))
+        value = self.value(row, column)
+        if isinstance(value, BadCell):
+            return value.problem(self.span(row, column))
+        return None
+
+    def filled_texts(self, row: int) -> dict[int, str]:
+        """Return the clean text of each column in which *row* holds something."""
+        texts = {}
+        for column, value in enumerate(self.values.get(row, ()), 1):
+            if value is not None and (text := cell_text(value)):
+                texts[column] = text
+        return texts
 
     def filled_columns(self, row: int) -> list[int]:
         """Return the columns in which *row* holds something."""
-        values = self.values.get(row, ())
-        return [column for column, value in enumerate(values, 1) if cell_text(value)]
+        return list(self.filled_texts(row))
 
     @cached_property
     def width(self) -> int:

@@ -1,0 +1,55 @@
+"""What a form says of how a criterion is scored: beside the criterion, and beside each of its figures."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Line
+from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.titles import wording_text
+from covenant_rules.formula.tree import Symbol
+from covenant_rules.wording.methods import Method, stands_alone
+from covenant_rules.wording.slot_rules import slot_rule_texts
+
+
+@frozen
+class RuleTexts:
+    """The rules that are told beside their measure, and the rest of a criterion's method."""
+
+    by_measure: Mapping[str, str]
+    rest: str
+
+
+def rule_texts(method: Method) -> RuleTexts:
+    """Return the words of a criterion's *method* for a form."""
+    criterion = method.criterion
+    told_alone = []
+    line_texts = defaultdict(list)
+    for line in criterion.lines:
+        measure = only_measure(line)
+        if measure and stands_alone(line, criterion):
+            told_alone.append(line)
+            line_texts[measure].append(method.line_text(line))
+    rest: list[str] = []
+    if not criterion.is_read_whole:
+        rest += wording_text(criterion, method.language)
+    rest += method.texts(without=told_alone)
+    rest += method.limits()
+    if not criterion.items:
+        rest += slot_rule_texts(criterion, method.language)
+    by_measure = {measure: "\n".join(texts) for measure, texts in line_texts.items()}
+    return RuleTexts(by_measure, "\n".join(filter(None, rest)))
+
+
+def only_measure(line: Line) -> str | None:
+    """Return the measure of a line that rests on one alone, taken as it is."""
+    if len(line.sources) != 1:
+        return None
+    (source,) = line.sources.values()
+    if not isinstance(source.node, Symbol):
+        return None
+    role, names = role_of(source.node.name)
+    return names[0] if role is None else None
