@@ -109,9 +109,9 @@ def test_a_form_that_cannot_be_made_is_told(folder, tmp_path, capsys, options, c
     assert not list(tmp_path.glob("**/*.xlsx"))
 
 
-@pytest.mark.parametrize("written", ["Sở Nội vụ", "so noi vu", "SỞ NỘI", "so-noi", "Department of Home"])
+@pytest.mark.parametrize("written", ["SỞ NỘI", "so-noi", "Department of Home"])
 def test_who_names_a_unit_is_told_its_id(folder, capsys, written):
-    """A unit that is named by its title, without marks or only begun, is answered with its id; all are listed by name."""
+    """A unit whose name is only begun is answered with its id; all are listed by name."""
     assert run(["form", str(folder), "--out", "a.xlsx", "--unit", written, "--lang", "vi"]) == 1
     told = capsys.readouterr().err
     assert "có phải là `so-noi-vu`?" in told

@@ -7,12 +7,14 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
-from covenant_rules.compiled.bloc import Bloc, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, called
 from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.reports.form_layout import known_reporter
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.backups import FORMS_MOVED_ASIDE, write_over_form
+from covenant_rules.office.forms.carrying import with_carried_reports
 from covenant_rules.office.forms.stored_forms import stored_form
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.file_names import file_stems
@@ -56,17 +58,20 @@ def form_command(
     out
         A file ending in .xlsx: one workbook. A folder: one workbook for each unit.
     unit
-        Only this unit; otherwise all units of the bloc.
+        Only this unit, by its id or its name; otherwise all units of the bloc.
     stage
         The stage that the form reports, such as self or final.
     prefill
         Fill in what was reported at this stage, such as self for an appraisal.
     """
     files = Files.of(path, registrations=registrations)
-    bloc = ready(_loaded(files, reads_reports=prefill is not None), language_of(lang))
+    loaded = _for_blank_forms(files) if prefill is None else _for_prefill(files, prefill)
+    bloc = ready(loaded, language_of(lang))
     known = Vocabulary.of(bloc).reporters
     if not known:
         show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
+    if unit is not None:
+        unit = known_reporter(bloc, called(unit, Vocabulary.of(bloc).unit_titles))
     reported = bloc
     if not bloc.reports and stage_key(stage) not in (HALF_YEAR, SELF, FINAL):
         reported = inspect(files, installed_rules()).bloc or bloc  # an appraisal on blank forms
@@ -78,8 +83,6 @@ def form_command(
     elif out.suffix[1:].isalpha() and not out.is_dir():
         raise ReportError(diagnostic("E561", file=out, kinds=KIND, suggestion=KIND))
     else:
-        if unit is not None and unit not in known:
-            raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
         make_folder(out)
         stems = file_stems(known)
         old_forms = (stored_form(out / f"{stem}{KIND}") for stem in stems.values())
@@ -116,10 +119,20 @@ def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
     return None if stage_key(stage) in counted else deciding
 
 
-def _loaded(files: Files, *, reads_reports: bool) -> Loaded:
+def _for_prefill(files: Files, stage: str) -> Loaded:
+    """Return the year with its reports; if it was edited since the forms went out, with what still fits."""
+    loaded = inspect(files, installed_rules())
+    if not loaded.errors or not isinstance(files.reports, Path):
+        return loaded
+    signed = inspect(files.without_reports, installed_rules())
+    if signed.bloc is None or signed.errors:
+        return loaded
+    bloc, problems = with_carried_reports(signed.bloc, files.reports, stage)
+    return Loaded(bloc, (*signed.diagnostics, *problems))
+
+
+def _for_blank_forms(files: Files) -> Loaded:
     """Return the year. Whatever is wrong with its reports does not matter, but they may name its units."""
-    if reads_reports:
-        return inspect(files, installed_rules())
     signed = inspect(files.without_reports, installed_rules())
     if signed.bloc is None or signed.bloc.registrations:
         return signed

@@ -42,9 +42,9 @@ def read_form(
     grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]
 ) -> Iterable[Cell] | None:
     """Return the cells of a returned Excel form, or None if the worksheets are no form."""
-    from covenant_rules.office.forms import form_reader
+    from covenant_rules.office.forms import filled_forms, form_reader
 
-    if not form_reader.is_form(grids):
+    if not filled_forms.is_form(grids):
         return None
     return form_reader.read_form(grids, bloc, problems)
 

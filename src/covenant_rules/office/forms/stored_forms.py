@@ -12,7 +12,7 @@ from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.formats import read_grids
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import LIST, PERIOD
-from covenant_rules.office.forms.form_reader import FORM, OF, Passport, marked_columns
+from covenant_rules.office.forms.filled_forms import FORM, OF, Passport, marked_columns
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, say
 

@@ -38,7 +38,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit, unmistakable_text
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.backups import FORMS_MOVED_ASIDE, write_over_form
-from covenant_rules.office.forms.form_reader import KEY, MARK, OF, PASSPORT, Passport, parted
+from covenant_rules.office.forms.filled_forms import KEY, MARK, OF, PASSPORT, Passport, parted
 from covenant_rules.office.xlsx.form_tasks import write_task_sheet
 from covenant_rules.office.xlsx.writer import Book, as_number, fit, page, text
 from covenant_rules.output.wording.letterhead import body_of
