@@ -275,15 +275,16 @@ class Unit:
         return "not_applicable" in node and (self.holds("not_applicable:" + node["id"]) or is_over)
 
     def is_compared(self, measure):
-        """Whether a line with *measure* applies to the unit, so that it counts in a figure of the bloc."""
+        """Whether the unit counts in a figure of the bloc: a line with *measure* applies to it, or it has no such line."""
+        has_line = False
         for content in self.sheet["contents"]:
             for criterion in map(self.filled, content["criteria"]):
-                if self.is_exempt(content) or self.is_exempt(criterion):
-                    continue
                 lines = [one for line in criterion["lines"] for one in members(line) or [line]]
-                if any(self.in_force(line) and measure in names_in(line.get("from", {})) for line in lines):
+                using = [line for line in lines if measure in names_in(line.get("from", {}))]
+                has_line = has_line or bool(using)
+                if any(map(self.in_force, using)) and not (self.is_exempt(content) or self.is_exempt(criterion)):
                     return True
-        return False
+        return not has_line
 
     def in_force(self, line):
         """Whether the unit existed on a day of the line, or of any line of a group."""

@@ -26,7 +26,15 @@ CELLS = ["", "+1", "-0,5", "(không xếp loại)", "-"]
 WAYS = ["", "Đạt 100%: 5 điểm; dưới 100%: 0 điểm", "Mỗi vụ trừ 1 điểm, tối đa 3 điểm", "Có: 5 điểm\nKhông: 0 điểm", "Hội đồng chấm"]
 WAYS += ["Đạt chỉ tiêu đăng ký: 5 điểm; cứ giảm 1% trừ 1 điểm", "Thực hiện/kế hoạch x 10", "Mỗi mô hình cộng 1 điểm"]
 HEAD = ("TT", "Nội dung", "Điểm chuẩn", "Thưởng", "Trừ", "Cách chấm")
-ROWS = st.lists(st.tuples(*map(st.sampled_from, (NUMBERS, WORDS, POINTS, CELLS, CELLS, WAYS))), min_size=1, max_size=15)
+ROW = st.tuples(*map(st.sampled_from, (NUMBERS, WORDS, POINTS, CELLS, CELLS, WAYS)))
+
+
+def is_plausible(row):
+    """No real table has a total below zero."""
+    return "-1" not in row or {"Tổng cộng", "Cộng mục I"}.isdisjoint(row)
+
+
+ROWS = st.lists(ROW.filter(is_plausible), min_size=1, max_size=15)
 
 
 @pytest.mark.slow

@@ -323,6 +323,9 @@ def by_corrections(run):
 def corrections_equal_one_stage(run, tape):
     """A correction that changes and withdraws rows gives what the same year gives when it is written as one stage."""
     year = evolve(run.year, covenant=run.year.covenant | {"corrects": {"council": "final"}})
+    if year.links:  # a link that names its stages must name the correction too
+        figures = {name: link | {"stages": ["final", "council"]} if "stages" in link else link for name, link in year.links["figures"].items()}
+        year = evolve(year, links=year.links | {"figures": figures})
     decisions = [row for row in year.rows if ":" in row["measure"] and not row["measure"].startswith("self_score:")]
     withdrawn = [row for row in decisions if tape.chance(2)]
     expected = run_if_valid(evolve(year, rows=[row for row in year.rows if row not in withdrawn]))

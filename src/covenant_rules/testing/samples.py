@@ -80,14 +80,14 @@ class Tape:
         return self._multiple(grain, low, high)
 
 
+@st.composite
+def _from_tape(draw: st.DrawFn, make: Callable[[Tape], T]) -> T:
+    return make(Tape(draw))
+
+
 def drawn(make: Callable[[Tape], T]) -> st.SearchStrategy[T]:
     """Return the strategy of what *make* makes from a tape."""
-
-    @st.composite
-    def strategy(draw: st.DrawFn) -> T:
-        return make(Tape(draw))
-
-    return strategy()
+    return _from_tape(make)
 
 
 LEVELS = ("none", "some", "full")

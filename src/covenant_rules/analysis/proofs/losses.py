@@ -4,12 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
-from math import floor
+from math import ceil, floor
 
 from attrs import evolve, frozen
 
-from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, UNKNOWN, Figures, NoFigures
-from covenant_rules.analysis.proofs.space import FINE_GRAIN, Space
+from covenant_rules.analysis.proofs.solver import (
+    IMPOSSIBLE,
+    NARROWING_EFFORT,
+    UNKNOWN,
+    Figures,
+    NoFigures,
+)
+from covenant_rules.analysis.proofs.space import Space, step_to_try
 from covenant_rules.analysis.proofs.sums import RISING_OPERATORS, replaced, sum_of, terms_of
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula import tree
@@ -160,14 +166,51 @@ class Losses:
         solved = space.solver.solve(conditions)
         if isinstance(solved, NoFigures):
             return solved
+        solved = self._in_round_figures(conditions) or solved
         figures = {name: solved.get(name, space.plain[name]) for name in names}
         return Step(figures, {name: solved.get(name + RAISED, figures[name]) for name in changing})
+
+    def _in_round_figures(self, conditions: Sequence[Node]) -> Figures | None:
+        """Return a solution in the steps that are tried, if those are coarser. That there is none proves nothing."""
+        coarser: dict[str, Node] = {}
+        for symbol in tree.symbols(*conditions):
+            step = step_to_try(symbol.quantity)
+            if symbol.quantity.grain not in (None, step):
+                coarser[symbol.name] = Symbol(symbol.name, evolve(symbol.quantity, step=step))
+        if not coarser:
+            return None
+        asked = replaced(conditions, coarser)
+        solved = self.space.solver.solve([asked[one] for one in conditions], NARROWING_EFFORT)
+        return None if isinstance(solved, NoFigures) else solved
 
     def narrowed(self, node: Node, figure: str, step: Step, sign: int) -> Step:
         """Return a part of *step* that goes the wrong way too, between neighbouring values if possible."""
         if len(step.changes) > 1:
             return step
-        grain = self.space.symbols[figure].quantity.grain or FINE_GRAIN
+        quantity = self.space.symbols[figure].quantity
+        tried = step_to_try(quantity)
+        step = self._halved(node, figure, step, sign, tried)
+        if quantity.grain is None or quantity.grain == tried:
+            return step
+
+        # Such a figure has no neighbours that anybody reports, so the fewest decimals that show the loss are taken.
+        step = self._halved(node, figure, step, sign, quantity.grain)
+        grain = Fraction(1)
+        while grain % quantity.grain == 0:
+            low = floor(step.figures[figure] / grain) * grain
+            high = ceil(step.changes[figure] / grain) * grain
+            wider = Step({**step.figures, figure: low}, {figure: high})
+            is_allowed = all(
+                quantity.range.contains(end[figure]) and self.space.allows(end, [figure])
+                for end in (wider.figures, wider.after)
+            )
+            if is_allowed and self.goes_against(node, wider, sign):
+                return self._halved(node, figure, wider, sign, grain)
+            grain /= 10
+        return step
+
+    def _halved(self, node: Node, figure: str, step: Step, sign: int, grain: Fraction) -> Step:
+        """Return the part of *step* that is left by halving it at multiples of *grain*."""
         for _ in range(MOST_HALVINGS):
             low = step.figures[figure]
             high = step.changes[figure]

@@ -21,6 +21,7 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Symbol, arrange
 
 FINE_GRAIN = Fraction(1, 100)  # for the values to try of a figure that takes any decimals
+FINEST_TRIED = Fraction(1, 10**9)
 ROUND_NUMBERS = (0, 1, 10, 100, 1000)
 FAR = 1_000_000  # stands for an end that is open
 MOST_CANDIDATES = 60
@@ -32,11 +33,29 @@ def plainness(value: Fraction) -> tuple[int, Fraction]:
     return len(digits) + value.denominator - 1, abs(value)
 
 
+def step_to_try(quantity: Quantity) -> Fraction:
+    """Return the distance between the values of *quantity* that are tried.
+
+    A figure without a declared measure has 15 decimals, of which the reader takes the last for noise.
+    """
+    grain = quantity.grain
+    if grain is None:
+        return FINE_GRAIN
+    if grain >= FINEST_TRIED:
+        return grain
+    step = FINE_GRAIN
+    limits = quantity.range
+    if limits.low is not None and limits.high is not None:
+        while step > max(limits.high - limits.low, grain):
+            step /= 10
+    return ceil(step / grain) * grain
+
+
 @lru_cache(maxsize=1024)
 def values_near(quantity: Quantity, marks: frozenset[Fraction] = frozenset()) -> Sequence[Fraction]:
     """Return the ends of *quantity*, round numbers, and the values at and beside *marks*; plain ones first."""
     limits = quantity.range
-    grain = quantity.grain or FINE_GRAIN
+    grain = step_to_try(quantity)
     ends = {
         Fraction(-FAR) if limits.low is None else limits.low,
         Fraction(FAR) if limits.high is None else limits.high,
@@ -46,6 +65,8 @@ def values_near(quantity: Quantity, marks: frozenset[Fraction] = frozenset()) ->
         below = floor(mark / grain)
         above = ceil(mark / grain)
         values |= {count * grain for count in (above - 1, below, above, below + 1)}
+        if quantity.grain not in (None, grain):  # or the next round value would be its far end
+            values.add(floor(10 ** len(str(ceil(abs(mark)))) / grain) * grain)
     inside = sorted(filter(limits.contains, values - ends), key=plainness)[:MOST_CANDIDATES]
     return sorted([*inside, *filter(limits.contains, ends)], key=plainness)
 

@@ -17,7 +17,7 @@ from covenant_rules.account.sums import RowKind
 from covenant_rules.analysis.proofs.claims import SIGNS, better_of
 from covenant_rules.analysis.proofs.improvements import claims_by_figure
 from covenant_rules.analysis.proofs.reports import measures_of
-from covenant_rules.analysis.proofs.space import FINE_GRAIN
+from covenant_rules.analysis.proofs.space import step_to_try
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.engine import score
 from covenant_rules.files.loader import with_frame
@@ -88,7 +88,7 @@ def better_never_scores_less(
     quantity = subject.quantities[name]
     # A fall of a few hundredths shows only between neighbours.
     value = data.draw(subject.values(name), label="its value")
-    neighbour = value - (quantity.grain or FINE_GRAIN)
+    neighbour = value - step_to_try(quantity)
     other = data.draw(st.just(neighbour) | subject.values(name), label="its other value")
     yield from _losses_at(trial, name, value, other)
 
@@ -97,7 +97,7 @@ def neighbours_never_score_less(trial: Trial, measures: Collection[str]) -> Faul
     """The same holds between *trial* and each report that differs from it by one step in one of *measures*."""
     for name, value in trial.figures.items():
         if name.partition("@")[0] in measures:
-            grain = trial.subject.quantities[name].grain or FINE_GRAIN
+            grain = step_to_try(trial.subject.quantities[name])
             yield from _losses_at(trial, name, value, value - grain)
             yield from _losses_at(trial, name, value, value + grain)
 

@@ -15,7 +15,7 @@ from covenant_rules.analysis.proofs.extremes import DOWN, UP
 from covenant_rules.analysis.proofs.parties import Party, settled_links
 from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.reports import Reports
-from covenant_rules.analysis.proofs.space import FINE_GRAIN
+from covenant_rules.analysis.proofs.space import step_to_try
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
@@ -233,8 +233,8 @@ def trials(draw: st.DrawFn, subjects: list[Subject]) -> Trial:
 
 
 def _steps(quantity: Quantity) -> tuple[Fraction, int, int]:
-    """Return the grain of a quantity, and its least and greatest value as multiples of it."""
-    grain = quantity.grain or FINE_GRAIN
+    """Return the step in which a quantity is tried, and its least and greatest value as multiples of it."""
+    grain = step_to_try(quantity)
     low = quantity.range.low
     high = quantity.range.high
     if low is None:
