@@ -1,25 +1,23 @@
-"""Loading and scoring give the same without their quick ways.
+"""Loading and scoring give the same with their shortcuts and without them."""
 
-These are the kept lines of ready criteria, the ranges that nodes keep, slots as three numbers, and the first look at a
-unit's numbers.
-"""
-
+import cProfile
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from fractions import Fraction
 from random import Random
 from unittest.mock import patch
 
 import pytest
+from attrs import evolve
+from tests.properties import named_figures
 from tests.properties import test_own_targets as own_targets
 from tests.properties.effort import examples
 from tests.properties.test_history import desk
-from tests.support.years import year_of
+from tests.support.shortcuts import shortcuts_at_once, shortcuts_off
+from tests.support.years import plain_year, seeded_tape, year_of
 
 import covenant_rules as cr
 from covenant_rules.compiler.covenant import kept_lines
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.text.semantics import undoing
 
 HEAD = {
     "covenant": "own",
@@ -31,14 +29,20 @@ HEAD = {
 }
 WAYS = [{}, {"each": 1}, {"below": "proportion", "each": 1, "per": 2, "most": 3}, {"each": 2, "counted": "relative"}]
 TARGETS = [80, 62.5, 0, 0.75, "95%", "registered", -1, "1.200"]
+SHORTCUTS = {
+    "StraightLine.numbers",
+    "_numbers_of_slots",
+    "computed_card",
+    "OpenRanges.at",
+    "_KeptLines.placed",
+    "plain_document",
+    "cells_of_figures",
+    "is_suspect",
+    "usual_number",
+    "LongTable.__init__",
+    "_Builder._take_bundle",
+}
 READY = [ready.id for ready in cr.Registry.discover().ready_criteria]
-
-
-@contextmanager
-def ordinary_ways():
-    """A replay takes no quick way, and one that undoes no real correction changes nothing else."""
-    with undoing(["no-such-correction"]), patch("covenant_rules.files.reports.failed_checks.is_suspect", return_value=True):
-        yield
 
 
 def outcome(load):
@@ -50,13 +54,14 @@ def outcome(load):
     fillings = [filling for unit in bloc.registrations for filling in unit.slots.values()]
     lines = [line for part in (bloc.covenant, *fillings) for line in part.lines]
     uncompared = [(line.bound, line.work, line.is_of_indicator) for line in lines]
-    cards = [result.card for result in cr.score(bloc)]
-    return bloc.covenant, list(bloc.covenant.measures), bloc.registrations, uncompared, bloc.warnings, cards
+    # A card computes its fields when they are read, which must happen under the switch.
+    cards = [(evolve(result.card), result.card.periods, result.position) for result in cr.score(bloc)]
+    return bloc.covenant, list(bloc.covenant.measures), bloc.registrations, uncompared, bloc.reports, bloc.warnings, cards
 
 
 def assert_same_in_both_ways(load):
     quick = outcome(load)
-    with ordinary_ways():
+    with shortcuts_off():
         assert quick == outcome(load)
 
 
@@ -70,6 +75,57 @@ def covenant_of(*criteria, **more):
 @pytest.mark.parametrize("seed", range(examples(300)))
 def test_a_drawn_year_needs_no_quick_way(seed):
     assert_same_in_both_ways(year_of(seed, complete=seed % 3 > 0).load)
+
+
+def by_every_entrance(year, folder):
+    """Return the outcomes of a year as a folder, with a row for each unit, and of each unit's figures by name."""
+    outcomes = [outcome(lambda: cr.load(folder, registry=year.registry))]
+    bloc = year.load()
+    empty = evolve(bloc, reports=())
+    rows = []
+    for unit, report in bloc.at("final").items():
+        figures = {}
+        for key, value in report.values.items():
+            quantity = bloc.covenant.measures[key.partition("@")[0]].quantity
+            figures[key] = named_figures.as_a_program_has(value, quantity)
+        rows.append({"unit": unit, **figures})
+        outcomes += [named_figures.outcome(empty, figures, unit) for _ in range(3)]
+    outcomes.append(outcome(lambda: cr.with_frame(empty, rows)))
+    return outcomes
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(examples(200)))
+def test_a_drawn_year_is_the_same_with_the_shortcuts_of_a_large_one(seed, tmp_path):
+    year = year_of(1000 + seed, units=5, complete=seed % 3 > 0)
+    year.write(tmp_path)
+    with shortcuts_at_once():
+        quick = by_every_entrance(year, tmp_path)
+    with shortcuts_off():
+        assert by_every_entrance(year, tmp_path) == quick
+
+
+def shortcuts_that_run(folder):
+    """Return which of `SHORTCUTS` are called for a few years."""
+    with cProfile.Profile() as profile:
+        for seed in range(2):
+            year = plain_year(seeded_tape(seed), 3, complete=seed > 0)
+            by_every_entrance(year, year.write(folder / str(seed)))
+        slot = {"title": "Slot", "points": 10, "registered": {"unfilled": "pending"}}
+        unit = {"unit": "a", "title": "A", "slots": {"c0": {"use": "desk.by_rate", "with": {"target": 80}}}}
+        registrations = {"covenant": "own", "units": [unit]}
+        bloc = cr.load(covenant_of(slot), registrations=registrations, registry=desk())
+        for rate in (40, 50, 60):
+            assert cr.evaluate(bloc, {"desk.rate": rate}, unit="a").points == 0
+    return SHORTCUTS & {getattr(entry.code, "co_qualname", "") for entry in profile.getstats()}
+
+
+@pytest.mark.slow
+def test_the_switch_turns_each_shortcut_on_and_off(tmp_path):
+    with shortcuts_at_once():
+        assert shortcuts_that_run(tmp_path) == SHORTCUTS
+        with shortcuts_off():
+            assert not shortcuts_that_run(tmp_path)
 
 
 @pytest.mark.slow

@@ -30,9 +30,10 @@ FIRST_UNITS = 16  # that show which share of a bloc would gain from it
 class GeneratedCode:
     """Formulas compiled to a fast Python function, once enough units with the same exemptions and dates need them."""
 
-    def __init__(self, roots: Callable[[], Sequence[Node]], first_units: int = FIRST_UNITS) -> None:
+    def __init__(self, roots: Callable[[], Sequence[Node]], patience: int = 1) -> None:
+        """Compile *roots* no sooner than after *patience* times `FIRST_UNITS` units."""
         self._roots = roots
-        self._first_units = first_units
+        self._first_units = patience * FIRST_UNITS
         self._is_allowed = not undone("gap-stays-in-its-period")
         self._asked = 0
         self._complete: Counter[Participation] = Counter()
@@ -115,7 +116,7 @@ def evaluate_often(formulas: Formulas, evidence: UnitEvidence) -> Evaluation:
 @once_per_value
 def _code_of(formulas: Formulas) -> GeneratedCode:
     # It waits longer than that of the totals, which may make it needless.
-    return GeneratedCode(partial(tuple, formulas.roots), first_units=4 * FIRST_UNITS)
+    return GeneratedCode(partial(tuple, formulas.roots), patience=4)
 
 
 @once_per_value

@@ -1,0 +1,70 @@
+"""The switch for every second way of scoring or reading a year; docs/architecture.md lists them.
+
+Frames have an engine of their own, which `tests/differential` compares with the ordinary one.
+"""
+
+import sys
+from contextlib import ExitStack, contextmanager
+from unittest.mock import patch
+
+from covenant_rules.formula.direction import tight_ranges
+from covenant_rules.formula.open_ranges import point
+from covenant_rules.text.semantics import undoing
+
+
+def declines(*_arguments):
+    return None
+
+
+def plain_ranges(open_ranges, places, numbers, narrowed):
+    remaining = open_ranges.calculation.remaining(places, numbers)
+    ranges = tight_ranges([remaining[place] for place in places if numbers[place] is None], narrowed)
+    return [point(numbers[place]) if numbers[place] else ranges[remaining[place]] for place in places]
+
+
+OFF = {
+    "scoring.cards.quick_totals": lambda evidence, otherwise: otherwise(evidence),
+    "scoring._shortcuts.generated_code.GeneratedCode.numbers": declines,
+    "formula.open_ranges.OpenRanges.at": plain_ranges,
+    "formula.quantity.usual_number": declines,
+    "files.year_parts.plain_document": declines,
+    "files.reports.failed_checks.is_suspect": lambda _evidence: True,
+    # Without a quick parser no row becomes a bundle either.
+    "files.tabular.vocabulary._plain_parsers": lambda _covenant: {},
+    "files.reports.readers.LARGE_CSV_BYTES": sys.maxsize,
+    "files.reports.readers.LARGE_FRAME_ROWS": sys.maxsize,
+    "columns.joined.MANY_TASKS": sys.maxsize,
+    "evaluation.cells_of_figures": declines,
+    "evaluation.shortcuts_of": declines,
+    "evaluation._prepared_units": lambda _bloc, _stage: {},
+}
+AT_ONCE = {
+    "scoring._shortcuts.generated_code.MANY_UNITS": 0,
+    "scoring._shortcuts.generated_code.FIRST_UNITS": 0,
+    "compiler.covenant.shared_fillings.MIN_USERS": 0,
+    "files.reports.readers.LARGE_CSV_BYTES": 0,
+    "files.reports.readers.LARGE_FRAME_ROWS": 0,
+    "files.reports.repeated_figures.MANY_CALLS": 1,
+    "columns.joined.MANY_TASKS": 0,
+}
+
+
+@contextmanager
+def replaced(replacements):
+    with ExitStack() as patches:
+        for name, replacement in replacements.items():
+            patches.enter_context(patch(f"covenant_rules.{name}", replacement))
+        yield
+
+
+@contextmanager
+def shortcuts_off():
+    """Load and score in the ordinary way alone."""
+    # A replay shares no definition, line, filling or range with another year. This one undoes no real correction.
+    with undoing(["no-such-correction"]), replaced(OFF):
+        yield
+
+
+def shortcuts_at_once():
+    """Let a small year take the shortcuts that wait for many units, rows or calls."""
+    return replaced(AT_ONCE)
