@@ -1,7 +1,7 @@
 """Exact arithmetic on pairs of integers, which costs a fraction of what `Fraction` objects cost.
 
-A pair is a numerator and a positive denominator in lowest terms, so equal numbers are equal pairs. Every
-operator takes its arguments and the data of its node, which lets a calculation call them all alike.
+A pair is a numerator (top) and a positive denominator (bottom) in lowest terms, so equal numbers are equal pairs.
+Every operator takes its arguments and the data of its node, which lets a calculation call them all alike.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from covenant_rules.formula.rounding import RoundingMode, round_quotient
 Pair = tuple[int, int]
 ZERO: Pair = (0, 1)
 ONE: Pair = (1, 1)
-_TWO = 2  # a value and its limit: a third of all operators, and quicker without a loop
+
 
 # The low and the high end of a range. An open end has the denominator 0. Ends of the same side are added
 # and compared like any other pairs.
@@ -29,6 +29,15 @@ def bounds(low: Fraction | None, high: Fraction | None) -> Bounds:
     least = NO_LOW if low is None else low.as_integer_ratio()
     most = NO_HIGH if high is None else high.as_integer_ratio()
     return least, most
+
+
+def is_less(left: Pair, right: Pair) -> bool:
+    """Say whether one number, or end of a range, lies below another."""
+    left_top, left_bottom = left
+    right_top, right_bottom = right
+    if not left_bottom and not right_bottom:  # both are open
+        return left_top < right_top
+    return left_top * right_bottom < right_top * left_bottom
 
 
 def add(terms: Sequence[Pair], _: object = None) -> Pair:
@@ -52,9 +61,9 @@ def total(numbers: Iterable[Fraction]) -> Fraction:
 
 def subtract(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the first number less the second."""
-    left, right = pairs
-    top = left[0] * right[1] - right[0] * left[1]
-    bottom = left[1] * right[1]
+    (left_top, left_bottom), (right_top, right_bottom) = pairs
+    top = left_top * right_bottom - right_top * left_bottom
+    bottom = left_bottom * right_bottom
     common = gcd(top, bottom)
     return top // common, bottom // common
 
@@ -76,48 +85,53 @@ def divide(pairs: Sequence[Pair], _: object = None) -> Pair:
     Raises:
         ZeroDivisionError: the second is zero.
     """
-    top = pairs[0][0] * pairs[1][1]
-    bottom = pairs[0][1] * pairs[1][0]
+    (left_top, left_bottom), (right_top, right_bottom) = pairs
+    top = left_top * right_bottom
+    bottom = left_bottom * right_top
     if not bottom:
         raise ZeroDivisionError
     common = gcd(top, bottom) if bottom > 0 else -gcd(top, bottom)
     return top // common, bottom // common
 
 
+def ratio(pairs: Sequence[Pair], _: object = None) -> Pair:
+    """Return a part over its whole, or a third number where the whole is zero."""
+    part, whole, if_zero = pairs
+    if whole == ZERO:
+        return if_zero
+    return divide((part, whole))
+
+
 def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the least number."""
-    if len(pairs) == _TWO:
-        left, right = pairs
-        return right if right[0] * left[1] < left[0] * right[1] else left
-    least = pairs[0]
-    for pair in pairs:
-        if pair[0] * least[1] < least[0] * pair[1]:
-            least = pair
-    return least
+    least_top, least_bottom = pairs[0]
+    for top, bottom in pairs:
+        if top * least_bottom < least_top * bottom:
+            least_top = top
+            least_bottom = bottom
+    return least_top, least_bottom
 
 
 def maximum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the greatest number."""
-    if len(pairs) == _TWO:
-        left, right = pairs
-        return right if right[0] * left[1] > left[0] * right[1] else left
-    greatest = pairs[0]
-    for pair in pairs:
-        if pair[0] * greatest[1] > greatest[0] * pair[1]:
-            greatest = pair
-    return greatest
+    greatest_top, greatest_bottom = pairs[0]
+    for top, bottom in pairs:
+        if top * greatest_bottom > greatest_top * bottom:
+            greatest_top = top
+            greatest_bottom = bottom
+    return greatest_top, greatest_bottom
 
 
 def at_least(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return one where the first number is no less than the second, else zero."""
-    left, right = pairs
-    return ONE if left[0] * right[1] >= right[0] * left[1] else ZERO
+    (left_top, left_bottom), (right_top, right_bottom) = pairs
+    return ONE if left_top * right_bottom >= right_top * left_bottom else ZERO
 
 
 def more(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return one where the first number is greater than the second, else zero."""
-    left, right = pairs
-    return ONE if left[0] * right[1] > right[0] * left[1] else ZERO
+    (left_top, left_bottom), (right_top, right_bottom) = pairs
+    return ONE if left_top * right_bottom > right_top * left_bottom else ZERO
 
 
 def steps(pairs: Sequence[Pair], _: object = None) -> Pair:

@@ -299,7 +299,8 @@ class Table:
         """Return `points` for numerators and denominators; one column is looked up in whole numbers."""
         if self._bands_in_integers is not None:
             scale, limits, points = self._bands_in_integers
-            whole, rest = divmod(values[0][0] * scale, values[0][1])
+            top, bottom = values[0]
+            whole, rest = divmod(top * scale, bottom)
             place = bisect_right(limits, whole)
             on_limit = not rest and place > 0 and limits[place - 1] == whole
             if pair := points[2 * place - on_limit]:

@@ -137,7 +137,7 @@ class _KeptLines:
     def placed(self, use: _Use, target: Scalar | None) -> Filling | None:
         """Return the lines for *use*, and note in its scope what they use; None if there is anything to say."""
         problems = Problems(self.scope.problems.places)
-        quiet = self.scope.but(problems=problems)
+        quiet = evolve(self.scope, problems=problems)
         title = title_of(use.shape, self.ready)
         lines = [kept.placed(use.of, title or use.of.title, target, quiet) for kept in self.lines]
         if problems.found:

@@ -85,6 +85,8 @@ def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:
     """Say whether two positive numbers are as far apart as every far result is from its target."""
     if result is None or target is None:
         return False
-    one = result[0] * target[1]
-    other = target[0] * result[1]
+    result_top, result_bottom = result
+    target_top, target_bottom = target
+    one = result_top * target_bottom
+    other = target_top * result_bottom
     return 0 < FAR * one < other or 0 < FAR * other < one
