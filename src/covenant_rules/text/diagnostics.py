@@ -5,8 +5,9 @@ from __future__ import annotations
 import errno
 import unicodedata
 from bisect import bisect
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from enum import StrEnum
 from fractions import Fraction
 from functools import cache
@@ -90,6 +91,7 @@ class Template:
 
     For those who write into a workbook the remedy may be another one, *in_cells*; for a program's dicts and
     objects, *in_values*. Every warning states *affects_results*; an error always does affect them.
+    A *detailed* message is used where a diagnostic has all its values, which one in an old pickle has not.
     """
 
     message: Text
@@ -97,6 +99,7 @@ class Template:
     in_cells: Text | None = None
     in_values: Text | None = None
     affects_results: bool = True
+    detailed: Text | None = None
 
 
 @cache
@@ -118,6 +121,7 @@ def _template(entry: Mapping[str, Any]) -> Template:
         in_cells=Text(**entry["in_cells"]) if "in_cells" in entry else None,
         in_values=Text(**entry["in_values"]) if "in_values" in entry else None,
         affects_results=entry.get("affects_results", True),
+        detailed=Text(**entry["detailed"]) if "detailed" in entry else None,
     )
 
 
@@ -179,7 +183,11 @@ class Diagnostic:
 
     def message(self, language: Language) -> str:
         """Return what is wrong, in *language*."""
-        return self._filled(template_of(self.code).message, language)
+        template = template_of(self.code)
+        if template.detailed is not None:
+            with suppress(KeyError):
+                return self._filled(template.detailed, language)
+        return self._filled(template.message, language)
 
     def help(self, language: Language) -> str:
         """Return how to fix it, in *language*; a similar name is suggested where one was found."""
@@ -367,7 +375,11 @@ def _once_per_missing_sector(diagnostics: list[Diagnostic]) -> Iterator[Diagnost
 
 
 def _folder(problem: Diagnostic) -> PurePath:
-    return PurePath(problem.span.file if problem.span else "").parent
+    return PurePath(_file(problem)).parent
+
+
+def _file(problem: Diagnostic) -> str:
+    return problem.span.file if problem.span else ""
 
 
 def render(found: Diagnostic, language: Language) -> str:
@@ -389,21 +401,67 @@ MOST_LINES, MOST_PLACES = 20, 5  # of the others
 
 
 def told(found: Iterable[Diagnostic], language: Language) -> Iterator[str]:
-    """Yield *found* as texts, in order: of each code in a file some in full, at last the others by their places."""
-    said: dict[tuple[str, str], dict[str, list[str]]] = {}
-    for one in found:
-        alike = said.setdefault((one.code, one.span.file if one.span else ""), {})
-        places = alike.setdefault(one.message(language), [])
-        if not places and len(alike) <= MOST_ALIKE:
-            yield render(one, language)
-        places.append(one.span.within if one.span else "—")
-    for (code, file), alike in said.items():
-        rest = {m: p[n < MOST_ALIKE :] for n, (m, p) in enumerate(alike.items())}
-        lines = [f"    {_few(places)}: {m}" for m, places in rest.items() if places]
-        if lines:
-            count = sum(map(len, rest.values()))
-            head = say("commands.alike", language, count, code, _shown(file))
-            yield "\n".join([head, *lines[:MOST_LINES], *["    …"][: len(lines) > MOST_LINES]])
+    """Yield *found* as texts, in order: some of each kind in full, and under them the others by their places.
+
+    A kind is a code of error in one file, or a code of warning in one folder, where each unit may have a file.
+    """
+    problems = list(found)
+    kinds: dict[tuple[str, str], list[int]] = {}
+    for position, problem in enumerate(problems):
+        within = _file(problem) if problem.severity is Severity.ERROR else str(_folder(problem))
+        kinds.setdefault((problem.code, within), []).append(position)
+    texts: dict[int, str] = {}
+    for positions in kinds.values():
+        texts |= _texts_of_kind({position: problems[position] for position in positions}, language)
+    for position in sorted(texts):
+        yield texts[position]
+
+
+def _texts_of_kind(alike: Mapping[int, Diagnostic], language: Language) -> dict[int, str]:
+    """Return the texts of those that are shown in full, by position; the last one lists the others."""
+    first_positions: dict[str, int] = {}
+    for position, problem in alike.items():
+        first_positions.setdefault(problem.message(language), position)
+    in_full = list(first_positions.values())[:MOST_ALIKE]
+    is_many = len(first_positions) > MOST_ALIKE or len(set(map(_file, alike.values()))) > 1
+    if is_many and alike[in_full[0]].severity is Severity.WARNING:
+        in_full = in_full[:1]  # or they would bury the one warning of another kind
+    texts = {position: render(alike[position], language) for position in in_full}
+    others = [problem for position, problem in alike.items() if position not in texts]
+    if others:
+        texts[in_full[-1]] += "\n" + _listed(others, language)
+    return texts
+
+
+def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
+    """Return a line for each message with its places. Of too many lines, each file keeps its share."""
+    file_count = len(set(map(_file, alike)))
+    by_message: dict[str, list[Diagnostic]] = {}
+    for problem in alike:
+        by_message.setdefault(problem.message(language), []).append(problem)
+    share = MOST_LINES if len(by_message) <= MOST_LINES else max(1, MOST_LINES // file_count)
+    lines = []
+    lines_by_file: Counter[str] = Counter()
+    for message, problems in by_message.items():
+        file = _file(problems[0])
+        lines_by_file[file] += 1
+        if lines_by_file[file] <= share:
+            places = [_place(problem, with_file=file_count > 1) for problem in problems]
+            lines.append(f"    {_few(places)}: {message}")
+    if len(lines) < len(by_message):
+        lines.append("    …")
+    first = alike[0]
+    within = say("commands.alike_files", language, file_count) if file_count > 1 else _file(first)
+    head = say("commands.alike", language, len(alike), first.code, _shown(within))
+    return "\n".join([head, *lines])
+
+
+def _place(problem: Diagnostic, *, with_file: bool) -> str:
+    if problem.span is None:
+        return "—"
+    if with_file:
+        return f"{PurePath(problem.span.file).name}:{problem.span.within}"
+    return problem.span.within
 
 
 def _few(places: Sequence[str]) -> str:
