@@ -192,3 +192,10 @@ def test_the_prefilled_form_takes_no(key, language, tmp_path):
     assert bool(allowed) == (key != "waiver:late")
     bloc = with_form(reports, filled.getvalue(), tmp_path)
     assert (total(bloc), inherited(bloc)) == (78, [])
+
+
+@pytest.mark.parametrize(("cell", "named"), [("Hủy", ["`waiver:late` (“UBND” → “Hủy”)"]), ("UBND", [])])
+def test_a_waiver_that_stays_under_another_authority_is_named(cell, named):
+    bloc = load(year({"waiver:late": "UBND"}, {"waiver:late": cell}))
+
+    assert (total(bloc), inherited(bloc)) == (88, named)

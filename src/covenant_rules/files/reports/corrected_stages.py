@@ -44,7 +44,8 @@ def complete_corrections(
         for unit, original in earlier.items():
             draft = stages[stage].setdefault(unit, Draft(unit, first.stage))
             own_cell = next(iter(draft.cells.values()), None)
-            inherited = _inherit(draft, original)
+            inherited = [f"`{key}`" for key in _inherit(draft, original)]
+            inherited += _changed_waivers(draft, original)
             if own_cell is not None and inherited:
                 problems.append(
                     diagnostic(
@@ -53,10 +54,19 @@ def complete_corrections(
                         unit=unit,
                         stage=draft.stage,
                         earlier=original.stage,
-                        rows=", ".join(f"`{key}`" for key in inherited),
+                        rows=", ".join(inherited),
                     )
                 )
     return [draft for units in stages.values() for draft in units.values()]
+
+
+def _changed_waivers(draft: Draft, original: Draft) -> list[str]:
+    """Name the waivers that now have another authority: `Hủy` in that cell was meant to withdraw one."""
+    return [
+        f"`{WAIVER}:{line}` (“{earlier.authority}” → “{draft.waivers[line].authority}”)"
+        for line, earlier in original.waivers.items()
+        if draft.waivers.get(line, earlier).authority != earlier.authority
+    ]
 
 
 def _inherit(draft: Draft, original: Draft) -> list[str]:
