@@ -1,0 +1,94 @@
+"""A target is warned of where it is missing and needed, or finer than any result."""
+
+import pytest
+from attrs import evolve
+
+import covenant_rules as cr
+
+INDICATOR = {"figure": "jobs", "better": "higher"}
+EXEMPT = {"unit": "an", "measure": "not_applicable:1", "value": "yes", "note": "Không được giao"}
+RESULT = {"unit": "an", "measure": "jobs", "value": 299}
+in_both_ways = pytest.mark.parametrize("in_slot", [False, True])
+
+
+def load(rows, target=None, *, in_slot=False, decimals=0):
+    criterion = {"id": "1", "title": "Việc làm", "points": 20, "not_applicable": "full"}
+    rule = {"below": "nothing", "per": 10, "each": 1, "most": 2}
+    signed = {} if target is None else {"target": target}
+    unit = {"unit": "an", "title": "An"}
+    if in_slot:
+        criterion["registered"] = {"unfilled": "pending", "with": rule}
+        unit["slots"] = {
+            "1": {
+                "title": "Việc làm",
+                "indicator": INDICATOR,
+                "with": signed or {"target": "registered"},
+            }
+        }
+    else:
+        criterion |= {"indicator": INDICATOR, "with": {"target": "registered", **rule}}
+        unit["targets"] = {"1": signed}
+    jobs = {"title": "Việc làm mới", "unit": "number", "low": 0, "high": 9999, "decimals": decimals}
+    content = {"id": "I", "title": "Xã hội", "points": 20, "not_applicable": "full"}
+    covenant = {
+        "covenant": "cum",
+        "edition": "2026",
+        "title": "Giao ước",
+        "when_missing": "pending",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "measures": {"jobs": jobs},
+        "contents": [content | {"criteria": [criterion]}],
+    }
+    return cr.load(covenant, registrations={"covenant": "cum", "units": [unit]}, reports=rows)
+
+
+def warnings(bloc, code):
+    return [warning for warning in bloc.warnings if warning.code == code]
+
+
+@in_both_ways
+@pytest.mark.parametrize(
+    ("rows", "is_needed"),
+    [
+        ([EXEMPT], False),
+        ([EXEMPT | {"measure": "not_applicable:I"}], False),
+        ([RESULT], True),
+        ([EXEMPT | {"stage": "self"}, RESULT | {"stage": "final"}], True),
+    ],
+)
+def test_only_an_exemption_at_every_stage_spares_the_target(rows, is_needed, in_slot):
+    blocs = [load(rows, in_slot=in_slot)]
+    blocs += [cr.with_frame(load(earlier, in_slot=in_slot), rows) for earlier in (None, [EXEMPT])]
+
+    assert [bool(warnings(bloc, "W410")) for bloc in blocs] == [is_needed] * 3
+
+
+def test_the_criterion_is_named_and_an_older_warning_still_prints():
+    warning = warnings(load([RESULT]), "W410")[0]
+    older = evolve(
+        warning, values={key: warning.values[key] for key in ("unit", "line", "setting")}
+    )
+
+    assert "1 “Việc làm”" in warning.message("vi")
+    assert "the target `target`" in older.message("en")
+    assert older.help("en") == warning.help("en")
+
+
+@in_both_ways
+@pytest.mark.parametrize(
+    ("target", "decimals", "points", "nearest"),
+    [
+        (299.2, 0, 0, ["299 and 300"]),
+        (299.004, 2, 0, ["299 and 299.01"]),
+        (299.2, 1, 0, []),
+        (299, 0, 20, []),
+    ],
+)
+def test_a_target_between_two_results_counts_and_is_named(
+    target, decimals, points, nearest, in_slot
+):
+    bloc = load([RESULT], target, in_slot=in_slot, decimals=decimals)
+
+    assert cr.score(bloc)["an"].total == points
+    assert [one.message("en").partition(" are ")[2] for one in warnings(bloc, "W425")] == nearest
