@@ -36,7 +36,7 @@ def main(arguments: Sequence[str] | None = None) -> None:
     leading = []
     others = []
     for name in options.only:
-        measurements = leading if name == LEAD else others
+        measurements = leading if name in LEAD else others
         with TemporaryDirectory() as folder:
             for measurement in GROUPS[name](Path(folder), options.scale):
                 measurements.append(measurement)
@@ -51,10 +51,10 @@ def main(arguments: Sequence[str] | None = None) -> None:
 
 def _absent_packages(groups: Sequence[str]) -> list[str]:
     needed = ["zen"]
-    if set(groups) != {LEAD}:
+    if not set(groups) <= set(LEAD):
         needed += ["matplotlib", "pyspark"]
     absent = [package for package in needed if not find_spec(package)]
-    if LEAD in groups and not PUBLICODES.exists():
+    if "own_covenants" in groups and not PUBLICODES.exists():
         absent.append("publicodes")
     return absent
 

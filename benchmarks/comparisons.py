@@ -15,6 +15,7 @@ from attrs import evolve
 import covenant_rules as cr
 from benchmarks import workloads
 from benchmarks.agencies import agencies
+from benchmarks.in_excel import in_excel
 from benchmarks.officials import officials
 from benchmarks.on_spark import spark
 from benchmarks.own_covenants import own_covenants
@@ -200,6 +201,7 @@ GROUPS = {
     group.__name__: group
     for group in (
         own_covenants,
+        in_excel,
         own_targets,
         families,
         criterion,
@@ -214,5 +216,5 @@ GROUPS = {
         proofs,
     )
 }
-LEAD = "own_covenants"
-ON_THE_PAGE = (LEAD, "own_targets", "families", "criterion", "agencies", "officials", "spark")
+LEAD = ("own_covenants", "in_excel")
+ON_THE_PAGE = (*LEAD, "own_targets", "families", "criterion", "agencies", "officials", "spark")

@@ -27,7 +27,15 @@ from attrs import frozen
 from benchmarks.drawn_blocs import DrawnBloc, draw_bloc
 from benchmarks.own_targets import ROOT, SCRIPT
 from benchmarks.peers import drawn_rules
-from benchmarks.timing import METER, Comparison, Timing, rounds_for, scaled, time_folders, verdict
+from benchmarks.timing import (
+    Comparison,
+    Timing,
+    rounds_for,
+    scaled,
+    time_folders,
+    time_process,
+    verdict,
+)
 
 BLOCS = 500
 PUBLICODES = ROOT / "benchmarks/node_modules/publicodes"
@@ -53,14 +61,14 @@ def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
         peers = _peers(stack)
         for number in range(count):
             bloc = draw_bloc(number)
-            _write_folder(bloc.arguments, folder / str(number))
+            write_folder(bloc.arguments, folder / str(number))
             answers["dicts"].append(Answer(**_ask(worker, bloc.arguments)))
             for peer, score in peers.items():
                 answers[peer].append(score(bloc))
-    waited, by_command = _by_command(folder, count)
-    command = f"`covenant-rules score` of {count} blocs, from folders to one CSV file"
+    waited, from_folders = by_command(folder, count)
+    command = f"`covenant-rules score` of {count} blocs in YAML and CSV, from folders to one table"
     for peer in peers:
-        yield _compare(command, by_command, peer, answers[peer])
+        yield _compare(command, from_folders, peer, answers[peer])
     yield from _compare_dicts(answers, [peer for peer in peers if not peer.endswith(FROM_FILES)])
     yield Timing("that command by the clock, on all cores", waited)
     tenth = scaled(count, 0.1)
@@ -81,7 +89,7 @@ def _compare_dicts(answers: Mapping[str, Sequence[Answer]], peers: Sequence[str]
     yield _compare("those of them with slots", ours[1::2], peers[0], theirs[1::2])
 
 
-def _by_command(folder: Path, count: int) -> tuple[float, list[Answer]]:
+def by_command(folder: Path, count: int) -> tuple[float, list[Answer]]:
     """Return the seconds on the clock, and each bloc's answer with an even share of all processes' time."""
     table = folder / "table.csv"
     waited, seconds, megabytes = time_folders(folder, table)
@@ -134,7 +142,7 @@ def _peers(stack: ExitStack) -> dict[str, Callable[[DrawnBloc], Answer]]:
         peers[f"{name}, {FROM_FILES}"] = partial(_by_publicodes_from_files, _start(stack, *command), folder)
     if find_spec("zen"):
         peers["zen-engine, decision"] = _by_zen
-    peers[f"{SCRIPT}, as a floor"] = _by_script
+    peers[f"{SCRIPT}, as a floor"] = by_script
     return peers
 
 
@@ -166,7 +174,8 @@ def _by_zen(bloc: DrawnBloc) -> Answer:
     return Answer(process_time() - start, _ranked(totals))
 
 
-def _by_script(bloc: DrawnBloc) -> Answer:
+def by_script(bloc: DrawnBloc) -> Answer:
+    """Return the answer of a script whose rules are written into its code."""
     start = process_time()
     totals = drawn_rules.by_script(bloc)
     return Answer(process_time() - start, _ranked(totals))
@@ -180,7 +189,8 @@ def _ranked(totals: Mapping[str, int]) -> dict[str, list]:
     }
 
 
-def _write_folder(arguments: Mapping, folder: Path) -> None:
+def write_folder(arguments: Mapping, folder: Path) -> None:
+    """Write the arguments of `load` as YAML and CSV."""
     folder.mkdir()
     for name, key in {
         "covenant": "path",
@@ -202,6 +212,5 @@ def _write_folder(arguments: Mapping, folder: Path) -> None:
 
 
 def _first_total(folder: Path) -> float:
-    command = [sys.executable, "-c", METER, sys.executable, "-c", FIRST_TOTAL, folder]
-    seconds, _ = subprocess.check_output(command, text=True).split()  # noqa: S603
-    return float(seconds)
+    seconds, _ = time_process([sys.executable, "-c", FIRST_TOTAL, folder])
+    return seconds

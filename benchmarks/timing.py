@@ -111,10 +111,15 @@ def time_folders(folder: Path, table: Path) -> tuple[float, float, float]:
     """Score many folders; return the seconds on the clock and of all processes, and the largest one's megabytes."""
     command = [sys.executable, "-m", "covenant_rules", "score", folder, "--out", table]
     started = monotonic()
+    seconds, megabytes = time_process(command)
+    return monotonic() - started, seconds, megabytes
+
+
+def time_process(command: Sequence[object]) -> tuple[float, float]:
+    """Return the seconds of a command with all its processes, and the largest one's megabytes."""
     usage = subprocess.check_output([sys.executable, "-c", METER, *command], text=True)  # noqa: S603
-    waited = monotonic() - started
     seconds, megabytes = map(float, usage.split())
-    return waited, seconds, megabytes
+    return seconds, megabytes
 
 
 def _run(words: Sequence[object], checkout: Path) -> tuple[float, float]:

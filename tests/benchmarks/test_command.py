@@ -14,7 +14,7 @@ from benchmarks.workloads import ROOT
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("group", ["own_covenants", "own_targets", "families", "agencies", "officials", "folders", "tables"])
+@pytest.mark.parametrize("group", ["own_covenants", "in_excel", "own_targets", "families", "agencies", "officials", "folders", "tables"])
 def test_exact_peers_get_our_results(group, capsys, monkeypatch):
     monkeypatch.setattr("benchmarks.timing.MAX_ROUNDS", 1)
     monkeypatch.setattr("benchmarks.comparisons.find_spec", lambda _: None)  # the group `bench` is optional
