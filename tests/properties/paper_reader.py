@@ -1,6 +1,6 @@
 """A reader of the English words of a rule, who computes its points from them alone.
 
-It shares nothing with the printer. Figures are called X0, X1 and so on.
+It shares nothing with the printer. Figures are called X0, X1 and so on, or `target` and `standard`.
 """
 
 import math
@@ -29,6 +29,24 @@ DAY_WORDS = {
     "not before": "at least",
     "not after": "at most",
 }
+SYNONYMS = {
+    "never below": "at least",
+    ", up to": ", at most",
+    r"(\S+) of the standard points": r"standard × \1 / 100",
+    "(the )?standard points": "standard",
+    "the target": "target",
+    "Missing a target of 0 earns nothing": "A miss earns nothing if target is exactly 0",
+    "A target of 0 earns no bonus": "There is no bonus if target is exactly 0",
+    r"at or above (\w+)(: .*?)\. Below it(.*)": lambda said: f"at least {said[1]}{said[2]}; below {said[1]}{said[3].replace('that level', said[1])}",
+    r"at or below (\w+)(: .*?)\. Above it(.*)": lambda said: f"at most {said[1]}{said[2]}; above {said[1]}{said[3].replace('that level', said[1])}",
+    r"(.+): (.+), and (each .+ above) that level": lambda said: f"{said[1]}: {said[2]}, {said[3]} {threshold_of(said[1])}",
+    r"\. Each": ", each",
+    r"of (\S+) by which the result exceeds it": r"of that threshold above \1",
+    r"of (\S+) by which the result stays below it": r"of that threshold below \1",
+    r"each ([^,]+) (?:earns|adds|deducts) ([^,;]+? more)": r"\2 for each \1",
+    r"each ([^,]+) (earns|adds|deducts) (.+?)(?=[,;]|\. |$)": lambda said: f"{'minus' if said[2] == 'deducts' else 'plus'} {said[3]} for each {said[1]}",
+}
+CORNER = re.compile(r"\. (A miss earns nothing|There is no bonus|There are no points|The target counts as met) if (.+?)(?=\. |$)")
 BANDS = [
     (rf"more than ({NUMBER}) and up to ({NUMBER})", lambda x, a, b: a < x <= b),
     (rf"more than ({NUMBER}) and less than ({NUMBER})", lambda x, a, b: a < x < b),
@@ -42,6 +60,12 @@ BANDS = [
     (r"at most (.+)", lambda x, a: x <= a),
     (r"(?:exactly|equal to|on) (.+)", lambda x, a: x == a),
 ]
+
+
+def threshold_of(condition):
+    """Return the one number that *condition* names."""
+    (number,) = re.findall(rf"X\d+|{NUMBER}", condition)
+    return number
 
 
 def plain_numbers(text):
@@ -66,15 +90,18 @@ def calculate(arithmetic, value_of=None):
 class Reader:
     def __init__(self, text, figures, subject, answers):
         """*answers* has the number of each level and answer that the text may name."""
-        text = re.sub(r" in all\b", "", plain_numbers(text))
+        text = re.sub(r" in all\b", "", plain_numbers(text)).removesuffix(".")
+        for pattern, plain in SYNONYMS.items():
+            text = re.sub(pattern, plain, text)
         for pattern, plain in DAY_WORDS.items():
             text = re.sub(pattern, plain, text)
         for answer in sorted(answers, key=len, reverse=True):
             text = re.sub(rf"(?<![\w]){re.escape(answer)}(?![\w])", f"exactly {answers[answer]}", text)
         text = re.sub(r"exactly \d+( or exactly \d+)+", lambda names: "among " + "|".join(re.findall(r"\d+", names[0])), text)
-        for words in ("the result", "the percentage"):
+        for words in ("the result", "result", "the percentage"):
             text = text.replace(words, subject or "nothing")
-        self.rule, _, legend = text.partition(". Here ")
+        self.corners = CORNER.findall(text)
+        self.rule, _, legend = CORNER.sub("", text).partition(". Here ")
         # Meanings are parted by full stops where one of them has cases, and else by semicolons.
         has_cases = re.search(r"is found so: [^;]*: |not positive|\. ", legend)
         legend = legend.split(". " if has_cases else "; ") if legend else []
@@ -84,6 +111,14 @@ class Reader:
 
     def points(self):
         """Return what the rule gives; a penalty is negative, and a veto that strikes is 1."""
+        meeting = self.rule.partition(": ")[0]
+        for outcome, condition in self.corners:
+            if not self.holds(condition, None):
+                continue
+            if outcome == "The target counts as met":
+                return self.clause(re.sub(r"^.*?: ([^;]+); [^;]+", r"\1", self.rule), self.subject)
+            if outcome != "A miss earns nothing" or not self.holds(meeting, self.subject):
+                return 0
         return self.clause(self.rule, self.subject)
 
     def clause(self, text, subject):
@@ -122,15 +157,16 @@ class Reader:
         return sign, self.operation(text.replace("the points that were given", self.subject or ""))
 
     def steps(self, text):
-        is_whole = text.endswith("counting for nothing")
-        is_said = ", a part of a step" in text
+        is_whole = "each full " in text
+        is_said = is_whole or ", a part of a step counting in proportion" in text
+        text = text.replace("each full ", "each ")
         *base, each = text.partition(", a part of a step")[0].split(", ")
         rate, step = each.split(" for each ")
         step, side, start = re.fullmatch(r"(.+?)(?: (above|below|after|before) (.+))?", step).groups()
         count = self.figures[self.subject]
         if start:
             count = max((count - self.number(start)) * (1 if side in ("above", "after") else -1), 0)
-        if step.endswith("of that threshold"):
+        if count and step.endswith("of that threshold"):
             count = 100 * count / self.number(start)
         count /= 1 if step in ("case", "day", "unit") else self.number(step.removesuffix(" of that threshold"))
         assert is_said or count.denominator == 1, "nothing says whether a part of a step counts"
@@ -181,6 +217,8 @@ class Reader:
         return self.operation(meaning)
 
     def operation(self, text):
+        if text.startswith("the absolute value of "):
+            return abs(self.number(text.removeprefix("the absolute value of ")))
         if parts := re.fullmatch(r"the (least|greatest) of (.+)", text):
             return (min if parts[1] == "least" else max)(map(self.number, re.split(", | and ", parts[2])))
         if parts := re.fullmatch(r"the number of whole steps of (.+) by which (.+) exceeds (.+)", text):

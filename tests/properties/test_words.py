@@ -192,7 +192,8 @@ def counted(line, points):
 
 
 def names_of(rule):
-    return {symbol: f"X{place}" for place, symbol in enumerate(rule.figures)}
+    names = {symbol: f"X{place}" for place, symbol in enumerate(rule.figures)}
+    return names | {symbol: "target" for symbol in names if rule.registered_setting(symbol) == "target"}
 
 
 def test_every_core_rule_states_its_clauses():
@@ -226,7 +227,7 @@ def test_a_reader_of_the_words_alone_finds_the_points(covenants):
     for line, rule, values, points in trials(covenants):
         names = names_of(rule)
         words = ClauseWords(rule, names, line.effect, "en")
-        text = words.with_letters(words.text())
+        text = words.completed(words.text())
         figures = {names[symbol]: values[symbol] for symbol in names}
         answers = {
             symbol.quantity.format(Fraction(number), "en"): number
@@ -257,7 +258,7 @@ def test_every_printed_limit_was_written_by_somebody(covenants):
                     written.update(factor * number for number in numbers_in(line.formula) for factor in (1, 100))
             written.update(group.at_most for group in item.items)
             text = plain_numbers(" ".join(Method(item, signed, "en", targets).texts()))
-            limits = re.findall(rf"(?:,|every case|counts as) at (?:least|most) ({NUMBER})", text)
+            limits = re.findall(rf"(?:,|every case|counts as) (?:at least|at most|never below|up to) ({NUMBER})", text)
             assert set(map(calculate, limits)) <= written, text
 
 
@@ -266,7 +267,7 @@ def test_a_limit_that_only_the_tracer_put_in_is_not_printed():
 
     (text,) = Method(next(signed.criteria), signed, "en").texts()
 
-    assert text == "Done: 10 or less: 10 points; more than 10: points = 10 − 1.5 × (the result − 10), at least 0 points"
+    assert text == "Done: 10 or less: 10 points; more than 10: points = 10 − 1.5 × (result − 10), never below 0 points"
 
 
 def test_the_level_of_a_last_branch_is_named():
@@ -294,7 +295,7 @@ def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants, is_sho
         for name, shown in re.findall(rf"(X\d+|the result)(?: is| \() ?({NUMBER})(?:, which|\))", text):
             figure = values[rule.subject] if name == "the result" else figures[name]
             assert abs(calculate(shown) - figure) <= Fraction(1, 200), text
-        for count, whole in re.findall(rf"({NUMBER}), of which the whole steps are (\d+)", text):
+        for count, whole in re.findall(rf"({NUMBER}), or (\d+) full step", text.replace("or no full", "or 0 full")):
             assert max(math.floor(calculate(count)), 0) == int(whole), text
         for number, side, held in re.findall(rf"({NUMBER}), counted as at (most|least) ({NUMBER})", text):
             assert (calculate(number) > calculate(held)) == (side == "most"), text

@@ -24,12 +24,14 @@ from covenant_rules.formula.quantity import POINTS, Quantity
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.formula.tree import Constant, Node, Symbol
 from covenant_rules.model.terms import Rounding
+from covenant_rules.rules.indicators import TARGET
 from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, Text, decimal_places, say
-from covenant_rules.wording.clauses import Amount, Cases, Each, Limit, points_of
+from covenant_rules.wording.clauses import Amount, Cases, Corner, Each, Limit, points_of
 from covenant_rules.wording.conditions import Compared, holds, value_of
 from covenant_rules.wording.figure_names import FigureNames, bloc_name, computed_under
+from covenant_rules.wording.idle_gates import RELATIVE_BONUS
 from covenant_rules.wording.indicators import Basis
 from covenant_rules.wording.line_clauses import GRADED, LineClause, clause_in
 from covenant_rules.wording.methods import Method
@@ -195,6 +197,12 @@ def _working(
         return "; ".join(_awaited(rule, evidence, period, language))
     if not values or _goes_without_saying(line, rule, values):
         return ""
+    if (
+        line.rule.id == RELATIVE_BONUS
+        and line.effect is Effect.BONUS
+        and line.settings.get(TARGET) == 0
+    ):
+        return say("clauses.zero_target_no_bonus", language)
     names = {
         symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
     }
@@ -203,7 +211,15 @@ def _working(
         del names[rule.subject]
     elif rule.subject is not None and is_result and rule.subject in told:
         names[rule.subject] = say("clauses.result", language)
-    working = partial(Working, rule, names, values, line.effect, language, told=told)
+    divisions = [
+        symbol
+        for symbol, source in rule.figures.items()
+        if names.get(symbol) == _division(source, evidence, period, language)
+        and values[symbol] == value_at(source.node, evidence, period)
+    ]
+    working = partial(
+        Working, rule, names, values, line.effect, language, told=told, divisions=divisions
+    )
     rounded = partial(_printed, line.points, covenant.rounding) if gives is None else rounded_beside
     if line.round_to is None:
         return working(rounded, gives).text()
@@ -237,14 +253,33 @@ def _awaited(
 
 
 def _name(source: Source, evidence: UnitEvidence, period: str | None, language: Language) -> str:
-    """Return the name of a figure; a share without a title goes by its two numbers, which were just told."""
+    """Return the name of a figure; a share without a title goes by its numbers, which were just told."""
+    names = FigureNames(evidence.covenant, language, in_full=False)
+    return _division(source, evidence, period, language) or names.name(source)
+
+
+def _division(
+    source: Source, evidence: UnitEvidence, period: str | None, language: Language
+) -> str:
+    """Return a share without a title in numbers, such as `38/858`; "" for any other figure."""
     names = FigureNames(evidence.covenant, language, in_full=False)
     if source.making is None or source.making.kind != "ratio" or names.title(source):
-        return names.name(source)
+        return ""
     part, whole = (value_at(part.clamped, evidence, period) for part in source.making.parts)
     if part is None or not whole:
-        return names.name(source)
-    return f"{format_number(part, language)}/{format_number(whole, language)}"
+        return ""
+    divisor = format_number(whole, language)
+    dividend = source.making.parts[0]
+    if dividend.making is not None and dividend.making.kind == "sum" and not dividend.is_capped:
+        values = [value_at(term.clamped, evidence, period) for term in dividend.making.parts]
+        terms = [
+            format_number(value, language, exactly=True)
+            for value in values
+            if value is not None and value >= 0
+        ]
+        if len(terms) == len(values):
+            return f"({names.weighted(terms, dividend.making.numbers)}) / {divisor}"
+    return f"{format_number(part, language)}/{divisor}"
 
 
 def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fraction]) -> bool:
@@ -253,6 +288,8 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
     points = points_of(clause, values)
     if line.round_to is not None and points % line.round_to:
         return False
+    while isinstance(clause, Corner) and not clause.applies(values):
+        clause = clause.clause
     while isinstance(clause, Limit) and points_of(clause.clause, values) == points:
         clause = clause.clause
     if line.rule.id == GRADED and isinstance(clause, Amount):

@@ -195,7 +195,7 @@ def _in_clauses(rule: Rule, chosen: tuple[str, ...], language: Language) -> str:
     words = ClauseWords(
         clause, names, Effect.AWARD, language, rule.reading.result, has_short_names=True
     )
-    return words.with_letters(words.text())
+    return words.completed(words.text())
 
 
 def _workbook_names(rule: Rule, language: Language) -> Iterator[str]:

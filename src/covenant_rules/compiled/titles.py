@@ -49,6 +49,19 @@ def upper_first(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
+def bracketed_addition(longer: str, title: str) -> str:
+    """Return what *longer* adds to *title* in brackets, such as a unit; "" if they differ in another way.
+
+    >>> bracketed_addition("đàn bò (con)", "Đàn bò")
+    'con'
+    """
+    start = f"{bare_title(title)} ("
+    if not longer.lower().startswith(start.lower()) or not longer.endswith(")"):
+        return ""
+    addition = longer[len(start) : -1]
+    return "" if ")" in addition else addition
+
+
 def states_points(title: str) -> bool:
     """Say whether a title is a scoring rule, such as "mỗi báo cáo chậm trừ 2 điểm"."""
     return bool(_POINTS.search(title))

@@ -101,6 +101,16 @@ def _without_minus(term: Node) -> Node:
     return term
 
 
+def under_absolute_value(node: Node) -> Node | None:
+    """Return the figure whose absolute value *node* is, if it is one."""
+    match node:
+        case Apply(Op.MAXIMUM, (figure, Apply(Op.SUBTRACT, (Constant(0), other)))) if (
+            other == figure
+        ):
+            return figure
+    return None
+
+
 def operation_text(node: Apply, operands: list[str], language: Language) -> str:
     """Return an operator that has no sign in words, over the texts of its arguments."""
     if node.op in (Op.MINIMUM, Op.MAXIMUM):

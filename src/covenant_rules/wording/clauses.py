@@ -1,6 +1,7 @@
 """Clauses: a rule as an office states it. Each computes its own points, so its words can be tested.
 
-There are four: an amount, so much for each step, a limit, and cases. They know nothing of units or languages.
+There are five: an amount, so much for each step, a limit, cases, and a corner case.
+They know nothing of units or languages.
 """
 
 from __future__ import annotations
@@ -14,7 +15,6 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Row, Table, regions_of
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op
 from covenant_rules.wording.conditions import (
@@ -78,10 +78,10 @@ class Each:
             count = tree.subtract(self.figure, self.start)
         if self.start is not None and self.is_relative:
             count = Apply(Op.MULTIPLY, (quotient(count, self.start), HUNDRED))
-        if self.step != tree.ONE:
-            count = quotient(count, self.step)
         if self.is_whole:
-            count = tree.rounded(count, 0, RoundingMode.DOWN)
+            count = Apply(Op.STEPS, (count, ZERO, self.step))
+        elif self.step != tree.ONE:
+            count = quotient(count, self.step)
         points: Node = Apply(Op.MULTIPLY, (count, self.rate))
         if self.is_of_base:
             points = quotient(Apply(Op.MULTIPLY, (points, self.base)), HUNDRED)
@@ -118,8 +118,30 @@ class Cases:
     overlap: bool = False
 
 
-Clause = Amount | Each | Limit | Cases
 NOTHING = Amount(ZERO)
+
+
+@frozen
+class Corner:
+    """A clause with a corner case, such as a target of 0. Words tell it last, and a working only if it applies.
+
+    Attributes:
+        clause: the usual case.
+        miss: that the target is missed, where the corner applies only then.
+        instead: what the corner gives: nothing, or else the points for meeting the target.
+    """
+
+    clause: Clause
+    condition: Condition
+    miss: Condition = ALWAYS
+    instead: Clause = NOTHING
+
+    def applies(self, known: dict[Node, Fraction]) -> bool:
+        """Return whether the *known* values fall in the corner."""
+        return holds(self.condition, known) and holds(self.miss, known)
+
+
+Clause = Amount | Each | Limit | Cases | Corner
 
 
 def points_of(clause: Clause, known: dict[Node, Fraction]) -> Fraction:
@@ -132,6 +154,8 @@ def points_of(clause: Clause, known: dict[Node, Fraction]) -> Fraction:
         case Cases(cases):
             applying = (case.clause for case in cases if holds(case.condition, known))
             return points_of(next(applying, NOTHING), known)
+        case Corner():
+            return points_of(clause.instead if clause.applies(known) else clause.clause, known)
     points = points_of(clause.clause, known)
     if clause.least is not None:
         points = max(points, value_of(clause.least, known))
@@ -143,7 +167,7 @@ def points_of(clause: Clause, known: dict[Node, Fraction]) -> Fraction:
 def clauses_in(clause: Clause) -> Iterator[Clause]:
     """Yield *clause* and all clauses inside it."""
     yield clause
-    if isinstance(clause, Limit):
+    if isinstance(clause, Limit | Corner):
         yield from clauses_in(clause.clause)
     elif isinstance(clause, Cases):
         for case in clause.cases:
@@ -174,6 +198,15 @@ def limited(clause: Clause, least: Node | None = None, most: Node | None = None)
     return Limit(clause, least, most)
 
 
+def unless(condition: Condition, usual: Clause, instead: Clause = NOTHING) -> Clause:
+    """Return the *usual* clause with a corner case, unless its *condition* is decided already."""
+    if condition == NEVER or usual == instead:
+        return usual
+    if condition == ALWAYS:
+        return instead
+    return Corner(usual, condition, instead=instead)
+
+
 def under_cap(clause: Clause, cap: Fraction) -> Clause:
     """Return *clause* without the amounts and limits that a *cap*, which is printed elsewhere, forbids."""
     match clause:
@@ -181,7 +214,7 @@ def under_cap(clause: Clause, cap: Fraction) -> Clause:
             return Amount(Constant(cap))
         case Limit(inner, None, Constant(most)) if most > cap:
             return under_cap(inner, cap)
-        case Limit(inner):
+        case Limit(inner) | Corner(inner):
             return evolve(clause, clause=under_cap(inner, cap))
         case Cases(cases):
             held = (evolve(case, clause=under_cap(case.clause, cap)) for case in cases)

@@ -20,14 +20,25 @@ from covenant_rules.wording.clauses import (
     Case,
     Cases,
     Clause,
+    Corner,
     Each,
     Limit,
     first_of,
     limited,
     quotient,
     table_cases,
+    unless,
 )
-from covenant_rules.wording.conditions import NEVER, PERCENT, Condition, Side, compared, joined
+from covenant_rules.wording.conditions import (
+    ALWAYS,
+    NEVER,
+    PERCENT,
+    Condition,
+    Side,
+    compared,
+    joined,
+    negated,
+)
 
 TWO = tree.constant(2)
 ALL = Constant(Fraction(100), PERCENT)
@@ -74,7 +85,7 @@ def _achievement(actual: Node, target: Node, points: Node) -> Clause:
     clause = _proportional(actual, target, "stop", points)
     if not _can_be(actual, Side.BELOW, ZERO):
         return clause  # it meets a target of zero anyway
-    return _either(compared(target, Side.TO, ZERO), points, clause)
+    return unless(compared(target, Side.TO, ZERO), clause, Amount(points))
 
 
 def _reduction(actual: Node, target: Node, points: Node) -> Clause:
@@ -113,20 +124,30 @@ def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Cl
         missed = _share(points, actual, target)
     else:
         missed = Limit(Amount(_times(points, _minus(TWO, quotient(actual, target)))), least=ZERO)
-    cases = [Case(_meets(actual, target, better), Amount(points))]
-    if better == "lower" or _can_be(actual, Side.BELOW, ZERO):
-        cases.append(Case(compared(target, Side.EQUAL, ZERO), NOTHING))
-    return first_of(cases, missed)
+    has_no_share = compared(target, Side.EQUAL, ZERO)
+    return _met_or_missed(actual, target, better, points, missed, has_no_share)
 
 
 def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clause:
-    cases = [Case(_meets(actual, target, better), Amount(points))]
-    if better == "lower" or _can_be(actual, Side.BELOW, ZERO):
-        side = Side.TO if _can_be(target, Side.BELOW, ZERO) else Side.EQUAL
-        cases.append(Case(compared(target, side, ZERO), NOTHING))
-    if better == "higher":
-        return first_of(cases, _share(points, actual, target))
-    return first_of(cases, Amount(_times(points, quotient(target, actual))))
+    missed = _share(points, actual, target)
+    if better == "lower":
+        missed = Amount(_times(points, quotient(target, actual)))
+    side = Side.TO if _can_be(target, Side.BELOW, ZERO) else Side.EQUAL
+    return _met_or_missed(actual, target, better, points, missed, compared(target, side, ZERO))
+
+
+def _met_or_missed(
+    actual: Node, target: Node, better: str, points: Node, missed: Clause, has_no_share: Condition
+) -> Clause:
+    """Return *points* for meeting the target, and else *missed*, or nothing where the target *has_no_share*."""
+    is_met = _meets(actual, target, better)
+    if has_no_share == ALWAYS:
+        return _either(is_met, points, NOTHING)
+    usual = _either(is_met, points, missed)
+    always_meets_zero = better == "higher" and not _can_be(actual, Side.BELOW, ZERO)
+    if has_no_share == NEVER or always_meets_zero:
+        return usual
+    return Corner(usual, has_no_share, miss=negated(is_met))
 
 
 def _against_leader(
@@ -149,13 +170,13 @@ def _against_leader(
 def without_work(
     clause: Clause, work: list[Node], actual: Node, leader: Mapping[str, Node] | None
 ) -> Clause:
-    """Return *clause* after the case of a unit whose *work* is all 0.
+    """Return *clause* with the case of a unit whose *work* is all 0.
 
     *leader* holds the settings of `against_leader`; it is None for a bonus.
     """
     has_none = [compared(amount, Side.EQUAL, ZERO) for amount in work]
     if leader is None:
-        return first_of([Case(joined(has_none, is_all=True), NOTHING)], clause)
+        return unless(joined(has_none, is_all=True), clause)
     target = leader["target"]
     half = Amount(tree.apply(Op.DIVIDE, leader["points"], TWO))
     cases = [
@@ -247,7 +268,7 @@ def _exceed_relative(
         and not _can_be(actual, Side.BELOW, ZERO)
     ):
         return steps  # No result stays under a ceiling of 0.
-    return first_of([Case(compared(target, Side.EQUAL, ZERO), NOTHING)], steps)
+    return unless(compared(target, Side.EQUAL, ZERO), steps)
 
 
 def _grid(row: Node, column: Node, table: Table) -> Clause:

@@ -19,10 +19,15 @@ from covenant_rules.compiled.printed_numbers import (
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
-from covenant_rules.formula.tree import Apply, Constant, Node, Op, arrange
+from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, arrange
 from covenant_rules.model.terms import Rounding
-from covenant_rules.text.language import Language, decimal_places, say
-from covenant_rules.wording.arithmetic import arithmetic, is_arithmetic, operation_text
+from covenant_rules.text.language import Language, decimal_places, key_for_count, say
+from covenant_rules.wording.arithmetic import (
+    arithmetic,
+    is_arithmetic,
+    operation_text,
+    under_absolute_value,
+)
 from covenant_rules.wording.branches import BRANCHING
 from covenant_rules.wording.clauses import quotient
 from covenant_rules.wording.conditions import DAYS, is_day, quantity_of, value_of
@@ -132,7 +137,14 @@ class Equations:
         if not isinstance(part, Apply) or part in self._worked:
             return
         self._worked.add(part)
-        if is_arithmetic(part, self.divides):
+        signed = under_absolute_value(part)
+        if isinstance(signed, Symbol):
+            if self.known[signed] >= 0:
+                return
+            shown = format_number(self.known[signed], self.language, exactly=True)
+            size = format_number(-self.known[signed], self.language, exactly=True)
+            step = self._say("is", self._say("absolute", shown), size)
+        elif is_arithmetic(part, self.divides):
             step = self.equation(part, shortened)
         elif part.op in BRANCHING:
             step = self.word_choice(part)
@@ -145,12 +157,15 @@ class Equations:
 
     def _whole_steps(self, node: Apply) -> str:
         figure, start, step = node.args
-        count = quotient(Apply(Op.SUBTRACT, (figure, start)), step)
+        count = figure if start == ZERO else Apply(Op.SUBTRACT, (figure, start))
+        if step != ONE or not is_arithmetic(count, self.divides):
+            count = quotient(count, step)
         whole = value_of(node, self.known)
         text = self.equation(count, lambda value: shortened(value, whole, whole + 1))
         if value_of(count, self.known) == whole:
             return text
-        return self._say("whole_count", text, format_number(whole, self.language))
+        key = key_for_count("whole_count", whole) if whole else "no_whole_step"
+        return self._say(key, text, format_number(whole, self.language))
 
     def _operation(self, node: Apply) -> str:
         for arg in node.args:

@@ -15,14 +15,19 @@ from covenant_rules.text.language import Language, say
 from covenant_rules.wording.clause_words import ClauseWords
 from covenant_rules.wording.figure_names import FigureNames, computed_under
 from covenant_rules.wording.line_clauses import NO_TARGETS, LineClause, Targets, clause_in
+from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
 
 def words_for(
-    line: Line, rule: LineClause, names: FigureNames, gives: Quantity | None = None
+    line: Line,
+    rule: LineClause,
+    names: FigureNames,
+    gives: Quantity | None = None,
+    standard: Standard = IN_NUMBERS,
 ) -> ClauseWords:
     """Return the printer for the clauses of *line*, with the *names* of their figures."""
     by_symbol = {symbol: names.name(source) for symbol, source in rule.figures.items()}
-    return ClauseWords(rule, by_symbol, line.effect, names.language, gives)
+    return ClauseWords(rule, by_symbol, line.effect, names.language, gives, standard=standard)
 
 
 def figure_texts(
@@ -43,7 +48,7 @@ def figure_texts(
             text = words.text()
             if rule.subject is not None:
                 name = say("clauses.figure_by", language, name, words.names[rule.subject])
-            yield words.with_letters(f"{name}: {text}")
+            yield words.completed(f"{name}: {text}")
 
 
 def open_settings(

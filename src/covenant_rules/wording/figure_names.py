@@ -100,7 +100,7 @@ class FigureNames:
     def _of_symbol(self, symbol: Symbol) -> str:
         role, key = role_of(symbol.name)
         if role is Role.TARGET:
-            return say("ledger.target", self.language)
+            return self._registered(*key)
         title = bare_title(measure_title(self.covenant, key[-1]).in_(self.language))
         name = f"“{title}”"
         if role is not Role.BLOC:
@@ -119,6 +119,16 @@ class FigureNames:
         else:
             name = self._say("bloc_in", statistic, name)
         return self._say(key[0], name) if self.in_full and key[0].startswith("rank") else name
+
+    def _registered(self, line_id: str, setting: str) -> str:
+        """Return the noun for a setting that each unit registers; no two in a line have the same."""
+        if f"registered_{setting}" in words("clauses"):
+            return self._say(f"registered_{setting}")
+        lines = (line for line in self.covenant.lines if line.id == line_id)
+        settings = {key for line in lines for role, key in line.roles if role is Role.TARGET}
+        if len(settings) > 1:
+            return self._say("number_registered_as", setting)
+        return self._say("registered_target")
 
     def _is_told_with_cases(self, share: Source, statistic: str) -> bool:
         """Say whether *share* is the told one, but that a unit without cases cannot be the best in it."""

@@ -9,19 +9,28 @@ from functools import cached_property
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import Role, role_of, switch
 from covenant_rules.formula import tree
 from covenant_rules.formula.decimals import decimals_of
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.terms import NO_MAXIMUM
-from covenant_rules.rules.indicators import LEADER_RULE
+from covenant_rules.rules.indicators import LEADER_RULE, TARGET
 from covenant_rules.rules.rule import POINTS_SETTING, bind
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.branches import clause_of_rule, plain
-from covenant_rules.wording.clauses import Cases, Clause, Each, Limit, clauses_in, points_of
+from covenant_rules.wording.clauses import (
+    NOTHING,
+    Cases,
+    Clause,
+    Corner,
+    Each,
+    Limit,
+    clauses_in,
+    points_of,
+)
 from covenant_rules.wording.conditions import Compared, InBand, simple_parts
 from covenant_rules.wording.core_clauses import CORE_CLAUSES, without_work
 from covenant_rules.wording.indicators import Indicator, indicators_of
@@ -54,6 +63,14 @@ class LineClause:
         """What the subject stands for."""
         return None if self.subject is None else self.figures[self.subject]
 
+    def registered_setting(self, node: Node) -> str:
+        """Return the setting that *node* stands for, if each unit registers it; else ""."""
+        source = self.figures.get(node) if isinstance(node, Symbol) else None
+        if source is None or not isinstance(source.node, Symbol):
+            return ""
+        role, key = role_of(source.node.name)
+        return key[-1] if role is Role.TARGET else ""
+
     @property
     def needs_cases(self) -> bool:
         """Whether the subject is a share that surely gives no points where its whole is zero."""
@@ -82,7 +99,7 @@ class LineClause:
 
     @cached_property
     def comparisons(self) -> list[InBand | Compared]:
-        """Every comparison of its cases, and that of each figure with the start of its steps."""
+        """Every comparison of its usual cases, and that of each figure with the start of its steps."""
         clauses = [
             clause.spelt_out if isinstance(clause, Each) else clause
             for clause in clauses_in(self.clause)
@@ -97,19 +114,29 @@ class LineClause:
         return tuple({limit for band in bands for limit in band.limits})
 
 
-def line_clause(line: Line, targets: Targets = NO_TARGETS) -> LineClause:
-    """Return the clauses of *line*, with those of its *targets* in place that a unit registered."""
+def line_clause(
+    line: Line, targets: Targets = NO_TARGETS, *, is_target_told: bool = False
+) -> LineClause:
+    """Return the clauses of *line*, with those of its *targets* in place that a unit registered.
+
+    A fixed target that is told elsewhere becomes a symbol, as an open one is.
+    """
     figures: dict[Symbol, Source] = {}
     evidence = {}
     for name, source in line.sources.items():
         evidence[name] = _symbol(name, source, figures)
     results = list(figures)
     settings = _settings(line, targets, figures)
+    target = settings.get(TARGET)
+    if is_target_told and isinstance(target, Constant):
+        quantity = target.quantity.within(target.value, target.value)
+        source = Source(switch(Role.TARGET, line.id, TARGET, quantity=quantity), quantity)
+        settings[TARGET] = _symbol(TARGET, source, figures)
     state = CORE_CLAUSES.get(line.rule.id)
     if state is None or (line.effect is Effect.VETO and not _is_table(line)):
         formula = bind(line.rule, evidence, settings)
         if line.effect is Effect.VETO:  # it strikes or not, however many points its rule gives
-            formula = tree.when(tree.apply(Op.MORE, formula, ZERO), ONE, ZERO)
+            formula = tree.when(tree.apply(Op.MORE, _same_sign(formula), ZERO), ONE, ZERO)
         formula = with_shares_named(plain(formula), figures)
         figures = {symbol: figures[symbol] for symbol in symbols(formula)}
         results = [symbol for symbol in figures if symbol.name not in settings]
@@ -183,11 +210,26 @@ def _settings(
     return settings
 
 
+def _same_sign(formula: Node) -> Node:
+    """Return *formula* without its positive factors and caps, which never decide whether it is above zero."""
+    match formula:
+        case Apply(
+            Op.MULTIPLY | Op.MINIMUM, (Constant(number), other) | (other, Constant(number))
+        ) if number > 0:
+            return _same_sign(other)
+        case Apply(Op.WHEN, (condition, then, otherwise)):
+            return tree.when(condition, _same_sign(then), _same_sign(otherwise))
+    return formula
+
+
 def _is_table(line: Line) -> bool:
     return isinstance(line.formula, Apply) and line.formula.op is Op.TABLE
 
 
 def _capped(clause: Clause, cap: Fraction) -> Clause:
+    if isinstance(clause, Corner):
+        instead = NOTHING if clause.instead == NOTHING else _capped(clause.instead, cap)
+        return evolve(clause, clause=_capped(clause.clause, cap), instead=instead)
     if isinstance(clause, Limit) and clause.most is None:
         return evolve(clause, most=Constant(cap))
     if isinstance(clause, Limit) and isinstance(clause.most, Constant):

@@ -16,7 +16,7 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import ZERO, Constant
 from covenant_rules.model.terms import ALWAYS, NO_MAXIMUM, Combine, Dates
-from covenant_rules.text.language import Language, Text, say
+from covenant_rules.text.language import Language, say
 from covenant_rules.wording.arithmetic import listed
 from covenant_rules.wording.clauses import (
     Amount,
@@ -28,6 +28,7 @@ from covenant_rules.wording.clauses import (
 )
 from covenant_rules.wording.figure_methods import figure_texts, open_settings, terms_text, words_for
 from covenant_rules.wording.figure_names import FigureNames, may_lack_cases
+from covenant_rules.wording.idle_gates import has_idle_gate
 from covenant_rules.wording.line_clauses import (
     GRADED,
     NO_TARGETS,
@@ -36,6 +37,7 @@ from covenant_rules.wording.line_clauses import (
     clause_in,
     line_clause,
 )
+from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
 MARKERS = ("- ", "+ ", "• ")  # of an item, of a part of a group, and of a part of that
 
@@ -46,6 +48,8 @@ class Method:
 
     Where the general terms of a paper give the condition of every bonus, *is_gate_told*.
     They may also say what a share of nothing counts as, *usual_if_zero*.
+    Rows that share a rule name their own figure, *told_subject*, and perhaps their fixed target,
+    *is_target_told*; the rule then has its points in terms of their *standard*.
     """
 
     criterion: Criterion
@@ -54,10 +58,17 @@ class Method:
     targets: Targets = NO_TARGETS
     is_gate_told: bool = False
     usual_if_zero: Fraction | None = None
+    told_subject: str = ""
+    is_target_told: bool = False
+    standard: Standard = IN_NUMBERS
     _clauses: dict[str, LineClause] = field(factory=dict, init=False, eq=False, repr=False)
 
     def texts(self, without: Iterable[Line] = ()) -> list[str]:
         """Return a paragraph for each line and group, and for each computed figure; *without* those lines."""
+        return _punctuated([*self.rule_texts(without), *self.figure_texts()])
+
+    def rule_texts(self, without: Iterable[Line] = ()) -> list[str]:
+        """Return a paragraph for each line and group, *without* those lines."""
         left_out = {line.id for line in without}
         items = [item for item in self.criterion.items if item.id not in left_out]
         awards = [item for item in items if item.effect is Effect.AWARD]
@@ -70,22 +81,20 @@ class Method:
                 paragraphs += self._under_figure(first, list(lines_of(others)))
             else:
                 paragraphs += self._item(first, depth=0)
+        return _punctuated([_capital(text) for text in paragraphs if text])
+
+    def figure_texts(self) -> list[str]:
+        """Return a paragraph for each computed figure."""
         sources = (
             source
             for line in self.criterion.lines
             for source in self._clause(line).figures.values()
         )
-        paragraphs += figure_texts(sources, self.covenant, self.language)
-        return [_capital(text) for text in paragraphs if text]
+        return list(figure_texts(sources, self.covenant, self.language))
 
     def listed(self, without: Iterable[Line] = ()) -> str:
         """Return the paragraphs as one text; several are a list."""
-        texts = self.texts(without)
-        if all(text.startswith(MARKERS[1:]) for text in texts[1:]):
-            return "\n".join(texts)
-        return "\n".join(
-            text if text.startswith(MARKERS[1:]) else MARKERS[0] + text for text in texts
-        )
+        return as_list(self.texts(without))
 
     def limits(self) -> Iterator[str]:
         """Yield what limits the points of the criterion as a whole."""
@@ -97,14 +106,30 @@ class Method:
         subject = next(map(self._subject, self.criterion.lines), "")
         if not subject:
             return "", self
-        return subject, evolve(self, criterion=evolve(self.criterion, title=Text.same(subject)))
+        return subject, evolve(self, told_subject=subject)
 
     def values_at_zero(self) -> set[Fraction]:
         """Return what its shares count as where their whole is zero."""
-        clauses = map(self._clause, self.criterion.lines)
+        # Of a bonus that needs cases, the words say just that.
+        clauses = [
+            self._clause(line)
+            for line in self.criterion.lines
+            if line.effect is not Effect.BONUS or not self._clause(line).needs_cases
+        ]
         makings = (source.making for clause in clauses for source in clause.figures.values())
         shares = (making for making in makings if making and may_lack_cases(making))
         return {value for share in shares for value in share.numbers}
+
+    @property
+    def has_idle_gate(self) -> bool:
+        """Whether the condition of its bonus decides nothing."""
+        return has_idle_gate(self.criterion, self.targets, self.covenant.rounding)
+
+    def untold_gate(self, line: Line) -> str:
+        """Return the condition of *line*, unless it decides nothing or the general terms give it."""
+        if line.effect is Effect.BONUS and (self.is_gate_told or self.has_idle_gate):
+            return ""
+        return self.gate(line)
 
     def gate(self, line: Line) -> str:
         """Return the condition under which a bonus, penalty or veto counts; "" if it has none."""
@@ -133,8 +158,10 @@ class Method:
 
     def _clause(self, line: Line) -> LineClause:
         if line.id not in self._clauses:
-            if any(line_id == line.id for line_id, _ in self.targets):
-                self._clauses[line.id] = line_clause(line, self.targets)
+            if self.is_target_told or any(line_id == line.id for line_id, _ in self.targets):
+                self._clauses[line.id] = line_clause(
+                    line, self.targets, is_target_told=self.is_target_told
+                )
             else:
                 self._clauses[line.id] = clause_in(self.covenant, line)
         return self._clauses[line.id]
@@ -159,12 +186,12 @@ class Method:
 
     def _under_figure(self, first: Line, others: Sequence[Line]) -> Iterator[str]:
         subject = self._subject(first)
-        yield f"{subject}:"
+        marker = ""
+        if subject != self.told_subject:
+            yield f"{subject}:"
+            marker = MARKERS[1]
         for line in (first, *others):
-            text = self.line_text(line, under=first)
-            if self._subject(line) != subject:
-                text = self._say("no_cases_no_bonus", text)
-            yield MARKERS[1] + _capital(text)
+            yield marker + _capital(self.line_text(line, under=first))
 
     def _item(self, item: Item, depth: int, *, is_weighted: bool = False) -> list[str]:
         remarks = []
@@ -174,7 +201,8 @@ class Method:
             )
         marker = MARKERS[depth] if depth else ""
         if isinstance(item, Line):
-            parts = (self._subject(item), self.line_text(item, remarks))
+            subject = self._subject(item)
+            parts = ("" if subject == self.told_subject else subject, self.line_text(item, remarks))
             return [marker + _capital(": ".join(filter(None, parts)))]
         if item.at_most is not None:
             remarks.insert(0, self._say("most", self._points(item.at_most)))
@@ -198,22 +226,24 @@ class Method:
             return ""
         names = evolve(self._names, in_full=in_full)
         subject = names.title(source) or names.name(source)
-        return "" if subject == bare_title(self.criterion.title.in_(self.language)) else subject
+        is_title = subject == bare_title(self.criterion.title.in_(self.language))
+        return "" if is_title and not self.told_subject else subject
 
     def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:
         """Return the rule of *line*, for a place where its subject, or that of *under*, is named already."""
         rule = self._clause(line)
-        if line.effect is Effect.BONUS and rule.clause == Amount(ZERO):
+        uncapped = rule.clause.clause if isinstance(rule.clause, Limit) else rule.clause
+        if line.effect is Effect.BONUS and uncapped == Amount(ZERO):
             return self._say("no_bonus")  # as in per cent of a target of 0
         cap = self.criterion.limits.bonus
         is_added = line.round_to is None and stands_alone(line, self.criterion)
         if line.effect is Effect.BONUS and cap is not None and is_added:
             rule = evolve(rule, clause=under_cap(rule.clause, cap))
         told = self._clause(under or line).subject_source
-        words = words_for(line, rule, evolve(self._names, told=told))
+        words = words_for(line, rule, evolve(self._names, told=told), standard=self.standard)
         text = self._terms(line) or self._plain(line, rule) or words.text()
         remarks = [*self._remarks(line), *remarks]
-        has_parts = "; " in text or any(map(adds_to_base, clauses_in(rule.clause)))
+        has_parts = "; " in text or ". " in text or any(map(adds_to_base, clauses_in(rule.clause)))
         if remarks and has_parts:  # they hold for every part, not for the last alone
             text = self._say("of_whole_part", text, ", ".join(remarks))
         else:
@@ -222,7 +252,9 @@ class Method:
         if any(other.only_if == line.id for other in self.criterion.lines):
             own_name = line_title(self.covenant, line.id).in_(self.language)
             text = f"{text} ({self._say('is_the_part', own_name)})"
-        return words.with_letters(text)
+        if under is not None and self._subject(line) != self._subject(under):
+            return words.completed(text, self._say("no_cases_no_bonus"))
+        return words.completed(text)
 
     def _plain(self, line: Line, rule: LineClause) -> str:
         """Return the standard itself, or a mark up to it, as the column of points beside it leaves them."""
@@ -268,8 +300,8 @@ class Method:
         if line.round_to is not None:
             mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)
             yield self._say("rounded", mode, self._points(line.round_to))
-        if line.only_if is not None and not (self.is_gate_told and line.effect is Effect.BONUS):
-            yield self.gate(line)
+        if gate := self.untold_gate(line):
+            yield gate
         if line.valid != ALWAYS:
             yield self._say("valid", span_text(line.valid, self.language))
 
@@ -302,6 +334,20 @@ class Method:
         beyond = (end, end + side, end + side * (abs(end) + 1))
         points = (points_of(rule.clause, {figure: value}) for value in beyond)
         return len({value if cap is None else min(value, cap) for value in points}) > 1
+
+
+def as_list(texts: Sequence[str]) -> str:
+    """Return paragraphs as one text; several are a list."""
+    if all(text.startswith(MARKERS[1:]) for text in texts[1:]):
+        return "\n".join(texts)
+    return "\n".join(text if text.startswith(MARKERS[1:]) else MARKERS[0] + text for text in texts)
+
+
+def _punctuated(texts: list[str]) -> list[str]:
+    """Return paragraphs that all end in a full stop, if one of them does."""
+    if not any(text.endswith(".") for text in texts):
+        return texts
+    return [text if text.endswith((".", ":")) else f"{text}." for text in texts]
 
 
 def span_text(days: Dates, language: Language) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from fractions import Fraction
 
 from attrs import define, evolve, field
@@ -11,12 +11,21 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import format_figure, is_named, rounded_beside
 from covenant_rules.formula.quantity import ANY, IN_WORDS, POINTS, Quantity, Unit
 from covenant_rules.formula.table import Band
-from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite
+from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
 from covenant_rules.text.language import Language, decimal_places, say
 from covenant_rules.wording.arithmetic import is_arithmetic, listed
 from covenant_rules.wording.branches import BRANCHING, branches
 from covenant_rules.wording.clause_words import amount_text, band_words, stated
-from covenant_rules.wording.clauses import Amount, Case, Cases, Clause, Each, Limit, points_of
+from covenant_rules.wording.clauses import (
+    Amount,
+    Case,
+    Cases,
+    Clause,
+    Corner,
+    Each,
+    Limit,
+    points_of,
+)
 from covenant_rules.wording.conditions import (
     ALWAYS,
     Compared,
@@ -31,7 +40,7 @@ from covenant_rules.wording.conditions import (
     simple_parts,
     value_of,
 )
-from covenant_rules.wording.equations import Equations, Rounded, shortened
+from covenant_rules.wording.equations import ABOUT, Equations, Rounded, shortened
 from covenant_rules.wording.line_clauses import LineClause
 
 
@@ -45,6 +54,7 @@ class Working:
         rounded: gives points as the account prints them.
         gives: the values that the rule computes, where these are no points.
         told: the figures whose values the reader has just been given.
+        divisions: the shares whose names are the divisions that give them.
     """
 
     rule: LineClause
@@ -55,6 +65,8 @@ class Working:
     rounded: Rounded
     gives: Quantity | None = None
     told: Collection[Node] = ()
+    divisions: Collection[Node] = ()
+    _shown: set[Node] = field(factory=set, init=False)
     _outer_reasons: tuple[str, ...] = field(default=(), init=False)
     _equations: Equations = field(init=False)
 
@@ -80,7 +92,17 @@ class Working:
                 return self._clause(clause.spelt_out, gives, rounded)
             case Limit():
                 return self._limited(clause, gives, rounded)
+            case Corner():
+                return self._corner(clause, gives, rounded)
         return self._case(clause, gives, rounded)
+
+    def _corner(self, corner: Corner, gives: Quantity | None, rounded: Rounded) -> str:
+        if not corner.applies(self.known):
+            return self._clause(corner.clause, gives, rounded)
+        reason = listed(list(map(self._fact, simple_parts(corner.condition))), self.language)
+        if corner.miss != ALWAYS:
+            reason = self._say("and_missed", reason)
+        return f"{reason}: {self._clause(corner.instead, gives, rounded)}"
 
     def _case(self, cases: Cases, gives: Quantity | None, rounded: Rounded) -> str:
         """Return the case that holds, after those of its reasons that are not said otherwise."""
@@ -102,25 +124,9 @@ class Working:
     def _shows_its_limit(self, case: Case) -> bool:
         """Return whether the arithmetic of *case* has its figure and limit, as "91 - 75" says "above 75"."""
         condition = case.condition
-        if isinstance(condition, Joined):
+        if isinstance(condition, Joined) or condition.figure not in self.told:
             return False
-        if (
-            isinstance(case.clause, Each)
-            and case.clause.is_relative
-            and condition.figure == case.clause.start
-        ):
-            return True  # The target that it divides by is plainly not 0.
-        if condition.figure not in self.told:
-            return False
-        clause = case.clause
-        while isinstance(clause, Limit):
-            clause = clause.clause
-        if isinstance(clause, Each):
-            parts = arrange([clause.figure, clause.start or clause.figure])
-        elif isinstance(clause, Amount):
-            parts = arrange([clause.formula])
-        else:
-            return False
+        parts = _arithmetic_parts(case.clause)
         if condition.figure not in parts:
             return False
         if isinstance(condition, Compared):
@@ -135,12 +141,17 @@ class Working:
             return self._clause(limit.clause, gives, rounded)
         text = self._clause(limit.clause, gives, lambda value: rounded_beside(value, after))
         size = format_figure(after, gives or POINTS, self.language, exactly=True)
-        return f"{text}, {self._say('least' if after > before else 'most', size)}"
+        return f"{text}, {self._say('floor' if after > before else 'most', size)}"
 
     def _amount(self, formula: Node, gives: Quantity | None, rounded: Rounded) -> str:
         if isinstance(formula, Apply) and formula.op in BRANCHING:
             return self._clause(branches(formula), gives, rounded)
         formula = rewrite(formula, self._equations.without_idle_parts)
+        if isinstance(formula, Symbol) and formula in self.divisions and gives is not None:
+            return self._division(formula)
+        for share in symbols(formula):
+            if share in self.divisions and share not in self.told and share not in self._shown:
+                self._equations.steps.append(self._division(share))
         if is_arithmetic(formula, self._equations.divides):
             return self._equations.equation(formula, rounded)
         value = value_of(formula, self.known)
@@ -150,6 +161,13 @@ class Working:
         if gives is None:
             return amount_text(value, self.effect, self.language)
         return format_figure(value, gives, self.language, exactly=True)
+
+    def _division(self, share: Symbol) -> str:
+        self._shown.add(share)
+        value = shortened(self.known[share])
+        sign = "=" if value == self.known[share] else ABOUT
+        shown = format_figure(value, share.quantity, self.language, exactly=True)
+        return f"{self.names[share]} {sign} {shown}"
 
     def _reasons(self, cases: Cases, place: int) -> Iterator[str]:
         """Yield why the case at *place* applies: what is true of the unit in it, and in those that it missed."""
@@ -162,22 +180,30 @@ class Working:
                 found += lacking if place == 1 else lacking[:1]
         facts = joined(found, is_all=True)
         parts = list(simple_parts(facts))
-        parts = [fact for fact in parts if not self._only_allows_a_share(fact)] or parts
+        parts = [fact for fact in parts if not self._divides(fact, self.rule.figures)] or parts
+        parts = [fact for fact in parts if not self._is_plain_from(case.clause, fact)]
         for part in parts:
             fact = part
             if isinstance(part, Compared) and part.other == self.rule.subject:
                 fact = part.mirrored()
             yield self._fact(fact)
 
-    def _only_allows_a_share(self, fact: InBand | Compared) -> bool:
-        """Return whether *fact* says no more than that the whole of a share is above zero."""
-        if not isinstance(fact, InBand) or not isinstance(fact.figure, Symbol):
+    def _divides(self, fact: InBand | Compared, shares: Iterable[Symbol]) -> bool:
+        """Return whether *fact* says no more than that the whole of one of the *shares* is above zero."""
+        if not isinstance(fact.figure, Symbol) or not _is_above_zero(fact):
             return False
-        if fact != in_band(fact.figure, Band(Fraction(0), with_low=False)):
-            return False
-        makings = (source.making for source in self.rule.figures.values())
+        makings = (self.rule.figures[share].making for share in shares)
         wholes = [making.parts[1].node for making in makings if making and making.kind == "ratio"]
         return self.rule.figures[fact.figure].node in wholes
+
+    def _is_plain_from(self, clause: Clause, fact: InBand | Compared) -> bool:
+        """Return whether *fact* only says "above 0" of a figure that the arithmetic of *clause* shows."""
+        shown = [
+            part
+            for part in _arithmetic_parts(clause)
+            if isinstance(part, Symbol) and (part in self.told or part in self.divisions)
+        ]
+        return (fact.figure in shown and _is_above_zero(fact)) or self._divides(fact, shown)
 
     def _facts(self, condition: Condition) -> Iterator[Condition]:
         """Yield the comparisons by which a true *condition* holds."""
@@ -225,6 +251,7 @@ class Working:
         name = self.names.get(fact.figure)
         if name is None:
             return where
+        self._shown.add(fact.figure)
         value = self.known[fact.figure]
         if decimal_places(value) is None:
             value = shortened(value, *band.limits)
@@ -235,3 +262,19 @@ class Working:
         if isinstance(fact, Compared):
             return stated(f"{name} ({shown})", where, quantity, self.language)
         return self._say("figure_in_band", name, shown, where)
+
+
+def _is_above_zero(fact: InBand | Compared) -> bool:
+    return fact == in_band(fact.figure, Band(Fraction(0), with_low=False))
+
+
+def _arithmetic_parts(clause: Clause) -> Collection[Node]:
+    """Return the figures and numbers that the working of *clause* surely shows."""
+    match clause:
+        case Limit(inner):
+            return _arithmetic_parts(inner)
+        case Each():
+            return arrange([clause.figure, clause.start or clause.figure])
+        case Amount(formula):
+            return arrange([formula])
+    return ()

@@ -7,23 +7,33 @@ from collections.abc import Container, Iterator, Sequence
 from fractions import Fraction
 from math import ceil
 
+from attrs import evolve
+
 from covenant_rules.compiled.bloc import Registration, Targets
-from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
-from covenant_rules.compiled.titles import content_number, printed_number, upper_first, wording_text
-from covenant_rules.formula.units_of_measure import states_denomination
+from covenant_rules.compiled.titles import (
+    bracketed_addition,
+    content_number,
+    printed_number,
+    upper_first,
+    wording_text,
+)
+from covenant_rules.formula.units_of_measure import is_unit_of_measure, states_denomination
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.office.docx.general_terms import lacks_target
+from covenant_rules.office.docx.shared_rules import SharedRule, shared_rules
 from covenant_rules.office.docx.tables import Row, number_width, table
 from covenant_rules.office.docx.terms import agreed_terms
 from covenant_rules.office.docx.year import Year
+from covenant_rules.rules.indicators import TARGET
 from covenant_rules.text.language import key_for_count, say
 from covenant_rules.wording.line_clauses import NO_TARGETS
-from covenant_rules.wording.methods import Method, target_texts
+from covenant_rules.wording.methods import Method, as_list, target_texts
 from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
+from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
-MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
 UNITS_WIDTH = 108  # millimetres for the columns of units beside the criteria
 MIN_UNIT_WIDTH = 18
 # The heading of the paper already says what it is.
@@ -115,15 +125,18 @@ def _sources(year: Year, criterion: Criterion) -> str:
     return say("ready.rests_on", year.language, "; ".join(sources)) if sources else ""
 
 
-def _terms(year: Year, node: Covenant | Content | Criterion) -> str:
+def _terms(year: Year, node: Covenant | Content | Criterion, way: Standard = IN_NUMBERS) -> str:
     """Return the caps of a node, and why its standard points are not the sum of its parts."""
     language = year.language
-    terms = [
-        year.say("no_bonus")
-        if name == "bonus" and not cap
-        else f"{say(f'caps.{name}', language)}: {format_points(cap, language)}"
-        for name, cap in node.limits
-    ]
+    terms = []
+    for name, cap in node.limits:
+        size = format_points(cap, language)
+        if name == "bonus":
+            size = way.name(cap, Effect.BONUS, language) or size
+        is_barred = name == "bonus" and not cap
+        terms.append(
+            year.say("no_bonus") if is_barred else f"{say(f'caps.{name}', language)}: {size}"
+        )
     if not isinstance(node, Criterion):
         parts = node.contents if isinstance(node, Covenant) else node.criteria
         standard = sum((part.points for part in parts), Fraction(0))
@@ -163,23 +176,99 @@ def _method(year: Year, criterion: Criterion, covenant: Covenant, targets: Targe
     return Method(criterion, covenant, year.language, targets, is_gate_told, year.usual_if_zero)
 
 
-def _rule_text(method: Method) -> str:
-    criterion = method.criterion
+def _barred_bonuses(criterion: Criterion) -> list[Line]:
     is_barred = criterion.limits.bonus == 0
-    idle = [line for line in criterion.lines if is_barred and line.effect is Effect.BONUS]
-    return method.listed(without=idle)
+    return [line for line in criterion.lines if is_barred and line.effect is Effect.BONUS]
 
 
-def _reference(year: Year, criterion: Criterion, rule: str, first_rows: dict[str, str]) -> str:
-    """Return a reference to the first row of the table with the same long *rule*; "" for that row itself."""
-    number = printed_number(criterion.id)
-    key = f"{rule}\n{_terms(year, criterion)}"
-    if key in first_rows:
-        return say("terms.like_item", year.language, first_rows[key])
-    # The criteria of an imported table may count from 1 in each content.
-    if number == criterion.id and len(key) > MAX_REPEATED:
-        first_rows[key] = number
-    return ""
+def _rule_text(method: Method) -> str:
+    return method.listed(without=_barred_bonuses(method.criterion))
+
+
+def _fixed_target(year: Year, criterion: Criterion) -> str:
+    """Return the one target that the covenant fixes for an indicator and its bonus; "" for another criterion."""
+    lines = list(criterion.lines)
+    targets = {line.settings.get(TARGET) for line in lines}
+    if len(lines) == 1 or len(targets) != 1 or None in targets or _is_registered(criterion):
+        return ""
+    if not all(line.is_of_indicator for line in lines):
+        return ""
+    is_in_dong = _is_in_dong(criterion, year.standings.covenant)
+    return target_texts(lines, NO_TARGETS, year.language, is_in_dong=is_in_dong)[0]
+
+
+def _wordings(year: Year, criterion: Criterion, common: Container[str]) -> Iterator[str]:
+    """Yield the rule of a row without its figure and target: with numbers, and in terms of its standard points."""
+    has_fixed_target = bool(_fixed_target(year, criterion))
+    if criterion.slot is None and criterion.id not in common and not has_fixed_target:
+        return
+    _, method = _method(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
+    for way in (
+        IN_NUMBERS,
+        Standard(criterion.points),
+        Standard(criterion.points, with_shares=True),
+    ):
+        if criterion.slot is None:
+            general = evolve(method, is_target_told=has_fixed_target, standard=way)
+            rule = as_list(general.rule_texts(without=_barred_bonuses(criterion)))
+        else:
+            rule = " ".join(slot_rule_texts(criterion, year.language, way))
+        if rule:
+            yield f"{rule}\n{_terms(year, criterion, way)}".strip()
+
+
+def _own_text(year: Year, criterion: Criterion, common: Container[str]) -> str:
+    """Return the rule of a row that shares it with no other."""
+    if criterion.id in common or not _is_registered(criterion):
+        rule = _rule_text(_method(year, criterion, year.standings.covenant, NO_TARGETS))
+    else:
+        rule = " ".join(slot_rule_texts(criterion, year.language)) or year.say("as_registered")
+    return f"{rule}\n{_terms(year, criterion)}".strip()
+
+
+def _shared_text(year: Year, criterion: Criterion, rule: SharedRule) -> str:
+    """Return the figure and the fixed target of a row, and then its shared *rule* or a reference to it."""
+    language = year.language
+    method = _method(year, criterion, year.standings.covenant, NO_TARGETS)
+    subject, _ = method.without_subject()
+    unit = bracketed_addition(subject, criterion.title.in_(language))
+    own = [
+        say("terms.counted_in", language, unit) if unit and is_unit_of_measure(unit) else subject
+    ]
+    if target := _fixed_target(year, criterion):
+        own.append(say("terms.fixed_target", language, target))
+    is_first = rule.first == criterion.id
+    if not is_first:
+        own.append(say("terms.like_item", language, rule.first))
+    lead = " ".join(f"{upper_first(text)}." for text in own if text)
+    return "\n".join(filter(None, [lead, rule.text if is_first else "", *method.figure_texts()]))
+
+
+def _scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
+    """Return how each criterion is scored; the rule and the office's words that rows share stand once."""
+    language = year.language
+    criteria = list(year.standings.covenant.criteria)
+    rules = shared_rules({one.id: list(_wordings(year, one, common)) for one in criteria})
+    quoted = {
+        one.id: "\n".join(wording_text(one, language)) for one in criteria if not one.is_read_whole
+    }
+    quotes = shared_rules({criterion: [text] for criterion, text in quoted.items()})
+    texts = {}
+    for criterion in criteria:
+        rule = rules.get(criterion.id)
+        text = _shared_text(year, criterion, rule) if rule else _own_text(year, criterion, common)
+        wording = quoted.get(criterion.id, "")
+        quote = quotes.get(criterion.id)
+        if rule and rule.first != criterion.id and quoted.get(rule.first) == wording:
+            wording = ""
+        elif rule and quote and quote.first != criterion.id:
+            wording = say(
+                "papers.wording", language, say("terms.as_in_item", language, quote.first)
+            )
+        if wording and text:
+            text = f"{say('rule_review.applied', language)}\n{text}"
+        texts[criterion.id] = "\n".join(filter(None, [wording, text, _sources(year, criterion)]))
+    return texts
 
 
 def _is_registered(criterion: Criterion) -> bool:
@@ -232,6 +321,8 @@ def _target_title(year: Year, criterion: Criterion) -> str:
     title = criterion.title.in_(year.language)
     subject, _ = _method(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
     figures = {name for line in criterion.lines for name in line.measures}
+    if len(figures) == 1 and bracketed_addition(subject, title):
+        return subject
     if len(figures) == 1 and subject.endswith(")"):
         return f"{title}\n{subject}"
     return title
@@ -252,7 +343,7 @@ def _registered_text(year: Year, criterion: Criterion, registration: Registratio
 
 def _criterion_rows(year: Year, common: Container[str]) -> Iterator[Row]:
     language = year.language
-    first_rows: dict[str, str] = {}
+    scoring = _scoring_texts(year, common)
     for content in year.standings.covenant.contents:
         yield Row(
             [
@@ -274,24 +365,12 @@ def _criterion_rows(year: Year, common: Container[str]) -> Iterator[Row]:
                     ],
                     heading=True,
                 )
-            slot_rule = " ".join(slot_rule_texts(criterion, language))
-            method = slot_rule or year.say("as_registered")
-            if criterion.id in common or not _is_registered(criterion):
-                method = _rule_text(_method(year, criterion, year.standings.covenant, NO_TARGETS))
-            wording = [] if criterion.is_read_whole else wording_text(criterion, language)
-            if wording and method:
-                method = f"{say('rule_review.applied', language)}\n{method}"
-            parts = [*wording, method, _terms(year, criterion)]
-            if (slot_rule or criterion.id in common) and not wording:
-                reference = _reference(year, criterion, method, first_rows)
-                parts = [upper_first(reference)] if reference else parts
-            how = "\n".join(filter(None, [*parts, _sources(year, criterion)])).strip()
             yield Row(
                 [
                     printed_number(criterion.id),
                     criterion.title.in_(language),
                     format_points(criterion.points, language),
-                    how,
+                    scoring[criterion.id].strip(),
                 ]
             )
 
@@ -307,10 +386,16 @@ def _is_in_dong(criterion: Criterion, signed: Covenant) -> bool:
 
 def _target_rows(year: Year, registration: Registration, common: Container[str]) -> Iterator[Row]:
     signed = year.signed[registration.unit]
-    first_rows: dict[str, str] = {}
-    for criterion in filter(_is_registered, signed.criteria):
-        if criterion.id in common:
-            continue
+    criteria = [one for one in signed.criteria if _is_registered(one) and one.id not in common]
+    methods = {one.id: _method(year, one, signed, registration.targets) for one in criteria}
+    additions = {one.id: indicator_text(methods[one.id]) for one in criteria}
+    wordings = {}
+    for criterion in criteria:
+        if not additions[criterion.id]:
+            _, bare = methods[criterion.id].without_subject()
+            wordings[criterion.id] = [f"{_rule_text(bare)}\n{_terms(year, criterion)}"]
+    rules = shared_rules(wordings)
+    for criterion in criteria:
         terms = _terms(year, criterion)
         if terms == _terms(year, year.standings.covenant.nodes[criterion.id]):
             terms = ""  # the table of criteria has them
@@ -322,14 +407,15 @@ def _target_rows(year: Year, registration: Registration, common: Container[str])
         )
         if lacks_target(criterion.lines, registration) or not criterion.items:
             targets.append("………")
-        method = _method(year, criterion, signed, registration.targets)
-        how = indicator_text(method)
-        if not how:
-            subject, bare = method.without_subject()
-            reference = _reference(year, criterion, _rule_text(bare), first_rows)
+        method = methods[criterion.id]
+        how = additions[criterion.id]
+        rule = rules.get(criterion.id)
+        if rule and rule.first != criterion.id:
+            subject, _ = method.without_subject()
+            reference = say("terms.like_item", year.language, rule.first)
+            how = ": ".join(filter(None, (subject, reference)))
+        elif not how:
             how = f"{_rule_text(method) or say('papers.unfilled', year.language)}\n{terms}".strip()
-            if reference:
-                how = ": ".join(filter(None, (subject, reference)))
         yield Row(
             [
                 printed_number(criterion.id),

@@ -154,14 +154,15 @@ class Year:
 
     @cached_property
     def bonus_gate(self) -> str:
-        """The condition that several bonuses have and none lacks, so that it is printed once."""
-        gates = [
-            method.gate(line) if line.only_if == "full" else ""
-            for method in self.methods
-            for line in method.criterion.lines
-            if line.effect is Effect.BONUS
-        ]
-        return gates[0] if len(gates) > len(set(gates)) == 1 else ""
+        """The condition that decides several bonuses and that none lacks, so that it is printed once."""
+        gates = set()
+        deciding = 0
+        for method in self.methods:
+            for line in method.criterion.lines:
+                if line.effect is Effect.BONUS:
+                    gates.add(method.gate(line) if line.only_if == "full" else "")
+                    deciding += not method.has_idle_gate
+        return gates.pop() if len(gates) == 1 and deciding > 1 else ""
 
     @cached_property
     def usual_if_zero(self) -> Fraction | None:

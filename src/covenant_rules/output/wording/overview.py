@@ -15,7 +15,12 @@ from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
 from covenant_rules.compiled.setting_units import AMOUNTS
-from covenant_rules.compiled.titles import bare_title, measure_title, states_points
+from covenant_rules.compiled.titles import (
+    bare_title,
+    bracketed_addition,
+    measure_title,
+    states_points,
+)
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.last_year import LastYear
@@ -179,7 +184,12 @@ class Overview:
             is_own = criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
             if verdict_of(outcomes) in (0, 1) or (is_own and self.reaches(card, criterion)):
                 title = bare_title(criterion.title.in_(self.language))
-                yield f"{title}: {self.result(card, criterion)}."
+                result = self.result(card, criterion)
+                figure, _, rest = result.partition(": ")
+                if addition := bracketed_addition(figure, title):
+                    yield f"{title} ({addition}): {rest}."
+                else:
+                    yield f"{title}: {result}."
 
     def is_under_ceiling_so_far(self, outcomes: Sequence[Outcome]) -> bool:
         """Say whether a target seems met only because half of the year's cases are still to come."""

@@ -1,0 +1,65 @@
+"""When the condition of a bonus decides nothing: whoever beats a target has the points for meeting it."""
+
+from __future__ import annotations
+
+from attrs import evolve
+
+from covenant_rules.compiled.covenant import Criterion, Effect, Line
+from covenant_rules.compiled.switches import Role
+from covenant_rules.compiled.targets import setting_value
+from covenant_rules.formula.rounding import round_exact
+from covenant_rules.model.terms import ALWAYS, Rounding, Stage
+from covenant_rules.rules.indicators import AWARDS, TARGET
+from covenant_rules.wording.line_clauses import Targets
+
+RELATIVE_BONUS = "core.exceed_relative"
+_BONUSES = ("core.exceed_points", RELATIVE_BONUS)
+
+
+def has_idle_gate(criterion: Criterion, targets: Targets, rounding: Rounding) -> bool:
+    """Return whether *criterion* is just an award and a bonus on one target, so that `only_if: full` always holds."""
+    match criterion.items:
+        case (
+            Line(effect=Effect.AWARD) as award,
+            Line(effect=Effect.BONUS, only_if="full") as bonus,
+        ):
+            if bonus.rule.id in _BONUSES and _gives_the_standard(award, criterion, rounding):
+                return _have_one_target(award, bonus, targets)
+    return False
+
+
+def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -> bool:
+    """Return whether meeting the target of *award* earns all the standard points."""
+    if not any(rule.startswith(f"{award.rule.id}@") for rule in AWARDS.values()):
+        return False
+    if award.at_most is not None or award.round_to is not None or award.valid != ALWAYS:
+        return False
+    points = award.points
+    if rounding.at is Stage.LINE:
+        points = round_exact(points, rounding.decimals, rounding.mode)
+    return points >= criterion.points
+
+
+def _have_one_figure(award: Line, bonus: Line) -> bool:
+    """Return whether both lines read one figure; for the bonus, a share of nothing may be at its worst."""
+    scored = award.sources["actual"]
+    beaten = bonus.sources["actual"]
+    if scored == beaten:
+        return True
+    worst = scored.quantity.low if award.bound["better"] == "higher" else scored.quantity.high
+    if scored.making is None or scored.making.kind != "ratio" or worst is None:
+        return False
+    return beaten.quantity == scored.quantity and beaten.making == evolve(
+        scored.making, numbers=(worst,)
+    )
+
+
+def _have_one_target(award: Line, bonus: Line, targets: Targets) -> bool:
+    if award.bound["better"] != bonus.bound["better"] or not _have_one_figure(award, bonus):
+        return False
+    first, second = (setting_value(line, TARGET, targets) for line in (award, bonus))
+    if first is not None or second is not None:
+        return first == second
+    if all((Role.TARGET, (line.id, TARGET)) in line.roles for line in (award, bonus)):
+        return award.is_of_indicator  # Other lines have a target each.
+    return award.bound[TARGET] == bonus.bound[TARGET]
