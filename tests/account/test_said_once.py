@@ -55,5 +55,5 @@ def test_a_limit_and_a_condition_on_two_amounts_say_that_they_bind_both():
 
     first, second = cr.rule_in_words(bloc, "1.1", language="en").splitlines()[1:]
 
-    assert first.endswith("at most 10 points in all")
+    assert first.endswith("up to 10 points in all.")
     assert "; all of this only if" in second

@@ -226,7 +226,7 @@ def own_rules():
     [
         ("stepped", {"done": 7}, "the result is 18 or less: 10 points."),
         ("stepped", {"done": 22}, "(22 − 18) / 2 = 2; 10 × (1 − 2 / 10) = 8."),
-        ("stepped", {"done": 23}, "(23 − 18) / 2 = 2.5, of which the whole steps are 2; 10 × (1 − 2 / 10) = 8."),
+        ("stepped", {"done": 23}, "(23 − 18) / 2 = 2.5, or 2 full steps; 10 × (1 − 2 / 10) = 8."),
         ("excess", {"done": 1, "due": 2}, "1 + 2 / 2 = 2."),
         ("excess", {"done": 3, "due": 9}, "9, counted as at most 4; 3 + 4 / 2 = 5."),
     ],

@@ -99,7 +99,7 @@ def test_the_covenant_says_where_a_bonus_starts():
     }
     files = cr.papers(cr.score(small_year([FULL, bonus], [{"n_done": 1}])))
     method = word_tables(files["giao-uoc.docx"])[-1][-1][-1]
-    assert "trên 700, cứ thêm 1% của mức đó cộng 1 điểm, phần lẻ tính theo tỷ lệ, tối đa 5 điểm" in method
+    assert "vượt 700 thì cứ thêm 1% của mức đó cộng 1 điểm, phần lẻ tính theo tỷ lệ, tối đa 5 điểm" in method
 
 
 def test_why_a_unit_is_not_classified_is_shown_by_title():
@@ -222,8 +222,8 @@ def test_a_target_of_bonus_and_penalty_alone_is_still_a_target():
     assert "2/3 units met the target, and 1 of them exceeded it." in paper(bloc)
     assert "Work: done: 210" in paper(bloc, "to-trinh.docx")
     covenant = paper(bloc, "giao-uoc.docx")
-    assert "+ Plus 1 point for each 2 % of that threshold above 200, a part of a step counting for nothing" in covenant
-    assert "Minus 1 point for each 2 below 200, a part of a step counting for nothing" in covenant
+    assert "+ Each full 2 % of 200 by which the result exceeds it adds 1 point" in covenant
+    assert "Each full 2 below 200 deducts 1 point" in covenant
 
 
 def test_the_threshold_of_a_bonus_is_no_missed_target():

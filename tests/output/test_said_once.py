@@ -28,7 +28,7 @@ def test_a_share_is_named_once_and_has_one_value_without_cases(settings):
 
     assert text.count("truy nã hiện có") == 1
     assert text.count("thì tính là") == 1
-    assert ("mẫu số bằng 0 thì không cộng" in text) == ("each" in settings)
+    assert ("Mẫu số bằng 0 thì không cộng" in text) == ("each" in settings)
 
 
 def test_a_bonus_has_its_own_line_and_keeps_to_the_cap():

@@ -49,26 +49,26 @@ SAID = {  # the line, its measure and effect, and what a person would say of it
     ),
     "core.proportional, with: {target: 95, exceed: stop}, from: {actual: x}": (
         {}, "từ 95% trở lên: 10 điểm; dưới 95%: điểm = 10 × kết quả / 95%",
-        "95 % or more: 10 points; less than 95 %: points = 10 × the result / 95 %",
+        "95 % or more: 10 points; less than 95 %: points = 10 × result / 95 %",
     ),
-    "core.percentage, from: {value: x}": ({}, "điểm = 10 × kết quả / 100%", "points = 10 × the result / 100 %"),
+    "core.percentage, from: {value: x}": ({}, "điểm = 10 × kết quả / 100%", "points = 10 × result / 100 %"),
     "core.none_allowed, from: {count: x}": (
         {"unit": COUNT}, "bằng 0: 10 điểm; từ 1 trở lên: 0 điểm", "exactly 0: 10 points; 1 or more: 0 points",
     ),
     "core.declining, with: {each: 2}, from: {count: x}": (
         {"unit": COUNT}, "10 điểm, mỗi trường hợp bớt 2 điểm, thấp nhất 0 điểm",
-        "10 points, 2 points less for each case, at least 0 points",
+        "10 points, 2 points less for each case, never below 0 points",
     ),
     "core.yes_no, with: {yes: 0, no: 1.5}, from: {met: x}": (
         {"unit": "yes_no", "effect": "penalty"}, "không: trừ 1,5 điểm", "no: minus 1.5 points",
     ),
     "core.exceed_points, with: {target: 80, per: 5, each: 1, better: higher, steps_of: part}, from: {actual: x}": (
-        {"effect": "bonus"}, "trên 80%, cứ thêm 5 điểm phần trăm cộng 1 điểm, phần lẻ tính theo tỷ lệ",
-        "plus 1 point for each 5 percentage points above 80 %, a part of a step counting in proportion",
+        {"effect": "bonus"}, "vượt 80% thì cứ thêm 5 điểm phần trăm cộng 1 điểm, phần lẻ tính theo tỷ lệ",
+        "each 5 percentage points above 80 % adds 1 point, a part of a step counting in proportion",
     ),
     "core.exceed_relative, with: {target: 20, per: 3, each: 1, better: lower, steps_of: whole}, from: {actual: x}": (
-        {"effect": "bonus"}, "dưới 20%, cứ giảm 3% của mức đó cộng 1 điểm, phần lẻ không tính",
-        "plus 1 point for each 3 % of that threshold below 20 %, a part of a step counting for nothing",
+        {"effect": "bonus"}, "dưới 20% thì cứ giảm đủ 3% của mức đó cộng 1 điểm",
+        "each full 3 % of 20 % by which the result stays below it adds 1 point",
     ),
     "core.graded, with: {step: 0.5}, from: {given: x}": (
         {"unit": "points, low: 0, high: 10, decimals: 1"}, "chấm từ 0 đến điểm chuẩn, theo bước 0,5 điểm",

@@ -40,6 +40,8 @@ def write_report(year: Year) -> bytes:
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
         scale="" if covenant.scale is None else format_points(covenant.scale, year.language),
         contents=contents,
+        # A section of bonuses or deductions is not counted among the contents.
+        content_count=sum(1 for content in covenant.contents if content.points) or len(contents),
         annex=[figures for content in contents for figures in content.pop("tables")],
         unclassified="; ".join(
             year.names[result.unit] for result in year.standings if not result.card.is_classified
