@@ -36,6 +36,10 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
+    **dict.fromkeys(
+        ("W985", "W986", "E987"),
+        "speaks of an edited workbook: made in tests/files/test_edited_workbook.py",
+    ),
     "E576": "needs a very long note: made in tests/api/test_hosts.py",
     **dict.fromkeys(
         ("W907", "W908"),
@@ -229,7 +233,7 @@ ELSEWHERE = {
         "speaks of a data frame or a file of columns: made in the tests of columns",
     ),
     **dict.fromkeys(
-        (*(f"E{n}" for n in range(901, 932)), "W901", "W903", "W904"),
+        (*(f"E{n}" for n in range(901, 932)), "W901", "W903", "W904", "W940", "W941"),
         "speaks of a workbook, which is no text: made in the tests of forms",
     ),
     **dict.fromkeys(

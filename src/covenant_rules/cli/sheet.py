@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from covenant_rules.cli.blocs import installed_rules, ready
+from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.definition import definition
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.moved_numbers import NUMBER_MOVED
 from covenant_rules.files.year_files import (
     AWARDS,
     COVENANT,
@@ -57,6 +58,8 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     seen = Seen.of(files)
     loaded = inspect(files, rules, doubts=False)
     bloc = ready(loaded, language_of(lang))
+    if loaded.places is not None and loaded.places.moved:
+        _warn_of_reports(path, rules, loaded, language_of(lang))
     texts = bloc.texts
     part = out.name.lower()  # Windows and macOS find a file in any case
     if part in OTHER_FILES and part not in texts:
@@ -88,6 +91,13 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
         notice = "paths_start_here" if out.suffix.lower() == KINDS[0] else "stays_beside"
         write(say(f"links.{notice}", language_of(lang)) + "\n")
     return CLEAN
+
+
+def _warn_of_reports(path: Path, registry: Registry, signed: Loaded, language: Language) -> None:
+    """Name the rows of reports that use a moved number, since the new file will not know that it moved."""
+    found = inspect(Files.of(path), registry, doubts=False).diagnostics
+    moved = [one for one in found if one.code == NUMBER_MOVED and one not in signed.diagnostics]
+    show_warnings(moved, language)
 
 
 def _replace(file: Path, data: bytes, language: Language) -> None:

@@ -27,6 +27,7 @@ from covenant_rules.compiler.target_check import check_targets
 from covenant_rules.files import office_input
 from covenant_rules.files.changed_files import file_fingerprint
 from covenant_rules.files.definition_cache import DefinitionCache
+from covenant_rules.files.moved_numbers import check_file_beside
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, Files
 from covenant_rules.files.year_parts import open_workbook, read_document
 from covenant_rules.model import covenant as shapes
@@ -176,6 +177,8 @@ def _compile_definition(
         return None
     covenant, scope = read
     awards = EarlyAwards.of(None if errors_among(found) else opened.awards, scope, found)
+    for beside in (signed, awards.document):
+        found += check_file_beside(beside, document.places)
     text = [] if signed is None else [signed.text]
     covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
     check_standard_points(covenant, problems)

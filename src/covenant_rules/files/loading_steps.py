@@ -11,6 +11,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.covenant import lints
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.compiled_definition import CompiledDefinition
+from covenant_rules.files.moved_numbers import check_own_links, checked_cells
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.reports.reserved_names import check_reserved_names
@@ -60,6 +61,7 @@ def link_other_years(bloc: Bloc, loading: Loading) -> Bloc:
     if links is None:
         return bloc
     loading.links = (links, problems)
+    loading.found += check_own_links(links, document.places, loading.definition.places.moved)
     if builder.takes_own_decisions(links):
         loading.concludes = True
     if not loading.concludes:
@@ -149,4 +151,6 @@ def _with_reports(bloc: Bloc, loading: Loading) -> Bloc:
     if loading.files.reports is None:
         return bloc
     cells = read_reports(loading.files.reports, bloc, loading.found, loading.texts)
+    if loading.definition.places.moved:
+        cells = checked_cells(cells, loading.definition.places, loading.found)
     return take_reports(bloc, cells, loading.found)

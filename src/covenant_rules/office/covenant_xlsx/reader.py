@@ -22,6 +22,7 @@ from covenant_rules.compiled.covenant import MAX_HEADINGS, Effect
 from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.compiler.structuring import IDENTIFIER
+from covenant_rules.files.moved_numbers import check_values, warn_if_moved
 from covenant_rules.files.tabular.grid import Box, CellNumber, Grid
 from covenant_rules.files.tabular.labels import is_signature, is_total
 from covenant_rules.files.tabular.rows import HIDDEN_CELLS, skipped_rows
@@ -52,7 +53,8 @@ from covenant_rules.office.covenant_xlsx.membership import (
 )
 from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, find_renumbering
 from covenant_rules.office.covenant_xlsx.review import Reviewer, ReviewRow, review_rows
-from covenant_rules.office.covenant_xlsx.targets import is_target_header, target_columns
+from covenant_rules.office.covenant_xlsx.target_headers import Header, HeaderReader
+from covenant_rules.office.covenant_xlsx.targets import is_target_header
 from covenant_rules.office.covenant_xlsx.typed_rules import TypedRule, apply_typed_rules, is_typed
 from covenant_rules.office.readers.xlsx_reader import read_workbook
 from covenant_rules.text.diagnostics import (
@@ -95,8 +97,7 @@ WORKSHEETS = {  # by the key that only they have
     slots.BELOW: ("slot_rules", slots.RULE_COLUMNS),
     slots.INDICATOR: ("slot_targets", slots.TARGET_COLUMNS),
 }
-TARGET = "target:"  # before the header of such a column, which has no hidden key
-UNKNOWN_TARGET = "W456"
+TARGET = "target:"  # begins the key that such a column is given, since it has no hidden one
 EXACT_POINTS = "W623"
 READY_IN_LINE = "E947"
 STRUCTURED = {
@@ -273,15 +274,15 @@ def _keys_by_title(grid: Grid, row: int, mark: str, *, is_known: bool = False) -
     return keys if is_header else {}
 
 
-def _target_keys(grid: Grid, top: int) -> dict[int, str]:
-    """Return a key for each column whose visible header names a target; a title may follow it."""
+def _target_headers(grid: Grid, top: int) -> dict[int, Header]:
+    """Return the visible headers that name a target, by their columns."""
     rows = islice(grid.values, MAX_TITLE_ROWS)
     head = next(
         (row for row in rows if row > top and _keys_by_title(grid, row, MERGED, is_known=True)), top
     )
     headers = {column: grid.text(head, column) for column in grid.filled_columns(head)}
     return {
-        column: TARGET + re.split(r"[\n:(]", text)[0].strip()
+        column: Header.of(text, grid.span(head, column))
         for column, text in headers.items()
         if is_target_header(text)
     }
@@ -318,7 +319,8 @@ class _Reader:
     values: dict[str, Any] = field(factory=dict)
     cells: dict[PathKey, Span] = field(factory=dict)
     lines: list[dict[str, Any]] = field(factory=list)
-    targets: list[tuple[int, str, Box]] = field(factory=list)  # unit, header, cell
+    headers: dict[str, Header] = field(factory=dict)  # of targets, by the keys of their columns
+    targets: list[tuple[int, str, Box]] = field(factory=list)  # unit, key of the column, cell
     links: list[Entry] = field(factory=list)
     slot_rules: list[_Row] = field(factory=list)
     slot_targets: list[_Row] = field(factory=list)
@@ -352,7 +354,9 @@ class _Reader:
                 len(around),
             )
             cells = {path[start:]: at for path, at in self.cells.items() if path[:start] == around}
-            places = evolve(document.places, cells=cells, heads=_heads(part))
+            places = evolve(
+                document.places, cells=cells, heads=_heads(part), moved=self.renumbering.moved
+            )
             found[part] = evolve(document, places=places)
         return found
 
@@ -390,6 +394,9 @@ class _Reader:
         mark_decided_awards(policy)
         self._put_slots()
         self._apply_rules()
+        self.warnings += self._moved_numbers(
+            policy
+        )  # the headers of targets are judged by their words
         self._put_targets()
         self._put_links(id_for, policy)
         if self.found:
@@ -416,29 +423,42 @@ class _Reader:
         if self.review:
             self.renumbering = find_renumbering(self.review, self.values)
             Reviewer(self.values, self.cells, problems).apply(self.renumbering.rows)
+        self._add(problems)
+
+    def _add(self, problems: Sequence[Diagnostic]) -> None:
         for problem in problems:
             (self.warnings if problem.code.startswith("W") else self.found).append(problem)
 
+    def _moved_numbers(self, policy: dict[str, Any]) -> Iterator[Diagnostic]:
+        """Warn of each cell that names a criterion by a number that has changed hands."""
+        moved = self.renumbering.moved
+        if not moved:
+            return
+        yield from check_values({**self.values, AWARDS: policy}, moved, self._cell_around)
+        for row in self.slot_rules:
+            if box := dict(row).get(slots.CRITERION):
+                yield from warn_if_moved(box.text, moved, box.span)
+
+    def _cell_around(self, path: PathKey) -> Span:
+        while path and path not in self.cells:
+            path = path[:-1]
+        return self.cells[path]
+
     def _put_targets(self) -> None:
         """Give each unit the targets in its row, once the criteria are known."""
-        columns = {
-            column.header.vi: column for column in target_columns(self.values.get("contents"))
-        }
-        headers = {name: column.header for name, column in columns.items()}
-        index = NameIndex(headers)
-        unknown: dict[str, Span] = {}
-        for number, header, box in self.targets:
-            column = columns.get(index.find(header) or "")
+        problems: list[Diagnostic] = []
+        reader = HeaderReader(list(self.headers.values()), self.values, self.renumbering, problems)
+        filled = dict.fromkeys(key for _, key, _ in self.targets)
+        columns = {key: reader.column_of(self.headers[key]) for key in filled}
+        self._add(problems)
+        for number, key, box in self.targets:
+            column = columns[key]
             if column is None:
-                unknown.setdefault(header, box.span)
                 continue
             value = _value(box, VALUE, awards=False)
             for line in column.lines:
                 keys = ("targets", line, column.setting)
                 self._put(self.values["units"][number], ("units", number), keys, value, box.span)
-        known = Text.joined("; ", headers.values()) if headers else "—"
-        for header, cell in unknown.items():
-            self.warnings.append(diagnostic(UNKNOWN_TARGET, cell, header=header, headers=known))
 
     def _put_links(self, id_for: Callable[[str], str], policy: dict[str, Any]) -> None:
         """Add the rows of links, once the measures and units that they may call by title are known."""
@@ -474,13 +494,22 @@ class _Reader:
             return
         mark, top, keys = header
         if mark == MERGED:
-            keys = {**_target_keys(grid, top), **keys}
+            keys = self._with_target_keys(grid, top, keys)
         if hidden := [row for row in grid.hidden_rows if row > top]:
             self.warnings.append(
                 diagnostic(HIDDEN_CELLS, grid.span(hidden[0], 1), count=len(hidden))
             )
         yield mark
         readers[mark](self._rows(grid, self._body(grid, top, keys, mark), keys, mark))
+
+    def _with_target_keys(self, grid: Grid, top: int, keys: Mapping[int, str]) -> dict[int, str]:
+        """Return *keys* with one for each column of targets, and keep the headers of those."""
+        all_keys = dict(keys)
+        for column, header in _target_headers(grid, top).items():
+            if column not in keys:
+                all_keys[column] = f"{TARGET}{len(self.headers)}"
+                self.headers[all_keys[column]] = header
+        return all_keys
 
     def _body(self, grid: Grid, top: int, keys: Mapping[int, str], mark: str) -> list[int]:
         """Return the rows under *top* without titles, totals and signatures, which are named."""
@@ -603,11 +632,9 @@ class _Reader:
         entries: list[dict[str, Box]] = []
         for row in rows:
             number = len(units) + len(entries)
-            if cells := {key: box for key, box in row if not key.startswith(TARGET)}:
+            if cells := {key: box for key, box in row if key not in self.headers}:
                 entries.append(cells)
-                self.targets += [
-                    (number, key.removeprefix(TARGET), box) for key, box in row if key not in cells
-                ]
+                self.targets += [(number, key, box) for key, box in row if key not in cells]
             else:
                 self.warnings.append(skipped_rows([row[0][1]]))
         titled = [cells for cells in entries if "id" not in cells and "title.vi" in cells]

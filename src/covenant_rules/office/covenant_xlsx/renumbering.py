@@ -31,11 +31,6 @@ class Renumbering:
     rows: Sequence[tuple[ReviewRow, str | None]] = ()
     moved: Mapping[str, str] = field(factory=dict)
 
-    @property
-    def former_numbers(self) -> dict[str, str]:
-        """The number that each renumbered criterion had, by the one that it has."""
-        return {now: row.key["id"] for row, now in self.rows if now and now in self.moved}
-
 
 @frozen
 class _Traits:

@@ -18,12 +18,18 @@ Values = Mapping[str, Any]
 
 @frozen
 class TargetColumn:
-    """One number that each unit registers: a *setting* of all *lines* that look at the same evidence."""
+    """One number that each unit registers: a *setting* of all *lines* that look at the same evidence.
+
+    *figure* is the id of that evidence, where it is a single measure.
+    """
 
     header: Text
     title: Any
     setting: str
     lines: tuple[str, ...]
+    criterion: str
+    figure: str | None
+    is_indicator: bool
 
 
 def is_target_header(text: str) -> bool:
@@ -31,15 +37,19 @@ def is_target_header(text: str) -> bool:
     return re.match(r"(chi tieu|target)\b", unmarked(text), re.IGNORECASE) is not None
 
 
-def target_columns(contents: object) -> Iterator[TargetColumn]:
-    """Yield the columns that the values of `contents` ask for; they may still be malformed."""
+def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator[TargetColumn]:
+    """Yield the columns that the values of `contents` ask for; they may still be malformed.
+
+    Without *has_indicators*, an indicator that has further lines gets none, as up to release 0.9.0.
+    """
     earlier: dict[str, Values] = {}
     for written in _criteria(contents):
         name = str(written.get("id"))
         criterion = {**earlier.get(str(written.get("like")), {}), **written}
         earlier[name] = criterion
         lines = defaultdict(list)
-        for line_id, line in _lines(criterion, name):
+        bodies = dict(_lines(criterion, name, has_indicators=has_indicators))
+        for line_id, line in bodies.items():
             for setting, value in _mapping(line.get("with")).items():
                 if value == REGISTERED:
                     evidence = str(list(_mapping(line.get("from")).values()))
@@ -51,9 +61,24 @@ def target_columns(contents: object) -> Iterator[TargetColumn]:
             )
             if len(set(settings)) > 1:
                 header = Text.same("{}, {}").filled(header, choices("with").get(setting, setting))
+            # There, `from` only renames the measures of another criterion.
+            is_borrowed = "use" in criterion or ("like" in written and "from" in criterion)
             yield TargetColumn(
-                header, criterion.get("title", criterion.get("use")), setting, tuple(ids)
+                header,
+                criterion.get("title", criterion.get("use")),
+                setting,
+                tuple(ids),
+                criterion=name,
+                figure=None if is_borrowed else _figure(bodies[ids[0]]),
+                is_indicator="indicator" in bodies[ids[0]],
             )
+
+
+def _figure(line: Values) -> str | None:
+    sources = list(_mapping(line.get("from")).values())
+    if "indicator" in line:
+        sources = [_mapping(line["indicator"]).get("figure")]
+    return sources[0] if len(sources) == 1 and isinstance(sources[0], str) else None
 
 
 def take_target(unit: dict[str, Any], column: TargetColumn) -> Any:
@@ -84,9 +109,9 @@ def _criteria(nodes: object) -> Iterator[Values]:
         yield from _criteria(node["criteria"]) if "criteria" in node else [node]
 
 
-def _lines(criterion: Values, name: str) -> Iterator[tuple[str, Values]]:
+def _lines(criterion: Values, name: str, *, has_indicators: bool) -> Iterator[tuple[str, Values]]:
     """Yield each line with the id that the loader gives it."""
-    if "lines" not in criterion or "indicator" in criterion:
+    if "lines" not in criterion or (has_indicators and "indicator" in criterion):
         yield name, criterion
     for number, line in enumerate(_items(criterion.get("lines")), start=1):
         line_id = str(line.get("id", f"{name}/{number}"))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import cached_property
@@ -11,6 +12,7 @@ from attrs import evolve, frozen
 from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import format_change
 from covenant_rules.compiled.baselines import BASELINE_SUFFIX, baselines_of, same_months_figures
+from covenant_rules.compiled.pairing import pair_measures
 from covenant_rules.compiled.printed_numbers import as_decimal, rounded_beside
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.links.meaning import conversion_factor, has_unclear_unit
@@ -26,6 +28,11 @@ from covenant_rules.text.language import Language
 from covenant_rules.text.stages import is_half_year
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 from covenant_rules.wording.indicators import PLAN_NAMES, Basis, Indicator
+
+# One part of an id that `import` makes from the number of a row, such as `II.3.a-1` or `muc-2`.
+_PART_OF_NUMBER = re.compile(
+    r"(?:[ivx]+|[a-z]|dd|ee|oo|ow|uw|muc)?(?:\d+(?:[a-z]|dd)?)?", re.IGNORECASE
+)
 
 
 @frozen
@@ -49,6 +56,15 @@ class LastYear:
     @cached_property
     def _baseline_of(self) -> dict[str, str]:
         return baselines_of(self.standings.covenant)
+
+    @cached_property
+    def _partners(self) -> dict[int, dict[str, str]]:
+        """Last year's id of each measure, in each bloc that a predecessor was in."""
+        formers = (former for members in self.predecessors.values() for former in members)
+        covenants = {former.bloc: former.standings.covenant for former in formers}
+        return {
+            bloc: pair_measures(self.standings.covenant, old) for bloc, old in covenants.items()
+        }
 
     def figure(
         self, unit: str, measure: Symbol, period: str | None, *, in_rate: bool = False
@@ -94,12 +110,20 @@ class LastYear:
         measures = standings.covenant.measures
         return value * conversion_factor(measures[baseline.name].title.vi, measures[measure.name])
 
+    def _name_then(self, former: Member, measure: Measure) -> str | None:
+        """Return a predecessor's id of a measure. An author's id lasts, but the number of a row does not."""
+        if all(map(_PART_OF_NUMBER.fullmatch, re.split("[.-]", measure.id))):
+            return self._partners[former.bloc].get(measure.id)
+        return reported_as(former.standings, former.unit, measure.id)
+
     def _reported_then(
         self, former: Member, measure: Measure, period: str | None
     ) -> Fraction | None:
         """Return the figure of a predecessor, in this year's unit of measure."""
         previous = former.standings
-        name = reported_as(previous, former.unit, measure.id)
+        name = self._name_then(former, measure)
+        if name is None:
+            return None
         declared = measure_of(previous, former.unit, name)
         if declared is None or declared.quantity.unit is not measure.quantity.unit:
             return None

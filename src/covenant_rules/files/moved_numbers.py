@@ -1,0 +1,120 @@
+"""Warnings for whatever names a criterion by a number that has changed hands.
+
+A bare number does not show whether it was typed before or after the change, so only a person can say which
+criterion it means.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from covenant_rules.compiler.documents.problems import Document, PathKey, Places
+from covenant_rules.files.tabular.cells import INVALID, Cell, unbundled
+from covenant_rules.files.tabular.grid import Grid
+from covenant_rules.model.values import python_values
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+
+if TYPE_CHECKING:
+    from covenant_rules.model.links import Links
+
+NUMBER_MOVED = "W985"
+
+# The ends of the paths, without positions in lists, at which a value names a criterion or one of its lines.
+_NAMING_PATHS = (
+    ("criteria", "like"),
+    ("points", "of"),
+    ("percent", "of"),
+    ("tie_breakers", "points"),
+    ("tie_breakers", "bonus"),
+    ("tie_breakers", "penalty"),
+)
+# The same for mappings whose keys do.
+_NAMING_KEYS = (("units", "targets"), ("units", "slots"))
+
+
+def warn_if_moved(name: str, moved: Mapping[str, str], span: Span) -> Iterator[Diagnostic]:
+    """Warn if *name* is one of the *moved* numbers, or a line or period of one."""
+    number = re.split("[/@]", name)[0]
+    if number in moved:
+        yield diagnostic(NUMBER_MOVED, span, name=name, title=moved[number])
+
+
+def check_values(
+    values: object, moved: Mapping[str, str], locate: Callable[[PathKey], Span]
+) -> Iterator[Diagnostic]:
+    """Warn of the *moved* numbers in the values of a covenant, its registrations or its awards."""
+    if moved:
+        for name, path in _references(values, ()):
+            yield from warn_if_moved(name, moved, locate(path))
+
+
+def check_file_beside(document: Document | None, places: Places) -> Iterator[Diagnostic]:
+    """Do the same for a YAML file beside the workbook that has these *places*."""
+    if places.moved and document is not None and not document.places.cells:
+        yield from check_values(python_values(document.value), places.moved, document.places.of)
+
+
+def check_own_links(links: Links, places: Places, moved: Mapping[str, str]) -> Iterator[Diagnostic]:
+    """Do the same for links to the points of this very year; another year has numbers of its own."""
+    from covenant_rules.files.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
+
+    own = {name for name, source in links.sources.items() if source.path in THIS_YEAR}
+    for section, linked in (("figures", links.figures), ("groups", links.groups)):
+        for name, link in linked.items():
+            if str(link.take) in ("points", "percent") and own.intersection(link.from_):
+                for number in link.of:
+                    yield from warn_if_moved(number, moved, places.of((section, name, "of")))
+
+
+def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
+    keys = tuple(key for key in path if isinstance(key, str))
+    if isinstance(value, Mapping):
+        for key, inner in value.items():
+            if keys in _NAMING_KEYS:
+                yield str(key), (*path, key)
+            else:
+                yield from _references(inner, (*path, key))
+    elif isinstance(value, list | tuple):
+        for position, inner in enumerate(value):
+            yield from _references(inner, (*path, position))
+    elif keys[-2:] in _NAMING_PATHS or keys[-1:] == ("veto",):
+        yield str(value), path
+
+
+def checked_cells(cells: Iterable[Cell], places: Places, found: list[Diagnostic]) -> Iterator[Cell]:
+    """Yield the cells of reports, and warn of each label that has a moved number of the workbook at *places*."""
+    told = set()
+    for cell in unbundled(cells):
+        number = _number_behind(cell.measure, places)
+        if number in places.moved and _is_named_by_id(cell) and cell.named not in told:
+            told.add(cell.named)
+            title = places.moved[number]
+            found.append(diagnostic(NUMBER_MOVED, cell.named, name=cell.measure, title=title))
+        yield cell
+
+
+def _number_behind(key: str, places: Places) -> str:
+    """Return the number of a criterion that the key of a report depends on, or else nothing."""
+    mark, _, name = key.partition("@")[0].rpartition(":")
+    if mark not in ("", INVALID):
+        return name.partition("/")[0]
+    if ("measures", name) in places.cells:
+        return ""  # a row of the worksheet Measures keeps its id
+    # Any other measure is named after its criterion at every load.
+    return name if name in places.moved else name.rpartition("-")[0]
+
+
+def _is_named_by_id(cell: Cell) -> bool:
+    """Say whether only an id tells what a cell is for. The titles on forms and scoring tables are checked."""
+    origin = cell.origin
+    if origin.measure_column is not None:
+        position = (cell.row, origin.measure_column)
+    elif origin.header_row is not None:
+        position = (origin.header_row, cell.column)
+    else:
+        return False
+    label = origin.grid.merged_text(*position) if isinstance(origin.grid, Grid) else ""
+    name = cell.measure.partition("@")[0].rpartition(":")[2]
+    return not label or name in re.findall(r"[\w./-]+", label)
