@@ -26,6 +26,7 @@ from covenant_rules.formula.tree import (
     rewrite,
     symbols,
 )
+from covenant_rules.wording.chains import as_chain
 from covenant_rules.wording.clauses import (
     GUARDED,
     Amount,
@@ -61,7 +62,8 @@ _AT_ZERO = Symbol("#if_zero")
 
 def plain(formula: Node) -> Node:
     """Return the formula of a rule whose settings are in place, without labels and what those settings decide."""
-    return _with_guards_marked(rewrite(as_written(formula), _folded))
+    folded = rewrite(as_written(formula), _folded)
+    return _with_guards_marked(as_chain(folded, _folded))
 
 
 def clause_of_rule(formula: Node) -> Clause:
