@@ -284,7 +284,15 @@ class Unit:
                 has_line = has_line or bool(using)
                 if any(map(self.in_force, using)) and not (self.is_exempt(content) or self.is_exempt(criterion)):
                     return True
-        return not has_line
+        return not has_line and any(map(self.is_assessed_in, self.sheet["contents"]))
+
+    def is_assessed_in(self, node):
+        """Whether a content or criterion has stated points, or something in it applies."""
+        if self.values.get("points:" + node["id"]):
+            return True
+        if self.is_exempt(node):
+            return False
+        return "criteria" not in node or any(self.is_assessed_in(self.filled(one)) for one in node["criteria"])
 
     def in_force(self, line):
         """Whether the unit existed on a day of the line, or of any line of a group."""
