@@ -103,6 +103,17 @@ def test_notes_are_given_only_on_request():
     assert (note["measure"], note["note"]) == ("trees", "HS-1")
 
 
+@pytest.mark.parametrize("language", ["vi", "en"])
+def test_the_rows_of_an_account_come_in_the_language_asked_for(language):
+    year = varied_year() | {"unit": "1"}
+    ledger = cr.score(cr.load(year["covenant_object"], reports=year["rows"]))[1].ledger
+    answer = post("explain", year | {"language": language}).json()
+
+    assert answer.pop("rows") == ledger.to_dict(language)["rows"]
+    assert answer == post("explain", year).json()
+    assert post("explain", year | {"language": "fr"}).status_code == 422
+
+
 def test_each_field_has_one_type():
     for schema in Client().get("/api/v1/openapi.json").json()["components"]["schemas"].values():
         for name, field in schema["properties"].items():

@@ -1,6 +1,7 @@
 """What a host program needs: a covenant in one call, the words of a rule, notes, and its own keys."""
 
 import json
+import sqlite3
 import subprocess
 import sys
 from decimal import Decimal
@@ -215,3 +216,37 @@ def test_the_advice_on_a_rank_without_limits_works():
 
     assert "core.banded" in problem.to_dict()["help"]["en"]
     assert [result.total for result in cr.score(cr.load(mended, reports=rows))] == [10, 9]
+
+
+@pytest.mark.parametrize(("language", "points"), [("vi", "7,5"), ("en", "7.5")])
+def test_the_rows_of_an_account_hold_what_its_text_prints(language, points):
+    covenant = cr.covenant_of("Covenant", [evolve(LATE, with_={"each": 2.5}, source="Article 3")])
+    ledger = cr.score(cr.load(covenant, reports=[{"unit": "a", "measure": "late", "value": 1, "note": "March"}]))["a"].ledger
+    account = ledger.to_dict(language=language, notes=True)
+    content, criterion, total = json.loads(json.dumps(account.pop("rows")))
+    sentences = [line.strip() for line in ledger.text(language, notes=True).splitlines() if line.startswith(" " * 8)]
+
+    assert account == ledger.to_dict(notes=True)
+    assert criterion == {"kind": "criterion", "id": "late", "depth": 1, "title": "Late files", "points": points, "standard": "10", "sentences": sentences}
+    assert (content["kind"], total["kind"], total["points"]) == ("content", "total", points)
+    assert "March" not in str(ledger.to_dict(language=language))
+
+
+@pytest.mark.parametrize(
+    ("columns", "place"),
+    [
+        ("'late' AS measure, -1 AS value", "[1].value (8, late)"),
+        ("'many' AS late", "[1].late (8, late)"),
+        ("'points:late' AS measure, 99 AS value", "[1].value (8, points:late)"),
+    ],
+)
+def test_an_error_in_a_database_row_names_its_unit_and_measure(columns, place):
+    database = sqlite3.connect(":memory:")
+    with pytest.raises(cr.CovenantError) as caught:
+        cr.load(COVENANT, reports=database.execute(f"SELECT 7 AS unit, {columns} UNION ALL SELECT 8, {columns}"))
+    database.close()
+    problem = caught.value.diagnostics[-1]
+
+    assert place in str(caught.value)
+    assert place in str(problem)
+    assert problem.span.path == place.split()[0]

@@ -2,7 +2,7 @@
 
 import re
 from fractions import Fraction
-from textwrap import indent
+from textwrap import dedent, indent
 
 import pytest
 from tests.docs.pages import DOCS, blocks
@@ -97,7 +97,7 @@ def test_the_yaml_that_the_command_prints_gives_its_words_and_points(name, langu
 
 @pytest.mark.parametrize("language", PAGES)
 def test_the_criteria_above_the_tables_score(language):
-    (block,) = blocks(PAGES[language])
+    block, *_ = blocks(PAGES[language])
 
     assert total(block.text, 20, {"rate": 60, "faults": 3}) == Fraction("7.5") + Fraction("8.5")
 
@@ -118,3 +118,23 @@ def test_the_rules_in_other_lines_score(language, row, points, keys, figures, ex
     criterion = f"- {{id: a, title: A, points: {points}, {keys} lines: {lines}}}"
 
     assert total(criterion, points, figures) == expected
+
+
+@pytest.mark.parametrize("language", PAGES)
+@pytest.mark.parametrize(
+    ("number", "figures", "expected"),
+    [
+        (1, {"faults": 3, "price": 2}, "4"),
+        (2, {"faults": 2, "rate": 60}, "7.5"),
+        (2, {"faults": 3, "rate": 60}, "0"),
+        (3, {"rate": 60, "weight": 8}, "4.8"),
+    ],
+)
+def test_the_recipes_score(language, number, figures, expected):
+    text = list(blocks(PAGES[language]))[number].text
+    own, criteria = map(dedent, text.removeprefix("measures:\n").split("criteria:\n"))
+    measures = "\n".join(f"{name}: {MEASURES[name].yaml('en')}" for name in figures if name in MEASURES)
+    bloc = pasted(own + measures, criteria, 10, [figures])
+
+    assert not bloc.warnings
+    assert cr.score(bloc)["u0"].total == Fraction(expected)

@@ -57,3 +57,10 @@ def test_the_same_word_is_labelled_by_where_it_stands(key, choice, expected):
 
 def test_what_the_files_do_not_have_has_no_label():
     assert [cr.label(""), cr.label("xa-a"), cr.label("combine", "xa-a")] == [None, None, None]
+
+
+def test_every_setting_of_a_core_rule_or_an_indicator_has_a_label():
+    settings = [(one.name, one.choices) for rule in cr.Registry.of().rules.values() for one in rule.settings]
+    settings += [("below", ["nothing", "proportion"]), ("counted", ["points", "relative"]), ("against", ["best", "mean", "leader"])]
+    asked = [(f"with.{name}", choice) for name, choices in settings for choice in (None, *choices)]
+    assert [one for one in asked if cr.label(*one) is None] == []

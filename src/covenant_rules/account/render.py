@@ -19,6 +19,7 @@ from covenant_rules.text.names import UnitKey, key_text
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Account, Entry, Figure, Ledger
+    from covenant_rules.account.rows import StatementRow
 
 
 def _rows(
@@ -45,22 +46,26 @@ def _rows(
         yield AccountRow(
             (f"{title}: {amount}", ""), row.depth, heading=row.kind is not RowKind.STEP
         )
-        for sentence in row.sentences:
+        for sentence in _sentences(row, noted, language):
             yield AccountRow((sentence, ""), row.depth + 1)
-        yield from _note_rows(noted, row.id, row.depth + 1, language)
-        if row.source is not None:
-            yield AccountRow((say("ledger.rests_on", language, row.source), ""), row.depth + 1)
 
 
-def _note_rows(
-    notes: Sequence[FigureNote], criterion: str, depth: int, language: Language
-) -> Iterator[AccountRow]:
+def _sentences(row: StatementRow, notes: Sequence[FigureNote], language: Language) -> Iterator[str]:
+    """Yield all that stands under *row*."""
+    yield from row.sentences
+    yield from _note_sentences(notes, row.id, language)
+    if row.source is not None:
+        yield say("ledger.rests_on", language, row.source)
+
+
+def _note_sentences(
+    notes: Sequence[FigureNote], criterion: str, language: Language
+) -> Iterator[str]:
     for figure in notes:
         if figure.criterion == criterion:
             # On one line, or a note could pass for rows of the account.
             note = " ".join(figure.note.split())
-            said = say("ledger.figure_note", language, figure.title.in_(language), note)
-            yield AccountRow((said, ""), depth)
+            yield say("ledger.figure_note", language, figure.title.in_(language), note)
 
 
 def _arithmetic_rows(
@@ -74,7 +79,8 @@ def _arithmetic_rows(
                 yield from _heading(account, language)
             for entry in part.entries:
                 yield from _entry(entry, part.account.depth + 1, language)
-            yield from _note_rows(notes, part.account.id, part.account.depth + 1, language)
+            for sentence in _note_sentences(notes, part.account.id, language):
+                yield AccountRow((sentence, ""), part.account.depth + 1)
         for entry in content.entries:
             yield from _entry(entry, 1, language)
     if named is None:
@@ -184,8 +190,19 @@ def html(
     return table("ledger", caption, rows, language)
 
 
-def data(ledger: Ledger, *, notes: bool = False) -> dict[str, Any]:
-    """Return the account as plain data: the entries alone give every sum again."""
+def data(
+    ledger: Ledger, language: Language | None = None, *, notes: bool = False
+) -> dict[str, Any]:
+    """Return the account as plain data: the entries alone give every sum again.
+
+    With a *language*, `rows` holds what `text` prints: each row's `kind`, `id`, `depth` and `title`,
+    its `points` and `standard` as they are printed, and its `sentences`.
+
+    >>> import covenant_rules as cr
+    >>> ledger = cr.score(cr.load("specs/kien-giang/khoi-1/2017"))["cong-an-tinh"].ledger
+    >>> ledger.to_dict(language="en")["rows"][-1]["title"]
+    'Total'
+    """
     card = ledger.card
     sums = {heading: _value(points) for heading, points in subtotals(card).items()}
     account: dict[str, Any] = {
@@ -202,7 +219,25 @@ def data(ledger: Ledger, *, notes: bool = False) -> dict[str, Any]:
     }
     if notes:
         account["notes"] = [asdict(note) for note in figure_notes(ledger)]
+    if language is not None:
+        account["rows"] = list(_row_data(ledger, language, notes=notes))
     return account
+
+
+def _row_data(ledger: Ledger, language: Language, *, notes: bool) -> Iterator[dict[str, Any]]:
+    from covenant_rules.account.rows import statement  # noqa: PLC0415  (ranks need no words)
+
+    noted = list(figure_notes(ledger)) if notes else []
+    for row in statement(ledger, language):
+        yield {
+            "kind": str(row.kind),
+            "id": row.id,
+            "depth": row.depth,
+            "title": row.title,
+            "points": row.amount(language),
+            "standard": points_number(row.standard, language) if row.standard else None,
+            "sentences": list(_sentences(row, noted, language)),
+        }
 
 
 def _shown(_: object, __: Attribute[Any] | None, value: object) -> object:

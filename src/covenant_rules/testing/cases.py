@@ -2,22 +2,25 @@
 
 docs/plugins.md shows a file of cases.
 
-`gives` is exact, a decimal or a fraction. `printed` is what a document prints, and how it rounds; with
+`gives` is exact: a decimal, a fraction, or the level, answer or day that the rule returns.
+`printed` is what a document prints, and how it rounds; with
 `agrees: false` the document does not follow from its own figures, and the case says so.
 """
 
 from __future__ import annotations
 
+from contextlib import suppress
 from fractions import Fraction
 from pathlib import Path
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Source
 from covenant_rules.compiler.covenant.lines import LineScope, settings_of
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.compiler.documents.yaml_parser import read_yaml
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.formula.quantity import IN_WORDS
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import Symbol, constant, evaluate
 from covenant_rules.model.covenant import Free
@@ -82,7 +85,7 @@ class Case:
         wanted = self._wanted()
         found = []
         if points != wanted:
-            found.append(f"the rule gives {exact_text(points)}, the case says {self.shape.gives}")
+            found.append(f"the rule gives {self._shown(points)}, the case says {self.shape.gives}")
         printed = self.shape.printed
         if printed is not None:
             rounded = round_exact(points, printed.decimals, printed.mode)
@@ -95,11 +98,23 @@ class Case:
         return found
 
     def _wanted(self) -> Fraction:
-        try:
+        with suppress(ValueError, ZeroDivisionError):
             return Fraction(self.shape.gives)
-        except (ValueError, ZeroDivisionError) as error:
-            span = self.document.places.of((*self.path, "gives"))
-            raise SpecError(diagnostic("E151", span, value=self.shape.gives)) from error
+        span = self.document.places.of((*self.path, "gives"))
+        result = self.rule.reading.result
+        if result is None:
+            raise SpecError(diagnostic("E151", span, value=self.shape.gives))
+        try:
+            return result.parse(self.shape.gives)
+        except CovenantError as error:
+            raise SpecError([evolve(one, span=span) for one in error.diagnostics]) from error
+
+    def _shown(self, value: Fraction) -> str:
+        """Return what the rule gives; a level with its position, which is what a number under `gives` means."""
+        result = self.rule.reading.result
+        if result is None or result.unit not in IN_WORDS:
+            return exact_text(value)
+        return f"{exact_text(value)} ({result.format(value, 'en')})"
 
     def _points(self) -> Fraction:
         problems = Problems(self.document.places)

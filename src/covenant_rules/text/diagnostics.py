@@ -41,7 +41,7 @@ class Span:
 
     *length* is the number of characters to underline and *text* the whole line they stand in. In
     a workbook, line and column are those of a cell of *sheet*. What a program gave, and no file, has a
-    *path* instead, such as `contents[0].points`.
+    *path* instead, such as `contents[0].points`; the *text* of a value in its rows names the unit and the measure.
     """
 
     file: str
@@ -160,7 +160,9 @@ class Diagnostic:
 
     def __str__(self) -> str:
         """Return the location, the code and the English message on one line."""
-        place = f"{_shown(str(self.span).removesuffix(':'))}: " if self.span else ""
+        place = (
+            f"{_shown(str(self.span).removesuffix(':') + _whose(self.span))}: " if self.span else ""
+        )
         return f"{place}{self.code}: {self.message('en')}"
 
     @property
@@ -460,8 +462,8 @@ def _place(problem: Diagnostic, *, with_file: bool) -> str:
     if problem.span is None:
         return "—"
     if with_file:
-        return f"{PurePath(problem.span.file).name}:{problem.span.within}"
-    return problem.span.within
+        return f"{PurePath(problem.span.file).name}:{problem.span.within}{_whose(problem.span)}"
+    return problem.span.within + _whose(problem.span)
 
 
 def _few(places: Sequence[str]) -> str:
@@ -469,9 +471,14 @@ def _few(places: Sequence[str]) -> str:
     return _shown(", ".join([*places[:MOST_PLACES], *more]))
 
 
+def _whose(span: Span) -> str:
+    """Return the unit and measure that follow the path of a value in a program's rows."""
+    return f" ({span.text})" if span.path is not None and span.text else ""
+
+
 def _excerpt(span: Span, *, arrow: str) -> list[str]:
-    place = f"  {arrow} {_shown(str(span))}"
-    if not span.text.strip():
+    place = f"  {arrow} {_shown(str(span) + _whose(span))}"
+    if span.path is not None or not span.text.strip():
         return [place]
     start, end = span.column - 1, span.column - 1 + span.length
     shown, offset = _window(span.text, start, end)

@@ -56,7 +56,7 @@ def explain(request: HttpRequest, year: documents.UnitOfYear) -> Json:
     bloc = load_year(year)
     result = cr.score(bloc, stage=year.stage)[year.unit]
     ledger = result.ledger
-    account = ledger.to_dict(notes=year.notes)
+    account = ledger.to_dict(year.language, notes=year.notes)
     described = zip(ledger.entries, account["entries"], strict=True)
     entries = [{**fields, "points": points_of(entry.points)} for entry, fields in described]
     nodes = [

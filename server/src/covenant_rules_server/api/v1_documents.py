@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field
 from pydantic.json_schema import SkipJsonSchema
@@ -80,6 +80,7 @@ class UnitOfYear(BlocYear):
 
     unit: Annotated[str, BeforeValidator(_key_as_text)] = Field(description="The id of the unit.")
     notes: bool = Field(default_factory=bool, strict=True, description="Whether to give the note on each figure.")
+    language: Literal["vi", "en"] | None = Field(None, description="Asks for the account's `rows` in this language.")
 
 
 class Decision(BlocYear):
@@ -234,6 +235,18 @@ class FigureNote(BaseModel):
     note: str
 
 
+class AccountRow(BaseModel):
+    """A row of an account as people read it."""
+
+    kind: str = Field(description="`content`, `subtotal`, `criterion`, `step` or `total`.")
+    id: str
+    depth: int
+    title: str
+    points: str = Field(description="As printed, and not for computing.")
+    standard: str | None
+    sentences: list[str]
+
+
 class Explanation(BaseModel):
     """Every point of a unit: the entries add up to the total."""
 
@@ -247,6 +260,7 @@ class Explanation(BaseModel):
     subtotals: list[Part]
     warnings: list[Diagnostic]
     notes: list[FigureNote] = Field(default_factory=list, description="Only if the request asks for them.")
+    rows: list[AccountRow] = Field(default_factory=list, description="Only if the request names a `language`.")
 
 
 class Published(BaseModel):

@@ -7,9 +7,9 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import NamedTuple, Protocol
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
-from covenant_rules.text.diagnostics import Span
+from covenant_rules.text.diagnostics import LONGEST_NAME, Span
 
 UNIT, STAGE, MEASURE, VALUE, NOTE = "unit", "stage", "measure", "value", "note"
 TASK = "task"  # a table with this column lists tasks
@@ -83,8 +83,11 @@ class Cell(NamedTuple):
 
     @property
     def at(self) -> Span:
-        """Where the value stands."""
-        return self.origin.grid.span(self.row, self.column)
+        """Where the value stands. A program cannot look its row up by number, so that names the unit and measure."""
+        span = self.origin.grid.span(self.row, self.column)
+        if span.path is not None and span.path.startswith("["):
+            return evolve(span, text=f"{self.unit[:LONGEST_NAME]}, {self.measure[:LONGEST_NAME]}")
+        return span
 
     @property
     def named(self) -> Span:
@@ -105,7 +108,7 @@ class Cell(NamedTuple):
         if column is not None:
             return self.origin.grid.span(self.row, column)
         row = self.origin.header_row
-        return self.at if row is None else self.origin.grid.span(row, self.column)
+        return self.origin.grid.span(self.row if row is None else row, self.column)
 
 
 Placed = tuple[str, int, int]  # the key of a figure, its row and its column
