@@ -49,3 +49,8 @@ def test_thousands_beyond_the_measure_leave_no_doubt():
     settings = {"table": {">= 1.200": 10, "otherwise": 4}}
 
     assert outcome("core.banded", settings, "value", 50, RATE) == (10, 0)
+
+
+@pytest.mark.parametrize("table", [{">= 900": "1.125", "otherwise": 0}, {"> 900": 10, "otherwise": "1.125"}])
+def test_the_points_of_a_band_still_count(table):
+    assert outcome("core.banded", {"table": table}, "value") == (Decimal("1.13"), 1)

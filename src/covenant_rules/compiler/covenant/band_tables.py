@@ -93,8 +93,8 @@ def _cell(
     if gives is None or gives.unit not in IN_WORDS or isinstance(value, dict | list):
         before = len(problems.found)
         number = problems.number(value, path)
-        if number is not None and len(problems.found) > before:
-            # Signed years were scored without such a table, so using it would take a named correction.
+        is_doubted = len(problems.found) > before
+        if number is not None and is_doubted and undone("table-keeps-doubted-number"):
             del problems.found[before:]  # That warning says that the number counts.
             problems.add(TABLE_LEFT_OUT, path, decimal=unmistakable_text(number))
         return number
