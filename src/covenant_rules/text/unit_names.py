@@ -19,6 +19,7 @@ _OFFICE = re.compile(
 )
 _KINDS = "xã|phường|thị trấn|thị xã|huyện|tỉnh|thành phố"
 _KIND_OF_PLACE = re.compile(rf"^({_KINDS}) (?=\D)", re.IGNORECASE)
+_SPECIAL_ZONE = "đặc khu"
 _NUMBERING = re.compile(r"^([-+•*]|[0-9]+(\.[0-9]+)+\.?|([0-9]+|[a-zđ]|[IVX]+)[.)]) ")
 _FOOTNOTE = re.compile(r" ?(\(([0-9]{1,2}|\*+)\)|\*+|(?<!\bm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]{1,4})$")
 _POST_IN_BLOC = re.compile(
@@ -49,7 +50,9 @@ class UnitNames:
             return (code[1],)
         place = without_office(_POST_IN_BLOC.sub("", undecorated(name)))
         index = self._short_index
-        return index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))
+        units = index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))
+        # Special zones come last: in a signed year with both, `Cô Tô` has meant the commune.
+        return units or index.matches(f"{_SPECIAL_ZONE} {place}")
 
     def id_for(self, name: str) -> str:
         """Return the id of the one unit that *name* means, or else *name* as it is."""
@@ -87,7 +90,7 @@ def loose_names(name: str) -> list[str]:
     ['tan hoa tinh dong thap', 'tan hoa']
     """
     place = _unabbreviated(without_office(_POST_IN_BLOC.sub("", undecorated(name))))
-    kinds = unmarked(_KINDS)
+    kinds = unmarked(f"{_KINDS}|{_SPECIAL_ZONE}")
     bare = re.sub(rf"^({kinds}) (?=\D)", "", id_of(place).replace("-", " "))
     return [bare, *(bare[: kind.start()] for kind in re.finditer(rf" ({kinds})\b", bare))]
 

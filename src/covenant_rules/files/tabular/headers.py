@@ -19,7 +19,7 @@ from covenant_rules.files.tabular.labels import (
     column_role,
     names_other_figures,
 )
-from covenant_rules.files.tabular.unit_headers import names_of_units
+from covenant_rules.files.tabular.unit_headers import HeaderCells, names_of_units
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.text.memo import once_per_value
@@ -42,6 +42,7 @@ class Header:
         names: the column of the units, of the measures and of the tasks, as far as there are any.
         uses_ids: whether it is written as programs write it, with a column `unit`.
         unit_names: the labels that name units, although they are also the names of stages.
+        stages: the cells in which such a label does name the stage.
     """
 
     rows: tuple[int, ...]
@@ -49,6 +50,7 @@ class Header:
     names: Mapping[str, int]
     uses_ids: bool
     unit_names: frozenset[str] = frozenset()
+    stages: HeaderCells = frozenset()
 
 
 def is_figure(value: object) -> bool:

@@ -24,14 +24,17 @@ from covenant_rules.files.tabular.labels import (
     column_role,
     is_total,
     names_other_figures,
+    stage_id,
 )
 from covenant_rules.files.tabular.result_headers import plain_labels
 from covenant_rules.files.tabular.totals import Label, label_kind
+from covenant_rules.files.tabular.unit_headers import is_written_as_name, stages_named_like_units
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.units_of_measure import is_unit_of_measure, money_unit, split_unit
 from covenant_rules.text.diagnostics import did_you_mean
 from covenant_rules.text.language import id_of
 from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import usual_stage
 
 MAX_FOREIGN_NAMES = 1_000  # more take too long to compare, and are refused rather than skipped
@@ -51,6 +54,9 @@ class Figures:
     period: str = ""
     stage: str = ""
     unit_of_measure: str = ""
+    is_unit_stated: bool = (
+        False  # in a caption: by a line `Đơn vị: …`, and not just by a file's name
+    )
 
 
 @frozen
@@ -61,7 +67,7 @@ class Layout:
         roles: the column of each fact of a row, such as its unit or note, and of each count of a task.
         figures: the columns of figures.
         skipped: columns that hold nothing that the covenant asks for.
-        repeated: columns that mean the same as an earlier one.
+        repeated: columns that mean the same as an earlier one, each with that one.
         unknown: columns that a long table cannot have.
         is_recognised: whether anything that the covenant asks for was found.
     """
@@ -70,7 +76,7 @@ class Layout:
     roles: Mapping[str, int]
     figures: Mapping[int, Figures]
     skipped: tuple[int, ...]
-    repeated: tuple[int, ...]
+    repeated: Mapping[int, int]
     unknown: tuple[int, ...]
     is_recognised: bool
     _memo: dict[object, object] = field(factory=dict, init=False, eq=False, repr=False)
@@ -95,7 +101,7 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     """Return the meaning of the columns under *header*."""
     roles = dict(header.names)
     columns: dict[Figures, int] = {}
-    repeated = []
+    repeated = {}
     others = []
     for column, labels in header.labels.items():
         if column in header.names.values():
@@ -105,18 +111,18 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
         role = None if figures else _role(labels, header, vocabulary)
         if figures:
             if columns.setdefault(figures, column) != column:
-                repeated.append(column)
+                repeated[column] = columns[figures]
         elif role and role not in roles:
             roles[role] = column
         elif is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD):
-            repeated.append(column)
+            repeated[column] = roles.get(role or "", column)
         else:
             others.append(column)
     known = {column: figures for figures, column in columns.items()}
     for figures, alike in _worded_results(others, columns, header, vocabulary).items():
         if len(alike) == 1 or not columns:
             known[alike[0]] = figures
-            repeated += alike[1:]
+            repeated |= dict.fromkeys(alike[1:], alike[0])
             others = [column for column in others if column not in alike]
     unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
     skipped = [column for column in others if column not in unmatched]
@@ -127,10 +133,29 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
         roles,
         dict(sorted((known | unmatched).items())),
         tuple(skipped),
-        tuple(repeated),
+        repeated,
         tuple(unknown),
         is_recognised=bool(known) or names_new_units or TASK in roles,
     )
+
+
+def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> Layout:
+    """Return *layout* without the units that prove to be mere headers, once it is known whose table it is."""
+    header = layout.header
+    if UNIT in header.names:
+        return layout
+    if stages := stages_named_like_units(header.labels.values(), vocabulary, caption.unit):
+        return layout_of(evolve(header, stages=stages), vocabulary)
+    if vocabulary.unit_titles or not caption.is_unit_stated or undone("only-column-is-no-unit"):
+        return layout
+    names = {figures.unit for figures in layout.figures.values()}
+    if len(names) > 1 or any(map(is_written_as_name, names)):
+        return layout
+    own = {}
+    for column, figures in layout.figures.items():
+        unit_of_measure = figures.unit_of_measure or money_unit(figures.unit)
+        own[column] = evolve(figures, unit="", unit_of_measure=unit_of_measure)
+    return evolve(layout, figures=own)
 
 
 def _worded_results(
@@ -185,7 +210,9 @@ def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) ->
                 figures = evolve(figures, measure=measure, unit_of_measure=unit_of_measure)
                 is_named = True
                 continue
-        if UNIT not in header.names and not is_named and (unit := vocabulary.unit(label)):
+        if (depth - 1, label) in header.stages:
+            figures = evolve(figures, stage=stage_id(label))
+        elif UNIT not in header.names and not is_named and (unit := vocabulary.unit(label)):
             figures = evolve(figures, unit=unit)
             is_named = True
         elif qualified := _qualified(figures, label, header, vocabulary):

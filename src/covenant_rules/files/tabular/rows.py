@@ -24,7 +24,7 @@ from covenant_rules.files.tabular.labels import (
     is_ditto,
     is_signature,
 )
-from covenant_rules.files.tabular.layout import Figures
+from covenant_rules.files.tabular.layout import Figures, under_caption
 from covenant_rules.files.tabular.other_units import check_other_units
 from covenant_rules.files.tabular.stray_money import MONEY_UNIT, check_stray_money
 from covenant_rules.files.tabular.tables import Table, continued_tables, find_tables
@@ -92,6 +92,8 @@ def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid,
             tables = continued_tables(grid, tables[-1], vocabulary)
         else:
             tables = find_tables(grid, vocabulary)
+        for table in tables:
+            table.layout = under_caption(table.layout, table.caption, vocabulary)
         by_grid[grid] = tables
     return by_grid
 
@@ -182,8 +184,13 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
     labels = layout.header.labels
     row = layout.header.rows[-1]
     span = table.grid.span
-    for column in layout.repeated:
-        yield diagnostic(REPEATED_COLUMN, span(row, column), column=labels[column][-1])
+    for column, earlier in layout.repeated.items():
+        label = labels[column][-1]
+        other = labels.get(earlier, labels[column])[-1]
+        if other == label:
+            yield diagnostic(REPEATED_COLUMN, span(row, column), column=label)
+        else:
+            yield diagnostic(REPEATED_COLUMN, span(row, column), column=label, other=other)
     if TASK in layout.roles:
         allowed: tuple[str, ...] = (UNIT, TASK, *TASK_NUMBERS, STAGE, PERIOD, LIST, NOTE)
         missing = [name for name in TASK_NUMBERS if name not in layout.roles]

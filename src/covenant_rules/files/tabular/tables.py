@@ -265,8 +265,10 @@ def _is_labelled(grid: Grid, row: int, column: int) -> bool:
 
 
 def _table(grid: Grid, layout: Layout, titles: list[int], vocabulary: Vocabulary) -> Table:
-    is_plain = layout.header.uses_ids and not titles and not grid.caption
-    caption = _NO_CAPTION if is_plain else read_caption(grid, titles, vocabulary)
+    if layout.header.uses_ids and not titles and not grid.caption:
+        return Table(grid, layout, _NO_CAPTION)
+    lists_units = UNIT in layout.roles or any(figures.unit for figures in layout.figures.values())
+    caption = read_caption(grid, titles, vocabulary, has_one_unit=not lists_units)
     return Table(grid, layout, caption, skipped_rows=titles)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 
 from covenant_rules.files.tabular.cells import MEASURE
 from covenant_rules.files.tabular.labels import MAX_LABEL_LENGTH, column_role, is_total
@@ -12,6 +12,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.language import unmarked
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.stages import usual_stage
 from covenant_rules.text.unit_names import place_name
 
 _TITLE_COLUMN = re.compile(r"(noi dung|(ten |cac |nhom )?tieu (chi|chuan)|linh vuc|nhiem vu)\b")
@@ -23,6 +24,8 @@ _SURE_HEADER = re.compile(
 )
 _SELF_SCORE = re.compile(r"\btu (cham|danh gia)\b")
 
+HeaderCells = frozenset[tuple[int, str]]  # texts, each with its depth in the header, from 0
+
 
 def names_of_units(
     headers: Iterable[Sequence[str]],
@@ -31,8 +34,9 @@ def names_of_units(
 ) -> frozenset[str]:
     """Return the texts that name units although `is_like_header`; *headers* has those of each column, from the top.
 
-    A registered name is never a header. Without registrations, a text with a capital on each word is a name if the
-    table does not write its headers so, and its row has another such text that resembles no header.
+    A registered name is one, except in the cells of `stages_named_like_units`. Without registrations, a text with
+    a capital on each word is a name if the table does not write its headers so, and its row has another such text
+    that resembles no header.
     """
     rows: dict[int, list[str]] = defaultdict(list)
     for texts in headers:
@@ -45,7 +49,7 @@ def names_of_units(
     if vocabulary.unit_titles:
         return frozenset(filter(vocabulary.unit, alike))
     titles = [text for texts in rows.values() for text in texts if _heads_titles(text)]
-    if not titles or any(map(_is_capitalised, titles)):
+    if not titles or any(map(is_capitalised, titles)):
         return frozenset()
     names: set[str] = set()
     for texts in rows.values():
@@ -56,17 +60,61 @@ def names_of_units(
     return frozenset(names)
 
 
+def stages_named_like_units(
+    headers: Collection[Sequence[str]], vocabulary: Vocabulary, own_unit: str
+) -> HeaderCells:
+    """Return the cells that head a stage, although a registered unit has that name too.
+
+    Such a cell has no other unit in its row. It stands beside another stage, or else something other than
+    itself says whose the column is: a cell above or below it, or the table, which names its *own_unit*.
+    """
+    if not vocabulary.unit_titles or undone("stage-is-no-unit"):
+        return frozenset()
+    cells = {cell for texts in headers for cell in enumerate(texts)}
+    stages = set()
+    for depth, text in cells:
+        unit = vocabulary.unit(text) if usual_stage(text) else None
+        if unit is None:
+            continue
+        beside = {other for row, other in cells if row == depth} - {text}
+        if any(map(vocabulary.unit, beside)):
+            continue
+        columns = [texts for texts in headers if (depth, text) in enumerate(texts)]
+        stacked = {other for texts in columns for other in texts} - {text}
+        # That very commune may head its own table with its name.
+        is_own_name = own_unit == unit and is_capitalised(text)
+        has_owner = own_unit in vocabulary.unit_titles and not is_own_name
+        has_owner |= any(map(vocabulary.unit, stacked))
+        has_stage = any(map(_is_stage, stacked))
+        if any(map(_is_stage, beside)) or (has_owner and not has_stage):
+            stages.add((depth, text))
+    return frozenset(stages)
+
+
+def is_written_as_name(text: str) -> bool:
+    """Say whether a header reads as a proper name: `XÃ AN BÌNH` and `Sở Nội vụ` do, `Kết quả rà soát` does not."""
+    name = clean_name(text)
+    if _SURE_HEADER.match(name.casefold()):
+        return False
+    return place_name(name) != name or any(map(str.istitle, name.partition("(")[0].split()[1:]))
+
+
+def _is_stage(text: str) -> bool:
+    return bool(usual_stage(text) or _SELF_SCORE.search(unmarked(text)))
+
+
 def _heads_titles(text: str) -> bool:
     return column_role(text) == MEASURE or _TITLE_COLUMN.match(unmarked(text)) is not None
 
 
-def _is_capitalised(text: str) -> bool:
+def is_capitalised(text: str) -> bool:
+    """Say whether each word has a capital: the commune is Thống Nhất, and the stage `Thống nhất`."""
     return not text.isupper() and not any(word[0].islower() for word in text.split())
 
 
 def _may_be_name(text: str, vocabulary: Vocabulary) -> bool:
     name = clean_name(text)
-    if " " not in name or not _is_capitalised(place_name(name)):
+    if " " not in name or not is_capitalised(place_name(name)):
         return False
     is_known = column_role(name) or is_total(name) or vocabulary.period(name)
     return not is_known and not _SURE_HEADER.search(name.casefold())

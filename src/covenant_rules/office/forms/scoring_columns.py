@@ -102,6 +102,7 @@ def numeric_columns(table: ScoringTable) -> set[int]:
 
 
 def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary) -> str:
+    texts = [text for depth, text in enumerate(texts) if (depth, text) not in table.stages]
     for text in reversed(texts):
         if text in table.unit_names or vocabulary.unit(text):
             return text

@@ -55,7 +55,8 @@ def read_scoring_tables(
         return None
     cells: list[Cell] = []
     for copy, matching in copies:
-        grid = _with_letterhead(next(iter(copy)), grids)
+        first = next(iter(copy))
+        grid = _with_letterhead(first.grid, first.preamble, grids)
         if len(copies) == 1 and not vocabulary.unit_titles:
             grid = evolve(grid, sheet=None)  # every unit's file has the same worksheet name
         cells += _read_copy(copy, matching, grid, vocabulary, problems)
@@ -75,10 +76,14 @@ def _has_figures(grid: Grid) -> bool:
 
 def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
     """Group the tables that name criteria; one that begins with the first again is another unit's."""
+
+    def own_unit(grid: Grid, preamble: Sequence[str]) -> str:
+        return read_caption(_with_letterhead(grid, preamble, grids), (), vocabulary).unit
+
     known = Counter(node.key for node in nodes_of(vocabulary.covenant) if node.is_criterion)
     copy: Copy = {}
     left = known
-    for table in find_scoring_tables(grids, vocabulary=vocabulary):
+    for table in find_scoring_tables(grids, vocabulary=vocabulary, own_unit=own_unit):
         rows = [*printed_rows(table)]
         named = Counter(row_key(row, known) for row in rows) & known
         if not (named or (copy and table.is_continuation)):
@@ -131,17 +136,17 @@ def _holds_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabular
     )
 
 
-def _with_letterhead(table: ScoringTable, grids: Sequence[Grid]) -> Grid:
+def _with_letterhead(table: Grid, preamble: Sequence[str], grids: Sequence[Grid]) -> Grid:
     """Return the grid with all that stands above the header as its caption; a letterhead is a table."""
-    lines = [line.replace(":\t", ": ").replace("\t", "\n") for line in table.preamble]
-    for grid in reversed(grids[: grids.index(table.grid)]):
+    lines = [line.replace(":\t", ": ").replace("\t", "\n") for line in preamble]
+    for grid in reversed(grids[: grids.index(table)]):
         if len(grid.values) > MAX_LETTERHEAD_ROWS or _has_figures(grid):
             break
         cells = (
             grid.text(row, column) for row in grid.values for column in grid.filled_columns(row)
         )
         lines[:0] = [grid.caption, "\n".join(cells).replace(":\n", ": ")]
-    return evolve(table.grid, caption="\n".join(lines))
+    return evolve(table, caption="\n".join(lines))
 
 
 def _read_copy(

@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 
 from attrs import evolve, frozen
 
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.files.tabular.unit_headers import names_of_units
+from covenant_rules.files.tabular.unit_headers import (
+    HeaderCells,
+    names_of_units,
+    stages_named_like_units,
+)
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.scoring_tables.columns import Columns, TableColumns, choose_columns
 from covenant_rules.office.scoring_tables.header import (
@@ -24,6 +28,7 @@ from covenant_rules.office.scoring_tables.printed import match_points, seen_text
 
 NO_CHOICE = TableColumns()
 Headers = Mapping[int, tuple[str, ...]]
+OwnUnit = Callable[[Grid, Sequence[str]], str]  # whose table it is, by its grid and preamble
 
 
 @frozen(eq=False)
@@ -36,6 +41,7 @@ class ScoringTable:
         origins: the column of the grid, for each cell that *body* has in another column.
         preamble: the lines above the header.
         unit_names: the header cells that name units, although their words suggest something else.
+        stages: the header cells that name stages, although units have such names.
         is_continuation: whether it has no header, and goes on with the table before it.
     """
 
@@ -46,6 +52,7 @@ class ScoringTable:
     origins: Mapping[tuple[int, int], int]
     preamble: tuple[str, ...]
     unit_names: frozenset[str] = frozenset()
+    stages: HeaderCells = frozenset()
     is_continuation: bool = False
 
     @property
@@ -87,18 +94,25 @@ class ScoringTable:
 
 
 def find_scoring_tables(
-    grids: Sequence[Grid], choice: TableColumns = NO_CHOICE, vocabulary: Vocabulary | None = None
+    grids: Sequence[Grid],
+    choice: TableColumns = NO_CHOICE,
+    vocabulary: Vocabulary | None = None,
+    own_unit: OwnUnit | None = None,
 ) -> Iterator[ScoringTable]:
     """Yield the grids that can be read as a scoring table; with a *vocabulary*, units may head its columns."""
     previous = None
     for grid in grids:
-        previous = _scoring_table(grid, previous, choice, vocabulary)
+        previous = _scoring_table(grid, previous, choice, vocabulary, own_unit)
         if previous is not None:
             yield previous
 
 
 def _scoring_table(
-    grid: Grid, previous: ScoringTable | None, choice: TableColumns, vocabulary: Vocabulary | None
+    grid: Grid,
+    previous: ScoringTable | None,
+    choice: TableColumns,
+    vocabulary: Vocabulary | None,
+    own_unit: OwnUnit | None,
 ) -> ScoringTable | None:
     rows: dict[int, Cells] = {}
     for number, values in grid.values.items():
@@ -125,17 +139,23 @@ def _scoring_table(
     }
     headers = _headers(grid, header)
     aligned, origins = _align(grid, header, body)
+    above = [cells for number, cells in rows.items() if number < min(header, default=0)]
+    lines = "\n".join([grid.caption, *("\t".join(cells.values()) for cells in above)])
+    preamble = tuple(lines.strip().splitlines())
     names: frozenset[str] = frozenset()
+    stages: HeaderCells = frozenset()
     if vocabulary is not None:
         names = names_of_units(headers.values(), vocabulary, _suggests_numbers)
+        unit = own_unit(grid, preamble) if names and own_unit else ""
+        stages = stages_named_like_units(headers.values(), vocabulary, unit)
+        if not unit and previous is not None and previous.headers == headers:
+            stages = previous.stages  # a new page repeats the header, but not the unit
+        names -= {text for _, text in stages}
     hints = {column: _column_hint(headers, column, names) for column in headers}
     columns = choose_columns([*aligned.values()], hints, choice)
     if columns is None:
         return None
-    above = [cells for number, cells in rows.items() if number < min(header, default=0)]
-    lines = "\n".join([grid.caption, *("\t".join(cells.values()) for cells in above)])
-    preamble = tuple(lines.strip().splitlines())
-    return ScoringTable(grid, headers, columns, aligned, origins, preamble, names)
+    return ScoringTable(grid, headers, columns, aligned, origins, preamble, names, stages)
 
 
 def _suggests_numbers(text: str) -> bool:
