@@ -14,7 +14,7 @@ from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from pathlib import Path
 from random import Random
 
-from tests.upgrade import routes
+from tests.upgrade import corrected_years, routes
 from tests.upgrade.ready_years import ready_years
 
 import covenant_rules as cr
@@ -36,6 +36,8 @@ def store(case):
     (case / routes.RECORDS).mkdir()
     # The two dearest routes take turns.
     skipped = dice.choice(["workbook", "next-year"])
+    if corrected_years.NEW_NUMBERS.get(case.name):
+        skipped = "form"  # it would ask the questions of the misplaced rule, and is rightly refused
     for route, read in routes.ROUTES.items():
         if route == skipped:
             continue
@@ -79,6 +81,14 @@ def _write_workbook(case, _bloc):
     _command("sheet", case / routes.YEAR, "--out", folder / "covenant.xlsx")
 
 
+def _edit_in_excel(case, numbers):
+    """Replace the year by its workbook, edited as an office would."""
+    _write_workbook(case, None)
+    corrected_years.correct_and_renumber(case / routes.WORKBOOK / "covenant.xlsx", numbers)
+    shutil.rmtree(case / routes.YEAR)
+    (case / routes.WORKBOOK).rename(case / routes.YEAR)
+
+
 def _write_pickle(case, bloc):
     (case / routes.PICKLE).write_bytes(pickle.dumps(bloc))
 
@@ -116,6 +126,8 @@ def main():
         try:
             if name in years:
                 years[name][way](case)
+            if name in corrected_years.NEW_NUMBERS:
+                _edit_in_excel(case, corrected_years.NEW_NUMBERS[name])
             store(case)
         except cr.CovenantError as error:
             refusal = error.diagnostics[0].code

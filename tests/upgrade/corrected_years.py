@@ -1,4 +1,4 @@
-"""Years that a correction of the coming release changes, and their neighbours, which it must leave alone.
+"""Years that one of the latest corrections changes, and their neighbours, which it must leave alone.
 
 Drawn years seldom meet a narrow correction, so these are written for it.
 """
@@ -6,11 +6,16 @@ Drawn years seldom meet a narrow correction, so these are written for it.
 import csv
 from fractions import Fraction
 
+import openpyxl
 from tests.upgrade import routes
 
 EXEMPT = "exempt-points-are-rounded"
 HEADER = "name-is-no-header"
 DENSE = "separate-ranges-take-places"
+TABLE = "table-keeps-doubted-number"
+STAGE = "stage-is-no-unit"
+ONLY_COLUMN = "only-column-is-no-unit"
+RENUMBERING = "renumbering-is-followed"
 PERCENT = {"unit": "percent", "low": 0, "high": 100, "decimals": 1}
 FLAG = {"id": "flag", "title": "Cờ", "when": [{"rank": "<= 2"}], "quota": {"at_most": "none"}}
 
@@ -75,8 +80,42 @@ def year_in_columns(header):
     return {"covenant": covenant([share("a", 60), share("b", 40)])}, rows
 
 
+def own_table(owner, headers, *, registered=True):
+    """A table of figures that names its *owner*, in a cluster with the commune Thống Nhất."""
+    parts, rows = year_in_columns(["Chỉ tiêu", *headers])
+    if registered:
+        units = [{"unit": "an", "title": "Xã An Bình"}, {"unit": "tn", "title": "Xã Thống Nhất"}]
+        parts["registrations"] = {"covenant": "cum", "units": units}
+    return parts, [[f"Đơn vị: {owner}"], *rows]
+
+
+def own_scores(owner, header):
+    """The same cluster, with a filled scoring table."""
+    parts, _ = own_table(owner, [header])
+    criteria = [share("a", 60, title="Quốc phòng"), share("b", 40, title="An ninh")]
+    rows = [[f"Đơn vị: {owner}"], ["TT", "Nội dung", "Điểm chuẩn", header]]
+    rows += [[1, "Quốc phòng", 60, 54], [2, "An ninh", 40, 36], ["", "Tổng cộng", 100, 90]]
+    return parts | {"covenant": covenant(criteria)}, rows
+
+
+def banded_year(points):
+    """The second table is sound; without it, the release could not record the year."""
+    criteria = [
+        share(name, "1.5", rule="core.banded") | {"with": {"table": {**band, "otherwise": 0}}}
+        for name, band in (("a", {">= 70": points}), ("b", {">= 70": "1.5"}))
+    ]
+    return {"covenant": covenant(criteria)}, [["unit", "a", "b"], ["an", 75, 75], ["binh", 5, 75]]
+
+
+def reviewed_year():
+    """A year whose workbook has a row on Review for each criterion; `NEW_NUMBERS` says how it is edited."""
+    words = "Tính theo tỷ lệ"
+    criteria = [share("a", 50, wording=words), share("b", 50, wording=words)]
+    return {"covenant": covenant(criteria)}, [["unit", "points:a"], ["an", 47]]
+
+
 # Each year with the correction that changes it, if any.
-YEARS = {
+STORED_BY_0_9 = {
     "name-like-a-stage": (
         HEADER,
         year_in_columns(["Chỉ tiêu", "An Bình", "Thống Nhất", "Tân Hòa"]),
@@ -94,10 +133,45 @@ YEARS = {
     "dense-ranges-that-meet": (None, late_year("dense", [100, 98, 96])),
     "competition-ranges-apart": (None, late_year("competition", [100, 80, 60])),
 }
+STORED_BY_0_10 = {
+    "points-like-thousands": (TABLE, banded_year("1.125")),
+    "points-with-four-decimals": (None, banded_year("1.1250")),
+    "points-below-one": (None, banded_year("0.375")),
+    "agreed-figures": (STAGE, own_table("Xã An Bình", ["Thống nhất"])),
+    "agreed-beside-self": (STAGE, own_table("Xã An Bình", ["Tự chấm", "Thống nhất"])),
+    "agreed-points": (STAGE, own_scores("Xã An Bình", "Thống nhất")),
+    "commune-among-communes": (None, own_table("Xã An Bình", ["An Bình", "Thống Nhất"])),
+    "commune-in-its-own-table": (None, own_table("Xã Thống Nhất", ["Thống Nhất"])),
+    "commune-in-a-clusters-table": (None, own_scores("Cụm 1", "Thống Nhất")),
+    "only-column-of-results": (
+        ONLY_COLUMN,
+        own_table("Xã An Bình", ["Kết quả rà soát"], registered=False),
+    ),
+    "only-column-of-a-unit": (None, own_table("Cụm 1", ["Xã An Bình"], registered=False)),
+    "two-columns-of-units": (
+        None,
+        own_table("Sở Y tế", ["Văn phòng", "Thanh tra"], registered=False),
+    ),
+    "yellow-cell-exchanged": (RENUMBERING, reviewed_year()),
+    "yellow-cell-in-place": (None, reviewed_year()),
+}
+YEARS = {"57331fa9": STORED_BY_0_9, "58098b31": STORED_BY_0_10}
+NEW_NUMBERS = {"yellow-cell-exchanged": {"a": "b", "b": "a"}, "yellow-cell-in-place": {}}
 
 
-def write(name, case):
-    _, (parts, rows) = YEARS[name]
+def correct_and_renumber(path, numbers):
+    """Type a rule into the first yellow cell of a workbook, and give its criteria new *numbers*."""
+    book = openpyxl.load_workbook(path)
+    columns = {cell.value: cell.column for name in ("Review", "Criteria") for cell in book[name][1]}
+    book["Review"].cell(4, columns["review.correction"], "Mỗi lỗi trừ 1 điểm, trừ tối đa 5 điểm")
+    for row in book["Criteria"].iter_rows(min_row=3):
+        cell = row[columns["id"] - 1]
+        cell.value = numbers.get(cell.value, cell.value)
+    book.save(path)
+
+
+def write(year, case):
+    parts, rows = year
     for part, values in parts.items():
         routes.write_json(case / routes.YEAR / f"{part}.yaml", values)
     with (case / routes.YEAR / "reports.csv").open("w", encoding="utf-8", newline="") as file:

@@ -11,7 +11,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::DeprecationW
 LAST_WITH_FORMER_PROFILES = "1f958e12"
 FIRST_WITH_SLOT_RULES = "3bc47237"
 LAST_WITH_FORMER_TITLES = "33710616"
-BEFORE_THE_CORRECTED_YEARS = "57331fa9"
 
 
 def store(release, folder, **choice):
@@ -48,11 +47,12 @@ def test_ready_definitions_are_left_alone(tmp_path):
     assert len(sound_cases(LAST, tmp_path, words=[], one_in=18)) > 30
 
 
-def test_a_correction_changes_its_own_years_and_not_their_neighbours(tmp_path):
-    store(BEFORE_THE_CORRECTED_YEARS, tmp_path, corrected=True)
+@pytest.mark.parametrize("release", corrected_years.YEARS)
+def test_a_correction_changes_its_own_years_and_not_their_neighbours(release, tmp_path):
+    store(release, tmp_path, corrected=True)
 
-    for name, (correction, _) in corrected_years.YEARS.items():
-        outcome = check_case(tmp_path / "cases" / name, RELEASES[BEFORE_THE_CORRECTED_YEARS])
+    for name, (correction, _) in corrected_years.YEARS[release].items():
+        outcome = check_case(tmp_path / "cases" / name, RELEASES[release])
         assert (outcome.failures, outcome.corrections) == ({}, {correction} - {None}), name
         assert any(step.startswith("verify") for step in outcome.steps), name
 

@@ -25,7 +25,7 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0,
         years: how many drawn years it shall take.
         words: parts of the names of the ready years; all of them if empty, and none if None.
         one_in: the share of the ready years that is tried.
-        corrected: whether to add the years that are written for the latest corrections.
+        corrected: whether to add the years that are written for the corrections of the next release.
     """
     refused = {}
     with releases.start(release, code, "tests.upgrade.before") as process:
@@ -41,8 +41,8 @@ def write_cases(release, code, folder, *, years=0, words=None, one_in=1, seed=0,
         for name in _chosen(json.loads(process.stdout.readline()), words, one_in, seed):
             offer(folder / name)
         if corrected:
-            for name in corrected_years.YEARS:
-                corrected_years.write(name, folder / name)
+            for name, (_, year) in corrected_years.YEARS.get(release, {}).items():
+                corrected_years.write(year, folder / name)
                 offer(folder / name)
         taken = 0
         for number in range(seed, seed + years * DRAWS_FOR_A_YEAR):
