@@ -24,6 +24,14 @@ PIP_INSTALL = ("pip", "install", "--quiet", "--disable-pip-version-check")
 PINNED = ("--constraint", "constraints.txt")
 QUICK = ("-m", "not bulk and not slow and not external")
 PARALLEL = ("--numprocesses=auto", "--dist=worksteal")
+# Were pytest to find its plugins itself, it would rewrite the asserts of every module of their packages, and so of the library.
+PLUGINS = (
+    "--disable-plugin-autoload",
+    "-pxdist",
+    "-prandomly",
+    "-phypothesispytest",
+    "-pcovenant_rules.testing.pytest_plugin",
+)
 # The properties of scores. CI runs them again with more examples, beside those of readers and writers.
 PROPERTIES = (
     "laws",
@@ -108,7 +116,7 @@ class Suite:
     def run(self) -> int:
         """Run it with seeded examples, add what it prints to `output`, and return the exit code."""
         profile = f"--hypothesis-profile={self.profile}"
-        command = [str(PYTHON), "-m", "pytest", profile, *self.arguments]
+        command = [str(PYTHON), "-m", "pytest", *PLUGINS, profile, *self.arguments]
         with subprocess.Popen(  # noqa: S603
             command,
             cwd=ROOT,
@@ -131,9 +139,10 @@ class Suite:
 def suites(library_options: Sequence[str]) -> list[Suite]:
     """Return the quick tests, the longest first."""
     properties = [f"tests/properties/test_{name}.py" for name in PROPERTIES]
+    without_properties = [f"--ignore={file}" for file in properties]
     cases = [str(folder / "cases") for folder in plugin_folders()]
     return [
-        Suite("library", ["--quiet", *PARALLEL, *QUICK, *library_options]),
+        Suite("library", ["--quiet", *PARALLEL, *QUICK, *without_properties, *library_options]),
         Suite(
             "the laws and the other properties of scores",
             ["--verbose", "--no-header", "-p", "no:randomly", *properties],
@@ -204,6 +213,7 @@ def main() -> int:
             with suppress(KeyboardInterrupt):  # Ctrl-C is how it ends
                 run_module("covenant_rules_server.example", EXAMPLE_YEAR, *arguments.options)
         elif arguments.task == "test":
+            run_module("compileall", "-q", "src", "server/src")  # once, not in each process
             return run_tests(arguments.options)
     except subprocess.CalledProcessError as error:
         return error.returncode

@@ -26,13 +26,27 @@ UNMEASURED = tuple(
         "plugins/test_faulty_plugins.py",
     )
 )  # fmt: skip
+# These add an audit hook, which Python cannot remove, and which slows every later test of the process.
+AUDITED = {HERE / "corpus", HERE / "faults/test_hostile_records.py"}
 METADATA = "Metadata-Version: 2.1\nName: {}\nVersion: 1.0\n"
 
 # For `run.py test`: a property that finds a fault in seconds can take minutes to shrink it.
 settings.register_profile("unshrunk", settings.get_profile("ci"), phases=[Phase.explicit, Phase.generate, Phase.target])
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Iterator[None]:
+    """Collect the tests without the garbage collector, which would take a fifth of that time and free little."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.enable()
+
+
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    items.sort(key=lambda item: item.path in AUDITED or item.path.parent in AUDITED)
     if not config.pluginmanager.hasplugin("_cov"):  # the mark is known where coverage is measured
         return
     for item in items:

@@ -10,6 +10,7 @@ import ast
 import contextlib
 import doctest
 import importlib
+import io
 import linecache
 import os
 import re
@@ -19,6 +20,7 @@ import subprocess
 import sys
 import zipfile
 from pathlib import Path
+from unittest.mock import patch
 
 import openpyxl
 from attrs import frozen
@@ -164,6 +166,8 @@ class Reader:
             case ["pip", "install", *_, "-e", "."]:
                 self._install()
                 return ""
+            case ["covenant-rules", *rest] if not any(self.site.glob("*.dist-info")):
+                return self._in_this_process(rest, environment)
             case ["covenant-rules", *rest]:
                 command = [sys.executable, "-m", "covenant_rules", *rest]
             case ["python", *rest]:
@@ -175,6 +179,19 @@ class Reader:
             check=False, cwd=self.cwd, env=environment,
         )  # fmt: skip
         return done.stdout
+
+    def _in_this_process(self, arguments, environment):
+        """Return what a command prints. Only a page that has installed a plugin needs a new process."""
+        printed = io.TextIOWrapper(io.BytesIO(), encoding="utf-8", write_through=True)
+        with (
+            patch.dict(os.environ, environment, clear=True),
+            contextlib.chdir(self.cwd),
+            contextlib.redirect_stdout(printed),
+            contextlib.redirect_stderr(printed),
+        ):
+            run(arguments)
+        printed.seek(0)
+        return printed.read()
 
     def _environment(self):
         known = {k: v for k, v in os.environ.items() if not k.startswith(("PYTEST", "COVENANT"))}

@@ -63,7 +63,7 @@ def test_a_large_bloc_follows_the_reference():
     assert_as_the_reference(year)
 
 
-@seeded(never_few(100))
+@seeded(never_few(200))
 @given(small_years(one_quota))
 def test_overlapping_groups_leave_their_places_open(year):
     """If a unit belongs to two groups with quotas, the candidates of both wait, and nobody else does."""
@@ -76,7 +76,7 @@ def test_overlapping_groups_leave_their_places_open(year):
     assert waiting == {name for name in "ab" if not year.bodies[name].figures["scandals"]}
 
 
-@seeded(never_few(100))
+@seeded(never_few(200))
 @given(small_years(steps_without_bonus), st.sampled_from([Fraction(1, 2), Fraction(2)]))
 def test_a_scenarios_weight_counts_in_the_total_without_bonus(year, weight):
     """Awards that are concluded from a scenario's scorecards rest on the weighted points."""

@@ -10,6 +10,8 @@ from tests.properties.effort import examples, seeded
 import covenant_rules as cr
 from covenant_rules.testing.worked_cases import COVENANT
 
+pytestmark = pytest.mark.bulk
+
 WAYS = ("sum", "mean", "minimum", "maximum")
 MEASURE = {"title": "Files", "unit": "number", "low": 0, "high": 1000, "decimals": 4}
 POINT_FOR_EACH = {
