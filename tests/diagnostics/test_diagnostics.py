@@ -36,6 +36,7 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
+    "E989": "speaks of the worksheet Review: made in tests/drafting/test_shared_rule.py",
     **dict.fromkeys(
         ("W985", "W986", "E987"),
         "speaks of an edited workbook: made in tests/files/test_edited_workbook.py",

@@ -17,6 +17,8 @@ from covenant_rules.office.xlsx.covenant import bloc_workbook
 class Workbook:
     path: Path
 
+    SHARED = ""  # in place of a number: the first row of a shared rule
+
     @classmethod
     def imported(cls, folder, criteria):
         """Import a table of *criteria*, each a title, points and words."""
@@ -46,7 +48,9 @@ class Workbook:
         book = openpyxl.load_workbook(self.path)
         worksheet = book.worksheets[position]
         columns = {cell.value: cell.column for cell in worksheet[1]}
-        row = next(row[0].row for row in worksheet if row[columns[id_key] - 1].value == number)
+        row = next(
+            row[0].row for row in worksheet if (row[columns[id_key] - 1].value or "") == number
+        )
         for key, text in cells.items():
             worksheet.cell(row + below, columns[key]).value = text
         book.save(self.path)
@@ -54,7 +58,7 @@ class Workbook:
     def shown(self, number):
         """Return the row of a criterion on the worksheet Review."""
         keys, *rows = openpyxl.load_workbook(self.path).worksheets[-1].values
-        row = next(row for row in rows if row[0] == number)
+        row = next(row for row in rows if (row[0] or "") == number)
         return {key.removeprefix("review."): text for key, text in zip(keys, row, strict=True)}
 
     def load(self):
@@ -64,7 +68,7 @@ class Workbook:
         """Return the warnings of the review by their codes."""
         return {one.code: one for one in self.load().warnings if one.code.startswith("W90")}
 
-    def refresh(self):
+    def refresh(self, language="vi"):
         texts = self.load().texts.items()
         parts = {name: plain(parse_yaml(text, name).value) for name, text in texts}
-        self.path.write_bytes(bloc_workbook(parts, CORE, "vi"))
+        self.path.write_bytes(bloc_workbook(parts, CORE, language))

@@ -16,6 +16,8 @@ from covenant_rules.office.rule_review.alone import scorer_of
 from covenant_rules.office.rule_review.examples import examples_of
 from covenant_rules.office.rule_text.reading import reading_of
 from covenant_rules.office.rule_text.reading_forms import quotable
+from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules.text.language import say
 
 pytestmark = pytest.mark.slow
 
@@ -150,3 +152,19 @@ def test_words_that_give_another_rule_are_named_and_no_others(rule, origin, data
         criterion["wording"] = replace(rule, remark=UNREAD).words
 
     assert ("W905" in codes(covenant)) == (edited != rule)
+
+
+@settings(max_examples=12, deadline=None)
+@given(drawn.targets() | drawn.covenants(), LANGUAGES)
+def test_any_saved_reading_can_be_copied_changed_and_loaded(tmp_path_factory, covenant, language):
+    before = loaded(covenant).covenant
+    book = Workbook(tmp_path_factory.mktemp("year") / "covenant.xlsx")
+    book.path.write_bytes(bloc_workbook({"covenant.yaml": covenant}, CORE, language))
+    for exemption in ("full", "zero"):
+        added = say(f"reading.exempt_{exemption}", language)
+        book.review("1", correction=f"{book.shown('1')['reading']}\n{added}.")
+        after = book.load().covenant
+
+        assert after.nodes["1"].not_applicable == exemption
+        assert after.measures.keys() == before.measures.keys()
+        book.refresh(language)

@@ -53,6 +53,7 @@ from covenant_rules.office.covenant_xlsx.membership import (
 )
 from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, find_renumbering
 from covenant_rules.office.covenant_xlsx.review import Reviewer, ReviewRow, review_rows
+from covenant_rules.office.covenant_xlsx.shared_rules import spread_shared_rules
 from covenant_rules.office.covenant_xlsx.target_headers import Header, HeaderReader
 from covenant_rules.office.covenant_xlsx.targets import is_target_header
 from covenant_rules.office.covenant_xlsx.typed_rules import TypedRule, apply_typed_rules, is_typed
@@ -422,7 +423,8 @@ class _Reader:
         problems = list(apply_typed_rules(self.values, self.typed, keeps_words=has_review))
         if self.review:
             self.renumbering = find_renumbering(self.review, self.values)
-            Reviewer(self.values, self.cells, problems).apply(self.renumbering.rows)
+            rows = spread_shared_rules(self.renumbering.rows, self.values, problems)
+            Reviewer(self.values, self.cells, problems).apply(rows)
         self._add(problems)
 
     def _add(self, problems: Sequence[Diagnostic]) -> None:

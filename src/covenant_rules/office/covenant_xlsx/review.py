@@ -28,6 +28,7 @@ from covenant_rules.office.rule_review.fingerprints import (
 )
 from covenant_rules.office.rule_review.states import verdict_on
 from covenant_rules.office.rule_text.reading import reading_of, single_lines
+from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import (
     RULE_ASSUMES,
     SCORING_KEYS,
@@ -67,7 +68,7 @@ def column_head(column: str) -> Text:
 
 
 def row_key(
-    criterion: Mapping[str, Any], cells: Mapping[str, str], above: Mapping[str, str]
+    criterion: Mapping[str, Any], cells: Mapping[str, str], above: Mapping[str, str], **more: str
 ) -> str:
     """Return the hidden key of the row that shows *criterion* in *cells*, with the titles *above* it by id."""
     key = {
@@ -78,6 +79,7 @@ def row_key(
         ABOVE: {number: text_hash(title) for number, title in above.items()},
         "sentences": [text_hash(row) for row in cells[READING].splitlines()[:MAX_SENTENCES]],
         REVIEW: criterion.get(REVIEW) or {},
+        **more,
     }
     return json.dumps(key, ensure_ascii=False)
 
@@ -89,10 +91,14 @@ def lines_fingerprint(criterion: Mapping[str, Any]) -> str:
 
 @frozen
 class ReviewRow:
-    """The cells of one row by column, and its hidden key, which is empty where it was lost."""
+    """The cells of one row by column, and its hidden key, which is empty where it was lost.
+
+    A row *is_told* if the message about another row already shows its new rule.
+    """
 
     cells: Mapping[str, Box]
     key: Mapping[str, Any]
+    is_told: bool = False
 
     @classmethod
     def of(cls, cells: Mapping[str, Box]) -> ReviewRow:
@@ -115,6 +121,18 @@ class ReviewRow:
     def edits(self) -> list[Box]:
         """All cells that somebody has changed."""
         return list(filter(None, map(self.edit, REVIEW_COLUMNS[:-1])))
+
+    @property
+    def choice(self) -> str | None:
+        """The state that somebody has chosen."""
+        box = self.edit(STATE)
+        if box is None:
+            return None
+        for choice in CHOICES:
+            label = word(f"rule_review.state_{choice}")
+            if name_key(box.text) in (name_key(label.vi), name_key(label.en)):
+                return choice
+        return None
 
     @property
     def span(self) -> Span:
@@ -144,6 +162,11 @@ def review_rows(grid: Grid) -> list[ReviewRow] | None:
     ]
 
 
+def unused_edit(box: Box, reason: str) -> Diagnostic:
+    """Return the warning that an edit is not used."""
+    return diagnostic(EDIT_NOT_USED, box.span, reason=word(f"rule_review.unused_{reason}"))
+
+
 @define
 class Reviewer:
     """Applies the rows of the worksheet to *covenant*; *cells* then lead to where each change was typed."""
@@ -165,14 +188,13 @@ class Reviewer:
                 self._not_used(row.edits[-1], "no_criterion")
 
     def _not_used(self, box: Box, reason: str) -> None:
-        why = word(f"rule_review.unused_{reason}")
-        self.problems.append(diagnostic(EDIT_NOT_USED, box.span, reason=why))
+        self.problems.append(unused_edit(box, reason))
 
     def _apply(self, row: ReviewRow, path: PathKey, criterion: Body) -> None:
         review = {**row.key[REVIEW]}
         found = fingerprint(criterion)
         self._take_words(row, path, criterion, is_stale=not has_same_words(found, row.key["shown"]))
-        choice = self._choice(row)
+        choice = row.choice
         correction = self._correction(row, choice, criterion)
         if correction:
             assumptions = self._correct(correction, row, path, criterion, review)
@@ -191,7 +213,7 @@ class Reviewer:
             obstacle = "old_reading"
         elif review.get("proposed") and proposal and proposal.text:
             # It may mean the proposal or the reading, and the two give other points.
-            obstacle = "proposal_waits"
+            obstacle = "blanks" if has_blanks(str(review["proposed"])) else "proposal_waits"
         if choice == "confirmed" and obstacle:
             self._not_used(row.cells[STATE], obstacle)
             choice = None
@@ -208,7 +230,7 @@ class Reviewer:
         if review:
             criterion[REVIEW] = review
             self.cells[(*path, REVIEW)] = row.span
-        if correction or not has_same_rule(found, row.key["shown"]):
+        if not row.is_told and (correction or not has_same_rule(found, row.key["shown"])):
             self._show(criterion, row, row.span if correction is None else correction.span)
 
     def _take_words(
@@ -233,24 +255,14 @@ class Reviewer:
             else:
                 criterion.pop(key, None)
 
-    def _choice(self, row: ReviewRow) -> str | None:
-        """Return the state that somebody has chosen."""
-        box = row.edit(STATE)
-        if box is None:
-            return None
-        for choice in CHOICES:
-            label = word(f"rule_review.state_{choice}")
-            if name_key(box.text) in (name_key(label.vi), name_key(label.en)):
-                return choice
-        self._not_used(box, "state")
-        return None
-
     def _correction(self, row: ReviewRow, choice: str | None, criterion: Body) -> Box | None:
         """Return the new rule: that in the cell for it, the edited reading, or the one that a state asks for."""
         typed = [
             box for box in map(row.edit, (CORRECTION, READING)) if box is not None and box.text
         ]
-        if choice == "proposed" and row.key[REVIEW].get("proposed"):
+        if choice is None and row.edit(STATE):
+            self._not_used(row.cells[STATE], "state")
+        elif choice == "proposed" and row.key[REVIEW].get("proposed"):
             typed = typed or [Box(row.key[REVIEW]["proposed"], row.span)]
         elif choice == "proposed":
             self._not_used(row.cells[STATE], "no_proposal")

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 from xlsxwriter.format import Format
 
 from covenant_rules.compiled.covenant import Covenant, Criterion
@@ -16,10 +16,17 @@ from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.office.covenant_xlsx import review as layout
+from covenant_rules.office.covenant_xlsx import shared_rules
 from covenant_rules.office.rule_review.alone import scorer_of
 from covenant_rules.office.rule_review.examples import example_texts
 from covenant_rules.office.rule_review.states import State, verdict_on
 from covenant_rules.office.rule_text.reading import reading_of
+from covenant_rules.office.rule_text.shared_rule import (
+    SharedRule,
+    TargetReading,
+    find_shared_rules,
+    target_reading,
+)
 from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.office.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
@@ -48,11 +55,11 @@ _OPEN_COLOUR = "#FCE4D6"
 
 @frozen
 class ShownRow:
-    """The cells of one criterion by column."""
+    """The cells of one criterion or shared rule by column, and the list in the cell of its state."""
 
     cells: Mapping[str, str]
     is_open: bool
-    has_proposal: bool
+    choices: Sequence[str]
 
 
 def take_review_rows(
@@ -71,11 +78,98 @@ def take_review_rows(
     if compiled is None or any(one.severity is Severity.ERROR for one in problems.found):
         return []
     covenant, _ = compiled
-    rows = []
-    for criterion, values in zip(covenant.criteria, scored_criteria(body["contents"]), strict=True):
-        rows.append(_row(criterion, values, covenant, body.get("measures") or {}, language))
+    criteria = list(scored_criteria(body["contents"]))
+    rows = list(_rows(covenant, criteria, body.get("measures") or {}, language))
+    for values in criteria:
         values.pop(layout.REVIEW, None)
     return rows
+
+
+def _rows(
+    covenant: Covenant,
+    criteria: Sequence[Mapping[str, Any]],
+    measures: Mapping[str, Any],
+    language: Language,
+) -> Iterator[ShownRow]:
+    """Yield the row of each criterion, and that of each shared rule above its first one."""
+    readings = [target_reading(values, measures, _proposal(values)) for values in criteria]
+    rules = find_shared_rules(criteria, readings, language)
+    rule_at = {position: rule for rule in rules for position in rule.members}
+    rows = [
+        _row(criterion, values, covenant, measures, language)
+        for criterion, values in zip(covenant.criteria, criteria, strict=True)
+    ]
+    shared: dict[str, ShownRow] = {}
+    for position, criterion in enumerate(covenant.criteria):
+        row = rows[position]
+        more = {}
+        if (reading := readings[position]) is not None:
+            row = evolve(row, choices=[*_directions(reading, language), *row.choices])
+            more[shared_rules.FOLLOWS] = ""
+            if rule := rule_at.get(position):
+                name = f"shared rule {rule.members[0]}"
+                if name not in shared:
+                    shared[name] = _shared_row(name, rule, rows, language)
+                    yield shared[name]
+                row = _as_member(row, reading, shared[name], language)
+                more[shared_rules.FOLLOWS] = name
+        above = _titles_above(criterion, covenant)
+        key = layout.row_key(criteria[position], row.cells, above, **more)
+        yield evolve(row, cells={**row.cells, layout.ROW_KEY: key})
+
+
+def _proposal(values: Mapping[str, Any]) -> str:
+    return str((values.get(layout.REVIEW) or {}).get("proposed") or "")
+
+
+def _directions(reading: TargetReading, language: Language) -> list[str]:
+    traits: list[Sequence[str]] = []
+    if not reading.question.endswith("(%)”"):
+        traits += shared_rules.TRAITS_OF_AMOUNTS
+    if reading.question.endswith(("(%)”", "?)”")):
+        traits += shared_rules.TRAITS_OF_RATES
+    return [shared_rules.traits_label(one, language) for one in traits]
+
+
+def _shared_row(
+    name: str, rule: SharedRule, rows: Sequence[ShownRow], language: Language
+) -> ShownRow:
+    members = [rows[position].cells for position in rule.members]
+    numbers = "; ".join(cells[layout.NUMBER] or cells[layout.TITLE] for cells in members)
+    wordings = {cells[layout.WORDING] for cells in members}
+    is_waiting = any(cells[layout.CORRECTION] for cells in members)
+    state = "applied"
+    if is_waiting:
+        state = "proposed" if rule.text else "unstated"
+    cells = {
+        layout.TITLE: say("rule_review.shared_title", language, numbers),
+        layout.WORDING: wordings.pop() if len(wordings) == 1 else "",
+        layout.READING: say("rule_review.shared_model", language),
+        layout.STATE: say(f"rule_review.shared_{state}", language),
+        layout.CORRECTION: rule.text and f"{upper_first(rule.text)}.",
+    }
+    cells = {column: text(words) for column, words in cells.items()}
+    cells[layout.ROW_KEY] = shared_rules.shared_key(name, cells)
+    return ShownRow(cells, is_waiting, _state_labels(shared_rules.SHARED_CHOICES, language))
+
+
+def _as_member(
+    row: ShownRow, reading: TargetReading, shared: ShownRow, language: Language
+) -> ShownRow:
+    """Return *row* with a reference in place of what its *shared* row says."""
+    cells = dict(row.cells)
+    if cells[layout.CORRECTION]:
+        proposal = evolve(reading, rule=say("reading.target_shared", reading.language))
+        cells[layout.CORRECTION] = text(proposal.text)
+    else:
+        cells[layout.CORRECTION] = upper_first(say("reading.target_shared", language))
+    if shared.cells[layout.WORDING]:
+        cells[layout.WORDING] = say("rule_review.shared_words", language)
+    return evolve(row, cells=cells)
+
+
+def _state_labels(choices: Sequence[str], language: Language) -> list[str]:
+    return [say(f"rule_review.state_{choice}", language) for choice in choices]
 
 
 def _without_notes(value: Any, key: str = "") -> Any:
@@ -100,13 +194,13 @@ def _row(
 ) -> ShownRow:
     verdict = verdict_on(criterion, values, covenant)
     scorer = scorer_of(criterion, covenant)
-    proposed = (values.get(layout.REVIEW) or {}).get("proposed")
+    proposed = _proposal(values)
     state = [say(f"rule_review.state_{verdict.state}", language)]
     if verdict.difference is not None:
         state.append(say("rule_review.differs", language, verdict.difference))
     if verdict.doubt is not None:
         state.append(verdict.doubt.in_(language))
-    is_usable = bool(proposed) and not has_blanks(str(proposed))
+    is_usable = bool(proposed) and not has_blanks(proposed)
     if is_usable:
         state.append(say("rule_review.proposal", language))
     cells = {
@@ -118,11 +212,12 @@ def _row(
         or "\n".join(_as_on_forms(criterion, covenant, language)),
         layout.EXAMPLES: "" if scorer is None else "\n".join(example_texts(scorer, language)),
         layout.STATE: "\n".join(map(upper_first, state)),
-        layout.CORRECTION: proposed or "",  # it counts only once it is edited or chosen
+        layout.CORRECTION: proposed,  # it counts only once it is edited or chosen
     }
     cells = {column: text(words) for column, words in cells.items()}
-    cells[layout.ROW_KEY] = layout.row_key(values, cells, _titles_above(criterion, covenant))
-    return ShownRow(cells, verdict.state is State.OPEN or verdict.difference is not None, is_usable)
+    is_open = verdict.state is State.OPEN or verdict.difference is not None
+    choices = [choice for choice in layout.CHOICES if is_usable or choice != "proposed"]
+    return ShownRow(cells, is_open, _state_labels(choices, language))
 
 
 def _titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:
@@ -172,15 +267,13 @@ def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> No
         for column, key in enumerate(layout.REVIEW_COLUMNS):
             style = styles.of_cell(key, size, is_open=row.is_open)
             worksheet.write_string(number, column, row.cells.get(key, ""), style)
-        choices = [choice for choice in layout.CHOICES if row.has_proposal or choice != "proposed"]
-        labels = [say(f"rule_review.state_{choice}", language) for choice in choices]
         column = layout.REVIEW_COLUMNS.index(layout.STATE)
         worksheet.data_validation(
             number,
             column,
             number,
             column,
-            {"validate": "list", "source": labels, "show_error": False},
+            {"validate": "list", "source": list(row.choices), "show_error": False},
         )
     column = layout.REVIEW_COLUMNS.index(layout.CORRECTION)
     prompt = {"validate": "any", "input_message": say("rule_review.prompt", language)}
