@@ -35,6 +35,7 @@ SYNONYMS = {
     r"(\S+) of the standard points": r"standard × \1 / 100",
     "(the )?standard points": "standard",
     "the target": "target",
+    "the standard of ": "",
     "Missing a target of 0 earns nothing": "A miss earns nothing if target is exactly 0",
     "A target of 0 earns no bonus": "There is no bonus if target is exactly 0",
     r"at or above (\w+)(: .*?)\. Below it(.*)": lambda said: f"at least {said[1]}{said[2]}; below {said[1]}{said[3].replace('that level', said[1])}",

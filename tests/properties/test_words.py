@@ -105,7 +105,7 @@ def settings_for(name, figure, dice):
         "target": TARGETS.get(figure if isinstance(figure, str) else "", [7]),
         "table": [TABLE], "levels": [{"poor": 0, "fair": 4, "good": 10}],
         "better": ["higher", "lower"], "steps_of": ["whole", "part"], "exceed": ["stop", "continue"],
-        "worst": [2, 19], "best": [2, 12], "over": [3], "threshold": [9], "most": [8],
+        "worst": [2, 19, {"from": "whole"}], "best": [2, 12, {"from": "plan"}], "over": [3], "threshold": [9], "most": [8],
     }.get(name, [1, 0.5, 3, 0]))  # fmt: skip
 
 

@@ -95,8 +95,11 @@ def _reduction(actual: Node, target: Node, points: Node) -> Clause:
 
 def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
     if not isinstance(worst, Constant) or not isinstance(best, Constant):
-        share = tree.ratio(_minus(actual, worst), _minus(best, worst), ZERO)
-        return Limit(Amount(_times(points, share)), ZERO, points)
+        share = quotient(_minus(actual, worst), _minus(best, worst))
+        usual = Limit(Amount(_times(points, share)), ZERO, points)
+        if isinstance(best, Constant):
+            return unless(compared(worst, Side.EQUAL, best), usual)
+        return unless(compared(best, Side.EQUAL, worst), usual)
     if worst == best:
         return NOTHING
     if best.value > worst.value:
@@ -133,7 +136,10 @@ def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clau
     if better == "lower":
         missed = Amount(_times(points, quotient(target, actual)))
     side = Side.TO if _can_be(target, Side.BELOW, ZERO) else Side.EQUAL
-    return _met_or_missed(actual, target, better, points, missed, compared(target, side, ZERO))
+    has_no_share = compared(target, side, ZERO)
+    if better == "lower" and side is Side.EQUAL and has_no_share != ALWAYS:
+        has_no_share = NEVER  # The formula itself gives nothing for a ceiling of 0.
+    return _met_or_missed(actual, target, better, points, missed, has_no_share)
 
 
 def _met_or_missed(

@@ -119,7 +119,7 @@ def line_clause(
 ) -> LineClause:
     """Return the clauses of *line*, with those of its *targets* in place that a unit registered.
 
-    A fixed target that is told elsewhere becomes a symbol, as an open one is.
+    A target that is told elsewhere, as a number or a plan, is worded as an open one.
     """
     figures: dict[Symbol, Source] = {}
     evidence = {}
@@ -127,11 +127,8 @@ def line_clause(
         evidence[name] = _symbol(name, source, figures)
     results = list(figures)
     settings = _settings(line, targets, figures)
-    target = settings.get(TARGET)
-    if is_target_told and isinstance(target, Constant):
-        quantity = target.quantity.within(target.value, target.value)
-        source = Source(switch(Role.TARGET, line.id, TARGET, quantity=quantity), quantity)
-        settings[TARGET] = _symbol(TARGET, source, figures)
+    if is_target_told:
+        settings[TARGET] = _as_open_target(line, settings[TARGET], figures)
     state = CORE_CLAUSES.get(line.rule.id)
     if state is None or (line.effect is Effect.VETO and not _is_table(line)):
         formula = bind(line.rule, evidence, settings)
@@ -208,6 +205,18 @@ def _settings(
     if line.rule.takes_points:
         settings[POINTS_SETTING] = line.bound[POINTS_SETTING]
     return settings
+
+
+def _as_open_target(
+    line: Line, target: Node | Table | str, figures: dict[Symbol, Source]
+) -> Symbol:
+    """Return a symbol with the values of *target*, entered among *figures* as one that units register."""
+    if isinstance(target, Constant):
+        target = Symbol(TARGET, target.quantity.within(target.value, target.value))
+    assert isinstance(target, Symbol)
+    registered = switch(Role.TARGET, line.id, TARGET, quantity=target.quantity)
+    figures[target] = Source(registered, target.quantity)
+    return target
 
 
 def _same_sign(formula: Node) -> Node:

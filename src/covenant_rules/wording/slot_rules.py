@@ -5,14 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from fractions import Fraction
 
-from covenant_rules.compiled.covenant import Criterion, Effect
+from covenant_rules.compiled.covenant import Criterion, Effect, Line
+from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.amounts import compound_amount
+from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.typed_numbers import has_percent_sign
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import EACH, TARGET, with_usual
 from covenant_rules.text.language import Language, key_for_count, number_text, say
 from covenant_rules.wording.figure_methods import figure_texts
+from covenant_rules.wording.idle_gates import RELATIVE_BONUS
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
@@ -115,6 +118,17 @@ def indicator_text(method: Method) -> str:
         texts.append(say("slots.gate", language, gate))
     for name in own:
         value = method.targets.get((bonus.id, name), bonus.settings.get(name))
-        number = "………" if value is None else number_text(value, language)
-        texts.append(f"{say(f'worksheets.slot.{name}', language)} {number}.")
+        size = "………" if value is None else _own_size(bonus, name, value, language)
+        texts.append(say(f"slots.own_{name}", language, size))
     return " ".join(texts)
+
+
+def _own_size(bonus: Line, setting: str, value: Fraction, language: Language) -> str:
+    """Return the step that a unit registered, or its points for each step, with the unit of measure."""
+    if setting == EACH:
+        return format_figure(value, POINTS, language, exactly=True)
+    if bonus.rule.id == RELATIVE_BONUS:
+        return number_text(value, language) + say("slots.counted_relative", language)
+    if any(source.quantity.unit is Unit.PERCENT for source in bonus.sources.values()):
+        return format_figure(value, Quantity(Unit.PERCENTAGE_POINT), language, exactly=True)
+    return number_text(value, language)

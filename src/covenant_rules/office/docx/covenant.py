@@ -14,12 +14,15 @@ from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effec
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.titles import (
+    bare_title,
     bracketed_addition,
     content_number,
+    measure_title,
     printed_number,
     upper_first,
     wording_text,
 )
+from covenant_rules.formula.tree import Constant, Symbol
 from covenant_rules.formula.units_of_measure import is_unit_of_measure, states_denomination
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.office.docx.general_terms import lacks_target
@@ -186,15 +189,18 @@ def _rule_text(method: Method) -> str:
 
 
 def _fixed_target(year: Year, criterion: Criterion) -> str:
-    """Return the one target that the covenant fixes for an indicator and its bonus; "" for another criterion."""
+    """Return the one number or reported plan that an award and its bonus are held against; else ""."""
+    covenant = year.standings.covenant
     lines = list(criterion.lines)
-    targets = {line.settings.get(TARGET) for line in lines}
-    if len(lines) == 1 or len(targets) != 1 or None in targets or _is_registered(criterion):
+    targets = {line.bound.get(TARGET) for line in lines}
+    if len(lines) == 1 or len(targets) != 1 or _is_registered(criterion):
         return ""
-    if not all(line.is_of_indicator for line in lines):
-        return ""
-    is_in_dong = _is_in_dong(criterion, year.standings.covenant)
-    return target_texts(lines, NO_TARGETS, year.language, is_in_dong=is_in_dong)[0]
+    (target,) = targets
+    if isinstance(target, Symbol) and target.name in covenant.measures:
+        return f"“{bare_title(measure_title(covenant, target.name).in_(year.language))}”"
+    is_in_dong = _is_in_dong(criterion, covenant)
+    texts = target_texts(lines, NO_TARGETS, year.language, is_in_dong=is_in_dong)
+    return texts[0] if isinstance(target, Constant) and len(texts) == 1 else ""
 
 
 def _wordings(year: Year, criterion: Criterion, common: Container[str]) -> Iterator[str]:
@@ -232,14 +238,15 @@ def _shared_text(year: Year, criterion: Criterion, rule: SharedRule) -> str:
     method = _method(year, criterion, year.standings.covenant, NO_TARGETS)
     subject, _ = method.without_subject()
     unit = bracketed_addition(subject, criterion.title.in_(language))
-    own = [
-        say("terms.counted_in", language, unit) if unit and is_unit_of_measure(unit) else subject
-    ]
+    if unit and (unit.isalpha() or is_unit_of_measure(unit)):
+        subject = say("terms.counted_in", language, unit)
+    own = [subject]
     if target := _fixed_target(year, criterion):
         own.append(say("terms.fixed_target", language, target))
     is_first = rule.first == criterion.id
     if not is_first:
-        own.append(say("terms.like_item", language, rule.first))
+        key = "like_item_with_limits" if list(criterion.limits) else "like_item"
+        own.append(say(f"terms.{key}", language, rule.first))
     lead = " ".join(f"{upper_first(text)}." for text in own if text)
     return "\n".join(filter(None, [lead, rule.text if is_first else "", *method.figure_texts()]))
 
