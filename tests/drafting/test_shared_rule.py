@@ -96,6 +96,22 @@ def test_a_rule_reaches_the_measured_rows_from_any_place(place, words, rule):
     assert not judged.get("review")
 
 
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Số điểm bằng tỷ lệ hoàn thành kế hoạch nhân với thang điểm của chỉ tiêu.",
+        "Các chỉ tiêu: hoàn thành thì hưởng trọn số điểm, hụt bao nhiêu thì giảm bấy nhiêu.",
+        "1. Đối với chỉ tiêu\na) Đạt: 100% số điểm.\nb) Đối với chỉ tiêu giảm, tính ngược lại.",
+        f"{WORDS}.\nĐiểm thưởng: cứ vượt 1% kế hoạch cộng 0,5 điểm.",
+    ],
+)
+def test_paragraphs_about_the_plan_are_shown_whole_and_make_no_criterion(words):
+    criteria = imported(above=words)
+
+    assert [criterion.get("wording") for criterion in criteria] == [words, words, words, None]
+    assert all(criterion["review"]["proposed"] for criterion in criteria[:3])
+
+
 @pytest.mark.parametrize("repeated", [MERGED, "Như trên."])
 def test_a_repeated_deduction_is_applied_and_stays_open(repeated):
     first, second, blank, _ = imported(rules=("Mỗi lần chậm trừ 3 điểm", repeated, ""))
@@ -112,6 +128,7 @@ def test_a_repeated_deduction_is_applied_and_stays_open(repeated):
         ("Tốt được 100% điểm chuẩn; khá được 70% điểm chuẩn.", True),
         ("Tiêu chí thiếu minh chứng thì không được tính điểm.", True),
         ("Nộp chậm bị trừ một nửa số điểm.", True),
+        ("Điểm của xã miền núi nhân với hệ số 1,05.", True),
         ("Thang điểm: 110 điểm", False),
         ("Các xã gửi bảng tự chấm điểm và kế hoạch năm sau trước ngày 15/12.", False),
     ],

@@ -9,7 +9,7 @@ from attrs import frozen
 
 from covenant_rules.office.drafting.selection import caption_row
 from covenant_rules.office.drafting.words import Effect, says
-from covenant_rules.office.rule_text.plans import AGAINST_PLAN, TARGET
+from covenant_rules.office.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, TARGET
 from covenant_rules.office.rule_text.vocabulary import find
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.diagnostics import Span
@@ -26,10 +26,14 @@ _GIVES_POINTS = (
     r"|\b(?:được|tính|cho|chấm|thì|tốt|khá):? \d[\d.,]* điểm(?! trở)|(?<![\d.,])0 điểm"
     r"|\bkhông (?:được |tính |cho |chấm |có )+điểm\b|\bđiểm(?: \w+){0,3} ?="
 )
-_ADJUSTS = r"\b(?:bị trừ|được cộng|được thưởng)(?: \w+){0,2} điểm\b"
+_POINTS = r"(?<!thời )(?<!địa )(?<!trọng )(?<!thí )(?<!kiểm )(?<!bảng )\bđiểm\b"
+_FORMULA = r"\b(?:nhân với|chia cho|bằng t[ỷỉ] lệ|x)\b|[×*=]"
+_COMPUTES = r"\b(?:nhân với|chia cho|t[ỷỉ] lệ|phần trăm|hệ số|bị trừ|được cộng|được thưởng)\b"
+_MET_OR_MISSED = r"\b(?:đạt|hoàn thành|vượt)\b"
+_STEP = r"\b(?:mỗi|cứ)(?: [^\W\d]+){0,4} \d[\d.,]* ?%"
 _GOES_ON = (
     r"^(?:[-–+•*]|\w[.)])? ?(?:(?:trường hợp|nếu|đơn vị|thực hiện|không|chưa|cứ|mỗi) ){0,3}"
-    r"(?:đạt|hoàn thành|vượt|riêng|điểm ?=|\d+ ?%)"
+    r"(?:đạt|hoàn thành|vượt|riêng|(?:đối )?với (?:các )?chỉ tiêu(?! định tính)|điểm ?=|\d+ ?%)"
 )
 
 
@@ -55,8 +59,7 @@ def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
             is_cap = says("cap", text) and says("cap_of_all", text)
             if text.endswith(tuple(headings)):
                 is_cap = False  # the outline reads the limit in the heading of a table
-            is_about_points = find(f"{_GIVES_POINTS}|{_ADJUSTS}|{_EXCLUDES}", text)
-            if effects or is_cap or is_about_points or says("points_in_words", text):
+            if effects or is_cap or _is_about_points(text):
                 yield OutsideRule(text, effects, table.grid.span(1, 1))
 
 
@@ -65,26 +68,41 @@ def paragraphs_around(table: ScoringTable) -> list[str]:
     return [" ".join(text.split()) for text in (*table.preamble, *table.grid.below.splitlines())]
 
 
+def _is_about_points(text: str) -> bool:
+    if find(f"{_GIVES_POINTS}|{_EXCLUDES}", text) or says("points_in_words", text):
+        return True
+    return bool(find(_POINTS, text) and find(_COMPUTES, text)) and not text.isupper()
+
+
 def is_rule_of_targets(text: str) -> bool:
     """Say whether *text* tells what meeting or missing a plan earns."""
-    if find(AGAINST_PLAN, text):
-        return bool(find(_GIVES_POINTS, text))
-    return bool(find(TARGET, text) and find(_IN_PROPORTION, text))
+    if find(PERCENT_OF_PLAN, text) and find(_POINTS, text) and find(_FORMULA, text):
+        return True
+    if not find(_GIVES_POINTS, text):
+        return False
+    is_met_or_missed = find(TARGET, text) and find(rf"{_IN_PROPORTION}|{_MET_OR_MISSED}", text)
+    return bool(find(AGAINST_PLAN, text) or (is_met_or_missed and not find("định tính", text)))
 
 
 def rule_of_targets(paragraphs: Sequence[str]) -> list[str]:
     """Return those *paragraphs* that say how targets are scored; the rule may go on as a list."""
     passages: list[list[str]] = []
     for text in filter(None, paragraphs):
-        if passages and find(_GOES_ON, text) and _may_go_on(passages[-1][0]):
+        if passages and _goes_on(passages[-1][0], text):
             passages[-1].append(text)
         else:
             passages.append([text])
-    return [text for texts in passages if is_rule_of_targets("\n".join(texts)) for text in texts]
+    rule = [text for texts in passages if is_rule_of_targets("\n".join(texts)) for text in texts]
+    return [text for text in paragraphs if text in rule or (rule and _is_about_steps(text))]
 
 
-def _may_go_on(opening: str) -> bool:
-    return is_rule_of_targets(opening) or (opening.endswith(":") and bool(find(TARGET, opening)))
+def _goes_on(opening: str, text: str) -> bool:
+    is_lead = find(TARGET, opening) and find(r":$|\bđối với\b|\bcách (?:tính|chấm)", opening)
+    return bool(find(_GOES_ON, text) and (is_lead or is_rule_of_targets(opening)))
+
+
+def _is_about_steps(text: str) -> bool:
+    return bool(_effects(text) and find(TARGET, text) and find(_STEP, text))
 
 
 def _effects(text: str) -> tuple[Effect, ...]:
