@@ -26,8 +26,9 @@ CHOICES = {
 MET = "core.target_met@1"
 TOWARDS_TARGET = "core.towards_target"
 IN_PROPORTION = f"{TOWARDS_TARGET}@1"
+TARGET_RATIO = "core.target_ratio"
 # The rule for each choice of `below`.
-AWARDS = {"nothing": MET, "proportion": IN_PROPORTION, "ratio": "core.target_ratio@1"}
+AWARDS = {"nothing": MET, "proportion": IN_PROPORTION, "ratio": f"{TARGET_RATIO}@1"}
 LEADER_RULE = "core.against_leader"
 OF_THE_LEADER = ("best_rate", "best_result")  # its settings that the bloc gives
 AGAINST_LEADER = f"{LEADER_RULE}@1"

@@ -13,6 +13,7 @@ from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol, rewrite, symbols
+from covenant_rules.rules.indicators import TARGET_RATIO
 from covenant_rules.rules.rule import Better
 
 SIGNS = {Better.HIGHER: 1, Better.LOWER: -1}
@@ -53,9 +54,10 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     sources = [source.node for source in line.sources.values()]
     limits = ranges([line.formula, *sources])
     moves = directions(limits)
-    quotients = (node for node in limits if isinstance(node, Apply))
-    divisors = symbols(*(node.args[1] for node in quotients if node.op in (Op.DIVIDE, Op.RATIO)))
-    wholes = {symbol.name for symbol in divisors}
+    wholes = _divisors(limits)
+    if line.rule.id == TARGET_RATIO:  # it divides by its result, which is no whole for that
+        result = line.sources["actual"].node
+        wholes -= moves[result].keys() - _divisors(ranges([result]))
 
     yardstick = Claim(0, is_award, is_yardstick=True)
     claims = dict.fromkeys(measures_of(line, covenant), yardstick)
@@ -63,6 +65,13 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
         sign = None if figure in wholes else _sign(line, figure, moves)
         claims[figure] = yardstick if sign is None else Claim(sign, is_award)
     return claims
+
+
+def _divisors(nodes: Iterable[Node]) -> set[str]:
+    """Return the figures by which any of *nodes* divides."""
+    quotients = (node for node in nodes if isinstance(node, Apply))
+    divisors = symbols(*(node.args[1] for node in quotients if node.op in (Op.DIVIDE, Op.RATIO)))
+    return {symbol.name for symbol in divisors}
 
 
 def _sign(line: Line, figure: str, moves: Mapping[Node, Mapping[str, Direction]]) -> int | None:

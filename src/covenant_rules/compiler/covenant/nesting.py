@@ -51,12 +51,13 @@ def scored_criteria(content: shapes.Content, path: PathKey) -> list[Nested]:
 
 def check_headings(content: shapes.Content, path: PathKey, problems: Problems) -> None:
     """Report every heading that is anything but the sum of its criteria."""
-    scoring_keys = [key for key in keys(shapes.Criterion) if key not in HEADING_KEYS]
+    scoring_keys = [key for key in keys(shapes.Criterion) if key not in (*HEADING_KEYS, "limits")]
     for node in walk_criteria(content.criteria, path):
         heading = node.shape
         if heading.criteria is None:
             continue
         problems.idle(heading, scoring_keys, node.path, "idle_heading")
+        problems.idle(heading, ["limits"], node.path, "idle_heading_limits")
         inside = (*node.path, "criteria")
         total = sum((criterion.points for criterion in heading.criteria), Fraction())
         if not heading.criteria:
