@@ -44,6 +44,8 @@ class Case:
 
     def points(self, better, level, figure):
         excess = Fraction(figure - level if better == "higher" else level - figure, level) * 100
+        if excess < 0 and self.below == "ratio":
+            return Fraction(100 * min(level, figure), max(level, figure))
         if excess < 0:
             return max(100 + excess, 0) if self.below == "proportion" else 0
         return 100 + (min(excess // self.step, self.most) if self.step else 0)
@@ -56,7 +58,7 @@ def cases(draw):
     return Case(
         unit,
         "" if unit == "%" else draw(st.sampled_from(["sum", "mean"])),
-        draw(st.sampled_from(["proportion", "nothing"])),
+        draw(st.sampled_from(["ratio", "proportion", "nothing"])),
         draw(st.sampled_from([5, 0, 1])),
         draw(st.integers(1, 20)),
         [shared, shared, draw(st.integers(1, 99))],
@@ -91,7 +93,8 @@ def as_yaml(case, better):
 def as_workbook(case, better):
     traits = {"higher": "càng cao càng tốt", "lower": "càng thấp càng tốt"}[better]
     traits += {"": "", "sum": ", cộng lại", "mean": ", lấy bình quân"}[case.merge]
-    miss = {"proportion": "tính theo tỷ lệ", "nothing": "0 điểm"}[case.below]
+    by_ratio = "tính theo tỷ lệ, với mức trần thì lấy chỉ tiêu chia cho kết quả"
+    miss = {"ratio": by_ratio, "proportion": "tính theo tỷ lệ", "nothing": "0 điểm"}[case.below]
     sentence = f"Hỏi “Việc chung ({case.unit})”, {traits}: đạt chỉ tiêu thì đủ điểm, không đạt thì {miss}"
     if case.step:
         sentence += f"; cứ tốt hơn chỉ tiêu đủ {case.step}% của chỉ tiêu thì cộng 1 điểm, tối đa {case.most} điểm"

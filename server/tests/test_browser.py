@@ -5,6 +5,7 @@ import re
 import shutil
 import unicodedata
 from fractions import Fraction
+from io import BytesIO
 from zipfile import ZipFile
 
 import covenant_rules as cr
@@ -516,3 +517,43 @@ def test_a_clerk_registers_three_targets(enter, installation, width):
     clerk.see("Thu ngân sách (triệu đồng), tối thiểu").look("targets")
     clerk.hand_in().see("Đã nộp phiếu").see("Tuần tra")
     secretary.press("Bảng chung", "Xã A").look("appraisal-of-targets")
+
+
+def twenty_targets():
+    """Return the units of 20 made-up targets, and a Word table that states their rule in one paragraph."""
+    units = ["ha", "tỷ đồng", "người", "km", "%"] * 4
+    rows = [("TT", "Nội dung", "ĐVT", "Điểm chuẩn"), ("I", "Kinh tế, xã hội", "", 900)]
+    rows += [(n, f"Việc được giao {chr(64 + n)}", unit, 50 - n % 2 * 10) for n, unit in enumerate(units, 1)]
+    rows += [("II", "Phong trào thi đua", "", 100), (21, "Phát động phong trào", "", 100)]
+    document = Document()
+    table = document.add_table(0, 4)
+    for row in rows:
+        for cell, text in zip(table.add_row().cells, row, strict=True):
+            cell.text = str(text)
+    document.add_paragraph(
+        "Chỉ tiêu đạt 100% kế hoạch được đủ điểm; không đạt thì lấy kết quả chia kế hoạch nhân điểm chuẩn, riêng các "
+        "tỷ lệ cần giảm thì lấy kế hoạch chia kết quả. Cứ vượt 5% thì cộng 2% điểm chuẩn, tối đa 10% điểm chuẩn."
+    )
+    stream = BytesIO()
+    document.save(stream)
+    return units, stream.getvalue()
+
+
+def test_the_head_states_the_rule_of_twenty_targets_once(enter, installation):
+    units, table = twenty_targets()
+    head = enter(installation().start().first_run_link(), "thu-ky").open_bloc("Cụm xã", "bang.docx", table)
+    head.write("Tên các đơn vị", "Xã A").press("Lưu").look("waiting-targets")
+
+    head.press("Quy tắc chung của các chỉ tiêu").choose("Khi chưa đạt", "ratio").write("Điểm thưởng mỗi", "2%")
+    head.write("Mỗi bước", "5").write("Điểm thưởng cao nhất", "10%").press("Tính ví dụ").see("41,6")
+    for line, unit in zip(head.page.locator("form > .target").all(), units, strict=True):
+        line.get_by_label("Cao hay thấp").select_option("lower" if unit == "%" else "higher")
+        if unit != "%":
+            line.get_by_label("Cộng được").select_option("sum")
+    head.examine("shared-rule").press("Lưu").look("stated-targets").see("Đã lưu")
+    assert "chưa rõ" not in head.page.inner_text("main")
+
+    head.page.get_by_role("link", name="Việc được giao P").click()
+    head.see("Các lựa chọn ít dùng").look("criterion").press("Lưu")
+    expect(head.page.get_by_role("link", name="Việc được giao P")).to_be_in_viewport()
+    expect(head.page.get_by_text("Đã lưu.")).to_be_in_viewport()

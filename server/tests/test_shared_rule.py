@@ -51,7 +51,7 @@ def test_one_edit_changes_every_row_and_keeps_levels_and_figures(database):
 
     state(head, {"below": "proportion", "each": "", "most": ""})
     assert cluster.total("xa-a") == 45 + Fraction("41.25")
-    state(head, {"each": "1", "most": "20%"})
+    state(head, {"each": "1", "most": "20%", "per": "1%", "counted": "relative"})
     assert cluster.total("xa-a") == 45 + 9 + Fraction("41.25")
 
 
@@ -95,6 +95,22 @@ def test_the_words_do_not_stay_behind_the_rule_unseen(database, remedy):
     head.change(page, remedy)
     assert rule_of(cluster, "2")["below"] == "nothing"
     assert draft_of(cluster.year).rules.bloc.covenant.nodes["2"].wording == remedy.get("wording", WORDS)
+
+
+def test_a_row_shows_and_keeps_its_own_penalty(database):
+    head = account("truong-cum", (None, "board", ""))
+    own = "mỗi vụ khiếu nại trừ 2 điểm"
+    table = f"TT\tNội dung\tĐiểm\tCách chấm\n1\tRừng (ha)\t45\t{WORDS}\n2\tHộ nghèo (%)\t55\t{WORDS}; {own}"
+    cluster = head.open_year("Cụm xã", covenant=upload("bang.csv", table))
+    assert own in head.get(PAGE).text
+    head.change(PAGE, ROWS)
+    words = "Đạt chỉ tiêu được giao: đủ điểm; không đạt: 0 điểm"
+
+    state(head, {"below": "nothing", "wording": words})
+
+    criterion = draft_of(cluster.year).rules.bloc.covenant.nodes["2"]
+    assert [line.effect for line in criterion.lines] == ["award", "penalty"]
+    assert criterion.wording == f"{words}; {own}"
 
 
 def test_a_row_keeps_a_rule_of_its_own(database):

@@ -161,7 +161,7 @@ class CriterionForm(DraftForm):
             self.fields["way"].widget.attrs["class"] = "proposes-assigned"
         if "registered" in self.node:
             self.fields["way"].widget.attrs["class"] = "is-slot"
-        if self.slot_rule is not None:
+        if self.slot_rule is not None or self.was_assigned:
             self.fields["wording"].help_text = _("Lời này chỉ được in ra. Điểm được tính theo các ô bên dưới.")
         if "registered" in self.node and (not self.is_bound or "below" in self.data):
             self.initial["each"] = fixed_number((self.slot_rule or {}).get("each"))

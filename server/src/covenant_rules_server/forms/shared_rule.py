@@ -22,7 +22,7 @@ from covenant_rules_server.forms.slot_rule import rule_fields, step_settings
 from covenant_rules_server.forms.target_groups import AMOUNTS, Group, TargetRow, groups_of, in_points, target_rows
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.targets import RULE_LABELS
-from covenant_rules_server.wording import printed_number
+from covenant_rules_server.wording import open_question, printed_number
 
 OF_A_ROW = ("counted_in", "better", "adds_up")
 NEEDED = _("Cách tính đã chọn cần ô này.")
@@ -42,7 +42,7 @@ class SharedRuleForm(DraftForm):
         self.group = next((group for group in groups for row in group.rows if row.id == name), groups[0])
         self.other_groups = [group for group in groups if group is not self.group]
         wordings = Counter(row.wording for row in self.group.rows if row.wording)
-        self.paragraph = max(wordings, key=lambda wording: wordings[wording], default="")
+        self.paragraph = max(wordings, key=lambda wording: (wordings[wording], -len(wording)), default="")
         self.example_points = self.group.rows[0].points if self.group.rows else Fraction(100)
         self.examples: list[Example] = []
         self.shown_rule = ""
@@ -65,6 +65,7 @@ class SharedRuleForm(DraftForm):
         for name in RULE_LABELS:
             self.fields[name] = rule[name]
         self.fields["words_hold"] = forms.BooleanField(label=_("Lời quy định đúng với quy tắc này"), required=False)
+        self.remarks = self._remarks()
         self.member_lines = [(row, self._add_row(row)) for row in self.group.rows]
         self.other_lines = [(row, self._add_row(row)) for row in self.rows if row not in self.group.rows]
         for field in self.fields.values():
@@ -78,6 +79,18 @@ class SharedRuleForm(DraftForm):
             fields[name].help_text = ""
             self.fields[f"{name}:{row.id}"] = fields[name]
         return [self[f"{name}:{row.id}"] for name in OF_A_ROW]
+
+    def _remarks(self) -> dict[str, list[str]]:
+        """Return the words and open questions of each row that not all have, since saving settles them too."""
+        remarks = {
+            row.id: [row.wording.replace(self.paragraph, "").strip(";. \n") or row.known.more] for row in self.rows
+        }
+        for open_row in open_rows(self.draft):
+            if open_row.get("criterion") in remarks:
+                remarks[open_row["criterion"]] += map(open_question, open_row["questions"])
+        counts = Counter(remark for row in self.group.rows for remark in remarks[row.id][1:])
+        common = {remark for remark, count in counts.items() if count == len(self.group.rows) > 1}
+        return {name: [text for text in texts if text and text not in common] for name, texts in remarks.items()}
 
     def visible_fields(self) -> list[forms.BoundField]:
         """Return the fields of the rule; the box for its words only where they may have to be confirmed."""
@@ -168,7 +181,10 @@ class SharedRuleForm(DraftForm):
             if is_rescored or has_new_words:
                 edited_rows.append(row)
             # A first rule is the head's reading of the words. Later, one of the two seldom changes alone.
-            if row.wording and not row.is_waiting and has_new_rule != has_new_words:
+            may_differ = self._is_rule_changed() != has_new_words
+            if not is_member:
+                may_differ = self.cleaned_data["wording"] != row.wording
+            if row.wording and not row.is_waiting and may_differ:
                 doubted.add(row.id)
 
         remaining = self._settle(edited_rows)

@@ -51,7 +51,7 @@ def setup(request: Request) -> HttpResponse:
         "has_newer": has_newer,
         "total": sum(content.points for content in bloc.covenant.contents),
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
-        "waiting_targets": sum(proposed(node) is not None for node in nodes),
+        "waiting_targets": [node["id"] for node in nodes if proposed(node)],
         "warnings": list(_linked_warnings(draft.rules)),
         "rows": sample_rows(draft.rules),
         "counts_staff": counts_staff(draft.rules),
