@@ -1,5 +1,6 @@
 """`form --prefill` after an edit: each answer stays with its criterion, or is named."""
 
+import re
 from random import Random
 
 import pytest
@@ -71,7 +72,7 @@ def test_answers_follow_their_criteria_through_any_order(tmp_path, capsys, seed)
     assert {line: waiver.reason for line, waiver in report.waivers.items()} == now(2, "{}/2", "bão lũ")
     assert report.self_scores == now(3, "{}", 17)
     assert report.stated == now(4, "{}", 16)
-    lost = told.partition("W940")[2].partition("-->")[0]
+    lost = " ".join(re.findall("not carried over to the new form: Xã An Bình, “(.*?)”", told))
     assert {title for title in before if title in lost} == set(before) - set(after)
     assert ("were 20, and they are now 25" in told) == (before[3] in after)
 

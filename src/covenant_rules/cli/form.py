@@ -18,7 +18,8 @@ from covenant_rules.office.forms.carrying import with_carried_reports
 from covenant_rules.office.forms.stored_forms import stored_form
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.file_names import file_stems
-from covenant_rules.text.diagnostics import ReportError, diagnostic
+from covenant_rules.text.diagnostics import MOST_LINES, ReportError, diagnostic
+from covenant_rules.text.language import Language
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import (
     FINAL,
@@ -65,8 +66,10 @@ def form_command(
         Fill in what was reported at this stage, such as self for an appraisal.
     """
     files = Files.of(path, registrations=registrations)
-    loaded = _for_blank_forms(files) if prefill is None else _for_prefill(files, prefill)
-    bloc = ready(loaded, language_of(lang))
+    if prefill is None:
+        bloc = ready(_for_blank_forms(files), language_of(lang))
+    else:
+        bloc = _for_prefill(files, prefill, language_of(lang))
     known = Vocabulary.of(bloc).reporters
     if not known:
         show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
@@ -94,12 +97,11 @@ def form_command(
             for unit_id in known
             if unit in (None, unit_id)
         }
-    from covenant_rules.office.xlsx.form import form  # noqa: PLC0415  (Excel is heavy)
+    from covenant_rules.office.xlsx.form import forms  # noqa: PLC0415  (Excel is heavy)
 
-    language = document_language(lang)
+    workbooks = forms(bloc, wanted.values(), stage, document_language(lang), prefill)
     with backing_up(language_of(lang), FORMS_MOVED_ASIDE) as backups:
-        for file, unit_id in tracked(wanted.items(), "writing"):
-            data = form(bloc, unit=unit_id, stage=stage, language=language, prefill=prefill)
+        for file, data in zip(tracked(wanted, "writing"), workbooks, strict=True):
             write_over_form(file, data, backups)
             write(f"{file}\n")
     return CLEAN
@@ -119,16 +121,21 @@ def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
     return None if stage_key(stage) in counted else deciding
 
 
-def _for_prefill(files: Files, stage: str) -> Loaded:
+def _for_prefill(files: Files, stage: str, language: Language) -> Bloc:
     """Return the year with its reports; if it was edited since the forms went out, with what still fits."""
     loaded = inspect(files, installed_rules())
     if not loaded.errors or not isinstance(files.reports, Path):
-        return loaded
+        return ready(loaded, language)
     signed = inspect(files.without_reports, installed_rules())
     if signed.bloc is None or signed.errors:
-        return loaded
-    bloc, problems = with_carried_reports(signed.bloc, files.reports, stage)
-    return Loaded(bloc, (*signed.diagnostics, *problems))
+        return ready(loaded, language)
+    problems = list(signed.diagnostics)
+    bloc, to_check = with_carried_reports(signed.bloc, files.reports, stage, problems)
+    ready(Loaded(bloc, tuple(problems)), language)
+    # A longer list would be cut short, and no later command can name these answers.
+    for start in range(0, len(to_check), MOST_LINES):
+        show_warnings(to_check[start : start + MOST_LINES], language)
+    return bloc
 
 
 def _for_blank_forms(files: Files) -> Loaded:

@@ -232,10 +232,8 @@ def pages(
         more: by unit, further keys that have to find a row, such as those that a report already has.
         stage: the stage of the reports, which decides the figures that links give.
     """
-    *contents, last = lay_out_pages(bloc, units, language, more, stage)
-    rules = _RuleColumn(bloc, language)
-    worded = [evolve(page, rows=tuple(rules.add_to(page.rows))) for page in contents]
-    return (*worded, last)
+    rules = RuleColumn(bloc, language)
+    return tuple(map(rules.add_to, lay_out_pages(bloc, units, language, more, stage)))
 
 
 def lay_out_pages(
@@ -378,18 +376,22 @@ def _by_unit_and_stage(bloc: Bloc) -> dict[tuple[str, str], Report]:
 
 
 @frozen
-class _RuleColumn:
-    """Says on the rows of one form how they are scored."""
+class RuleColumn:
+    """Says on the rows of forms how they are scored."""
 
     bloc: Bloc
     language: Language
     worded: dict[object, RuleTexts] = field(factory=dict)
 
-    def add_to(self, rows: Iterable[Row]) -> Iterator[Row]:
-        """Yield the *rows* of a content's page with their rules."""
+    def add_to(self, page: Page) -> Page:
+        """Return a page of `lay_out_pages` with its rules; the last page has none."""
+        if page.content is None:
+            return page
         reporters = Vocabulary.of(self.bloc).reporters
-        for unit, own_rows in groupby(rows, key=attrgetter("unit")):
-            yield from self._add_to_unit(own_rows, reporters[unit])
+        rows: list[Row] = []
+        for unit, own_rows in groupby(page.rows, key=attrgetter("unit")):
+            rows += self._add_to_unit(own_rows, reporters[unit])
+        return evolve(page, rows=tuple(rows))
 
     def _add_to_unit(self, rows: Iterable[Row], registration: Registration) -> Iterator[Row]:
         covenant = fill(self.bloc.covenant, registration)

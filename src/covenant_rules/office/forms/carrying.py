@@ -50,13 +50,14 @@ CARRIED_DESPITE_CHANGE = "W941"
 IN_TWO_FILES = "E930"
 
 
-def with_carried_reports(bloc: Bloc, path: Path, stage: str) -> tuple[Bloc, list[Diagnostic]]:
-    """Return *bloc* with the reports at *path*, and their diagnostics.
+def with_carried_reports(
+    bloc: Bloc, path: Path, stage: str, problems: list[Diagnostic]
+) -> tuple[Bloc, list[Diagnostic]]:
+    """Return *bloc* with the reports at *path*, and a warning for each answer of *stage* that a person must check.
 
     An answer on an outdated form is left out if its question is gone, or no longer takes it.
-    Those that a form of *stage* would have shown are named.
+    Whatever else is wrong with the reports is added to *problems*.
     """
-    problems: list[Diagnostic] = []
     cells: list[Cell] = []
     carriers = []
     for file in files_in(path, problems) if path.is_dir() else [path]:
@@ -69,10 +70,11 @@ def with_carried_reports(bloc: Bloc, path: Path, stage: str) -> tuple[Bloc, list
             cells += read_reports(file, bloc, problems, {})
     reported = _take_what_fits(bloc, cells, carriers, problems)
     shown = (stage_key(stage), *corrected_stages(stage, bloc.covenant.corrects))
+    to_check: list[Diagnostic] = []
     for carrier in carriers:
         if stage_key(carrier.form.passport.stage) in shown:
-            problems += carrier.warnings()
-    return reported, problems
+            to_check += carrier.warnings()
+    return reported, to_check
 
 
 def _outdated_form(file: Path | Given, bloc: Bloc) -> FilledForm | None:
@@ -130,7 +132,7 @@ class _Carrier:
         self.form.cells = [cell._replace(unit=units.get(cell.unit) or cell.unit) for cell in tasks]
         for former, old in outlines.items():
             if unit := units[former]:
-                self._carry_unit(former, unit, old, names_unit=len(outlines) > 1)
+                self._carry_unit(former, unit, old)
 
     def drop(self, refusals: Mapping[Span | None, Diagnostic]) -> int:
         """Leave out the answers that were refused, and return how many those are."""
@@ -149,10 +151,10 @@ class _Carrier:
         return dropped
 
     def warnings(self) -> Iterator[Diagnostic]:
-        """Yield one warning for all that was left out, and one for all that needs a second look."""
+        """Yield a warning for each answer that was left out, or needs a second look."""
         for code, texts in ((NOT_CARRIED, self.lost), (CARRIED_DESPITE_CHANGE, self.changed)):
-            if texts:
-                yield diagnostic(code, next(iter(texts)), answers=Text.joined("; ", texts.values()))
+            for at, text in texts.items():
+                yield diagnostic(code, at, answer=text)
 
     def _unit_now(self, former: str, old: Outline) -> str | None:
         """Return the unit that has the printed name, or else the hidden id; None if it has left."""
@@ -169,7 +171,7 @@ class _Carrier:
             self.changed[at] = word("papers.carried_reworded").filled(name, now)
         return unit
 
-    def _carry_unit(self, former: str, unit: str, old: Outline, *, names_unit: bool) -> None:
+    def _carry_unit(self, former: str, unit: str, old: Outline) -> None:
         form = self.form
         more = {unit: [key for key in old.texts if not key.startswith(SAYS)]}
         pages = lay_out_pages(form.bloc, [unit], old.language, more, form.passport.stage)
@@ -181,8 +183,6 @@ class _Carrier:
             filled = form.rows[former, key]
             at = filled[SELF_SCORE if key in old.places else VALUE].span
             answer = _answer_text(key, filled, old)
-            if answer and names_unit:
-                answer = f"{old.unit_name or former}, {answer}"
             if key not in pairs:
                 if answer:
                     self.lost[at] = Text.same(answer)
@@ -211,7 +211,7 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
     entries = [row.text(name) for name in (VALUE, EVIDENCE, SELF_SCORE, NOTE) if row.text(name)]
     if not entries:
         return ""
-    return f"“{old.label(old.subject(key))}” = {', '.join(entries)}"
+    return f"{old.unit_name}, “{old.label(old.subject(key))}” = {', '.join(entries)}"
 
 
 def _is_points(key: str, row: Row) -> bool:

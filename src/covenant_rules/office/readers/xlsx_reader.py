@@ -258,6 +258,8 @@ def _rich_text(element: Element) -> _RichText:
 
 
 def _shared_string(element: Element) -> str | _RichText:
+    if len(element) == 1 and name_of(element[0]) == "t":
+        return _unescape(element[0].text or "")
     runs = _rich_text(element)
     if any(look for _, look in runs):
         return runs

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 from pathlib import Path
@@ -24,12 +24,13 @@ from covenant_rules.files.reports.form_layout import (
     Kind,
     Page,
     Row,
+    RuleColumn,
     answers,
     choice,
     has_made_up_number,
     known_reporter,
+    lay_out_pages,
     name_of,
-    pages,
     period_marks,
     task_sums,
 )
@@ -88,11 +89,22 @@ def form(
     Raises:
         ReportError: no such unit is registered, or no report has the stage to fill in.
     """
-    units = tuple(Vocabulary.of(bloc).reporters) if unit is None else (known_reporter(bloc, unit),)
-    reports = {} if prefill is None else bloc.at(choose_stage(bloc, prefill))
-    said = {one: answers(report, bloc) for one, report in reports.items()}
+    return next(forms(bloc, [unit], stage, language, prefill))
+
+
+def forms(
+    bloc: Bloc, owners: Iterable[str | None], stage: str, language: Language, prefill: str | None
+) -> Iterator[bytes]:
+    """Yield the `form` of each of *owners*. A rule that several of them signed alike is worded once."""
+    rules = RuleColumn(bloc, language)
     title = text(bloc.covenant.title.in_(language))
-    return _Writer(bloc, units, stage, language, said, title, Book(title)).data()
+    for owner in owners:
+        units = (
+            list(Vocabulary.of(bloc).reporters) if owner is None else [known_reporter(bloc, owner)]
+        )
+        reports = {} if prefill is None else bloc.at(choose_stage(bloc, prefill))
+        known = {unit: answers(reports[unit], bloc) for unit in units if unit in reports}
+        yield _Writer(bloc, units, stage, language, known, title, Book(title), rules).data()
 
 
 def write_form(
@@ -136,6 +148,7 @@ class _Writer:
     known: Mapping[str, Mapping[str, tuple[Fraction | str | None, str]]]  # by unit and key
     title: str
     book: Book
+    rules: RuleColumn
     lists: dict[tuple[str, ...], str] = field(factory=dict)
 
     def data(self) -> bytes:
@@ -146,7 +159,8 @@ class _Writer:
         for unit in self.units:
             marks = period_marks(fill(self.bloc.covenant, registrations[unit]))
             more[unit] = tuple(dict.fromkeys([*marks, *self.known.get(unit, ())]))
-        for one in pages(self.bloc, self.units, self.language, more, self.stage):
+        pages = lay_out_pages(self.bloc, self.units, self.language, more, self.stage)
+        for one in map(self.rules.add_to, pages):
             self.page(evolve(one, rows=tuple(self.without_task_sums(one.rows))))
         if self.bloc.covenant.tasks:
             write_task_sheet(self.book, self.bloc, self.units, self.language)

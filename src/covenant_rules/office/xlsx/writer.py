@@ -173,7 +173,10 @@ def fit(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[int])
 
     A row of one line is left alone, so that Excel still grows it with what is typed there.
     """
-    lines = max((_lines(t, w) for t, w in zip(texts, widths, strict=False)), default=1)
+    lines = 1
+    for words, width in zip(texts, widths, strict=False):
+        if len(words) > width or "\n" in words:
+            lines = max(lines, _lines(words, width))
     if lines > 1:
         sheet.set_row(row, min(LINE_HEIGHT * lines + 2, MAX_HEIGHT))
 
