@@ -205,11 +205,11 @@ def test_letters_may_stand_among_running_numbers():
 @pytest.mark.parametrize(
     ("text", "left_out"),
     [
-        ("Từ 80% đến dưới 90%: 10 điểm", "0..79.99; 90..100"),
-        ("Từ 80% đến dưới 90%: 10 điểm; không đạt: 0 điểm", "0..79.99; 90..100"),
-        ("Từ 80% đến dưới 90%: 6 điểm; có kế hoạch: 4 điểm", "0..79.99; 90..100"),
-        ("Có từ 2 đến 3 mô hình: 10 điểm", "0..1; 4.."),
-        ("Có kế hoạch: 10 điểm. Vượt từ 5% đến 10%: cộng 1 điểm", "0..4.99; 10.01..100"),
+        ("Từ 80% đến dưới 90%: 10 điểm", "79.99 %; 90 % or more"),
+        ("Từ 80% đến dưới 90%: 10 điểm; không đạt: 0 điểm", "79.99 %; 90 % or more"),
+        ("Từ 80% đến dưới 90%: 6 điểm; có kế hoạch: 4 điểm", "79.99 %; 90 % or more"),
+        ("Có từ 2 đến 3 mô hình: 10 điểm", "0 to 1; 4 or more is"),
+        ("Có kế hoạch: 10 điểm. Vượt từ 5% đến 10%: cộng 1 điểm", "4.99 %; 10.01 % or more"),
     ],
 )
 def test_a_lone_band_with_values_on_both_sides_stays_open(text, left_out):

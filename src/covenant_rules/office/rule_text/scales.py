@@ -5,12 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from fractions import Fraction
+from functools import partial
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiler.covenant.band_tables import in_words
+from covenant_rules.compiled.printed_numbers import format_band
+from covenant_rules.compiler.covenant.band_tables import MOST_NAMED
 from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.table import Band, Row, Table, coverage
+from covenant_rules.formula.table import Band, Row, Table, Values, coverage
 from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Threshold
 from covenant_rules.office.rule_text.vocabulary import NEGATION, REST, find
 from covenant_rules.text.language import Text
@@ -188,7 +190,7 @@ def _prove(bands: Sequence[tuple[Band, Clause]], quantity: Quantity, rest: Claus
             if not (is_below or is_above):
                 wrong.append(gap)
     if wrong:
-        raise NotUnderstoodError(bands[0][1].origin, "gap", in_words(wrong, columns))
+        raise NotUnderstoodError(bands[0][1].origin, "gap", _in_words(wrong, quantity))
     return not proof.gaps
 
 
@@ -206,4 +208,17 @@ def values_around(part: Sequence[Clause]) -> Text | None:
         return None  # who passes `đạt 90%` has reached it
     columns = {"value": quantity_of(thresholds)}
     gaps = coverage(Table(("value",), (Row((band,), scored[0].points),), None), columns).gaps
-    return in_words(gaps, columns) if len(gaps) > 1 else None
+    return _in_words(gaps, columns["value"]) if len(gaps) > 1 else None
+
+
+def _in_words(runs: Sequence[tuple[Values, Values]], quantity: Quantity) -> Text:
+    """Return runs of values as offices write bands. The highest value of *quantity* is ours, so it is not named."""
+    if quantity.unit is Unit.COUNT:
+        quantity = evolve(quantity, unit=Unit.NUMBER)  # the row says what is counted
+    texts = []
+    for (first,), (last,) in dict.fromkeys(runs):
+        band = Band(first) if last == quantity.high else Band(first, last)
+        texts.append(Text.each(partial(format_band, band, quantity)))
+    if len(texts) > MOST_NAMED:
+        texts[MOST_NAMED:] = [Text.same("…")]
+    return Text.joined("; ", texts)
