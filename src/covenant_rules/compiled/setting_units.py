@@ -78,7 +78,9 @@ class SettingUnit:
         is_computed_ratio = "/" in text and (takes_ratio or self.decimals is not None)
         if decimal_mark is not None or is_computed_ratio:
             quantity = evolve(quantity, decimals=None)  # A target may be finer than its figure.
-        value = read_typed(text, quantity, self.title or "", decimal_mark=decimal_mark)
+        value = read_typed(
+            text, quantity, self.title or "", decimal_mark=decimal_mark, is_target=True
+        )
         return fitted(value, self.rounded_as)
 
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from fractions import Fraction
 
+from attrs import evolve
+
 from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
 from covenant_rules.formula.quantity import (
     GROUP,
@@ -15,8 +17,10 @@ from covenant_rules.formula.quantity import (
     unmistakable_text,
     without_float_noise,
 )
+from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.units_of_measure import InUnit, conversion_factor, is_currency
-from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
+from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic, NumberError, diagnostic
+from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import clean_text
 from covenant_rules.text.semantics import undone
 
@@ -30,11 +34,18 @@ _DOT_BEFORE_THREE_DIGITS = re.compile(r"[^0-9]*?([+-]?[1-9][0-9]{0,2}\.[0-9]{3})
 
 
 def read_typed(
-    text: str, quantity: Quantity, title: str = "", unit: str = "", decimal_mark: str | None = None
+    text: str,
+    quantity: Quantity,
+    title: str = "",
+    unit: str = "",
+    decimal_mark: str | None = None,
+    *,
+    is_target: bool = False,
 ) -> Fraction:
     """Return the number that *text* writes for the measure with this *title*, allowed or not.
 
-    *unit* and *decimal_mark* are those that the table around the text states.
+    *unit* and *decimal_mark* are those that the table around the text states. A target may have more
+    decimals than its *quantity*.
 
     >>> read_typed("4,5 tỷ", Quantity("money"), "Thu (triệu đồng)")
     Fraction(4500, 1)
@@ -49,12 +60,12 @@ def read_typed(
     if not readings or "rưỡi" in own_unit.casefold():
         return _read_words(clean_text(text), quantity, title)
     factor = unit_factor(digits, own_unit or unit, quantity, title)
-    try:
-        number = _choose(digits, readings, factor, quantity, decimal_mark)
-    except NumberError:
+    number = _choose(digits, readings, factor, quantity, decimal_mark)
+    if number is None:
         is_in_dong = is_currency(own_unit) and quantity.unit is not Unit.POINTS
         if not is_in_dong:
-            raise
+            allowed = evolve(quantity, decimals=None, step=None) if is_target else quantity
+            raise NumberError(_two_readings(digits, readings, factor, allowed))
         number = max(readings.values(), key=abs)  # the đồng has no thousandths
     return scaled(number, factor)
 
@@ -102,8 +113,8 @@ def _choose(
     factor: Fraction,
     quantity: Quantity,
     decimal_mark: str | None,
-) -> Fraction:
-    """Return the reading that the file and the measure leave."""
+) -> Fraction | None:
+    """Return the reading that the file and the measure leave; None if a person must say."""
     decimal = min(readings.values(), key=abs)
     thousands = max(readings.values(), key=abs)
     if decimal == thousands or undone("dot-may-group-thousands"):
@@ -126,11 +137,38 @@ def _choose(
         return thousands
     elif sign == "." and (quantity.decimals or 0) >= GROUP and factor == 1:
         return decimal  # the documented spelling of a measure with three decimals
-    raise NumberError(
-        diagnostic(
-            TWO_READINGS, value=digits, grouped=thousands, decimal=unmistakable_text(decimal)
-        )
+    return None
+
+
+def _two_readings(
+    digits: str, readings: dict[str, Fraction], factor: Fraction, quantity: Quantity
+) -> Diagnostic:
+    """Return the error for *digits*, which advises no spelling that would then be refused."""
+    decimal, thousands = sorted(readings.values(), key=abs)
+    error = diagnostic(
+        TWO_READINGS, value=digits, grouped=thousands, decimal=unmistakable_text(decimal)
     )
+    if fits(decimal * factor, quantity) and fits(thousands * factor, quantity):
+        return error
+    advice = word("numbers.two_readings").filled(
+        _advice(thousands, factor, quantity), _advice(decimal, factor, quantity)
+    )
+    return evolve(error, values={**error.values, OWN_HELP: advice})
+
+
+def _advice(number: Fraction, factor: Fraction, quantity: Quantity) -> Text:
+    """Return how to write *number* so that it is taken, or why it cannot be."""
+    try:
+        quantity.check(number * factor)
+    except NumberError as error:
+        reason = Text.each(error.diagnostics[0].message)
+    else:
+        return word("numbers.write").filled(unmistakable_text(number))
+    if quantity.decimals and factor == 1:  # a count is never rounded
+        rounded = round_exact(number, quantity.decimals, RoundingMode.HALF_UP)
+        if fits(rounded, quantity):
+            return word("numbers.write_rounded").filled(unmistakable_text(rounded), reason)
+    return word("numbers.not_taken").filled(reason)
 
 
 def fits(number: Fraction, quantity: Quantity) -> bool:

@@ -42,6 +42,19 @@ _OTHER_CURRENCY = rf"\b(?i:{'|'.join(_OTHER_CURRENCIES)})\b"
 _DURATIONS = {Unit.MINUTE, Unit.HOUR, Unit.DAY}
 SECONDS: dict[object, int] = {Unit.MINUTE: 60, Unit.HOUR: 3_600}
 _SHORT_TIMES = {"giây": 1, "s": 1, "seconds": 1, "p": 60, "ph": 60, "min": 60, "tiếng": 3_600}
+USUAL_DECIMALS = 2
+FINE_DECIMALS = 3
+_FINE_UNITS = (
+    "ha",
+    "hecta",
+    "héc ta",
+    "héc-ta",
+    "hectares",
+    "km",
+    "ki-lô-mét",
+    "kilômét",
+    "kilometres",
+)
 _BRACKETED = re.compile(r"(.*)[(\[]([^()\[\]]*)[)\]]")
 _LEAD = re.compile(r"\(?(?:đơn vị(?: tính)?|đvt|đ[./]?vị? tính) ?: ?([^()]+)\)?", re.IGNORECASE)
 
@@ -76,6 +89,18 @@ def split_multiplier(text: str) -> tuple[int, str]:
 def multiplier_of(unit: str) -> int:
     """Return the multiplier of a unit such as `triệu đồng`; 1 where it has none."""
     return split_multiplier(unit)[0]
+
+
+def decimals_of_amount(unit: str) -> int:
+    """Return the decimals of a newly stated amount. Offices give billions, hectares and kilometres to three.
+
+    >>> [decimals_of_amount(unit) for unit in ("tỷ đồng", "ha/năm", "triệu đồng")]
+    [3, 3, 2]
+    """
+    scale, noun = split_multiplier(re.split("[/(]", unit)[0])
+    if scale >= 10**9 or noun in _FINE_UNITS:
+        return FINE_DECIMALS
+    return USUAL_DECIMALS
 
 
 def seconds_in(unit: str) -> int:

@@ -197,6 +197,8 @@ class Diagnostic:
         in_cells = template.in_cells if self.span and self.span.sheet else None
         in_values = template.in_values if self.span and self.span.path is not None else None
         text = self._filled(in_cells or in_values or template.help, language)
+        if OWN_HELP in self.values:
+            text = _shown(self.values[OWN_HELP].in_(language))
         if self.suggestion is None:
             return text
         near = Text(vi="có phải là `{}`?", en="did you mean `{}`?").in_(language)
@@ -267,6 +269,7 @@ def _worded(value: object) -> Text:
     return Text.same(exact_text(value) if isinstance(value, Fraction) else str(value))
 
 
+OWN_HELP = "own_help"  # among the values of a diagnostic that the help of its code would mislead
 MOST_PROBLEMS = 100  # errors at once; more are read by nobody, and take long
 
 

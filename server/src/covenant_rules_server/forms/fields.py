@@ -12,7 +12,7 @@ from typing import Any
 import covenant_rules as cr
 from django import forms
 
-from covenant_rules_server.advice import explain
+from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.state.reports import MAX_NOTE
 from covenant_rules_server.wording import language, spoken, written
 
@@ -20,6 +20,8 @@ COUNT = cr.Quantity("count", low=0, high=1_000_000)
 AMOUNT = cr.Quantity("number", low=0, high=1_000_000, decimals=None)
 PERCENT = cr.Quantity("percent", low=0, high=100, decimals=None)
 THOUSANDS = re.compile(r"(-?[1-9][0-9]{0,2})\.([0-9]{3})([^0-9]*)")
+THREE_DECIMALS = re.compile(r"(-?[1-9][0-9]{0,2}),([0-9]{3})([^0-9]*)")
+READ_AS_DECIMAL = "W164"
 GROUP = 3  # digits between two separators of thousands
 
 
@@ -30,6 +32,7 @@ class ValueField(forms.CharField):
         super().__init__(**{"required": False, "max_length": MAX_NOTE, **options})
         self.quantity = quantity
         self.unit_hint = unit_hint
+        self.warning = ""  # about how the last value was read
 
     def to_python(self, value: Any) -> str:
         """Return the value, or raise what the library says against it."""
@@ -38,7 +41,23 @@ class ValueField(forms.CharField):
         try:
             return self._as_thousands(text) or cr.read_value(text, self.quantity, title=self.unit_hint)
         except cr.CovenantError as error:
+            if number := self._as_decimal(text):
+                return number
             raise forms.ValidationError(explain(error.diagnostics)) from error
+
+    def _as_decimal(self, text: str) -> str:
+        """Return `95,125` as a decimal on a Vietnamese page, if the quantity has three decimals; else nothing."""
+        match = THREE_DECIMALS.fullmatch(text)
+        if not match or not self.quantity or language() != "vi" or (self.quantity.decimals or 0) < GROUP:
+            return ""
+        whole, decimals, unit = match.groups()
+        try:
+            number = cr.read_value(f"{whole},{decimals}0{unit}", self.quantity, title=self.unit_hint)
+        except cr.CovenantError:
+            return ""
+        values = {"value": cr.Text.same(text), "grouped": cr.Text.same(f"{whole}{decimals}{unit}")}
+        self.warning = explain_cause(cr.Diagnostic(READ_AS_DECIMAL, values=values), {})
+        return number
 
     def _as_thousands(self, text: str) -> str:
         """Return `1.200` as 1200 on a Vietnamese page, if the quantity cannot have three decimals; else nothing."""

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.fields import COUNT, StepField, TargetField, ValueField
 from covenant_rules_server.state import tasks
+from covenant_rules_server.state.amounts import decimals_of
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.ready_indicators import ready_indicators
@@ -64,6 +65,11 @@ class RowsForm(forms.Form):
     def problems(self) -> dict[str, str]:
         """Return what is wrong, by row."""
         return {name.partition(":")[2]: " ".join(map(str, errors)) for name, errors in self.errors.items()}
+
+    def warnings(self) -> list[str]:
+        """Return how the values were read that could mean something else too."""
+        fields = (self.fields[f"value:{key}"] for key in self.changes())
+        return [field.warning for field in fields if isinstance(field, ValueField) and field.warning]
 
     def changes(self) -> dict[str, Answer]:
         """Return the rows that are right; one slip does not hold the others back."""
@@ -207,8 +213,8 @@ def _target_field(question: Question, data: Mapping[str, Any], answers: Answers,
         return TargetField(target.quantity, unit_hint=target.figure.vi)
     if not typed("title"):
         return _value_field(question)
-    is_share = typed("unit").strip() == "%"
-    quantity = cr.Quantity("percent", low=0, high=AMOUNT.high, decimals=2) if is_share else AMOUNT
+    kind = "percent" if typed("unit").strip() == "%" else "number"
+    quantity = cr.Quantity(kind, low=0, high=AMOUNT.high, decimals=decimals_of(typed("unit")))
     return TargetField(quantity, unit_hint=own_title(typed("title"), typed("unit")))
 
 

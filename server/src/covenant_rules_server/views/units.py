@@ -49,6 +49,8 @@ def unit_page(request: Request, unit: str, step: str = "") -> HttpResponse:
     if step and stage != STAGE_OF_STEP[step]:
         raise PermissionDenied
     form, outcome = _save(request, seen_snapshot(request, snapshot), unit, stage)
+    for warning in form.warnings():
+        messages.warning(request, warning)
     if outcome.displaced:
         titles = "; ".join(key_title(snapshot.rules, key) for key in dict.fromkeys(outcome.displaced))
         messages.warning(request, _("Điểm ghi sẵn trái với số liệu mới nên đã được bỏ: {}.").format(titles))

@@ -18,6 +18,7 @@ from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Language, Text, id_of, word, words
 from covenant_rules.text.names import name_key
+from covenant_rules.text.stages import FINAL, usual_stage
 
 CLOSED = (
     "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
@@ -85,6 +86,7 @@ _BANDS = (
 )
 """Bands as people say them, and as the files write them."""
 _SAID, _WRITTEN = r"([0-9.,]+)(?: ?%| điểm)?", r"([0-9]+(?:\.[0-9]{1,2})?)"
+CORRECTS = "corrects"
 _YAML = ("{", "[", '"', "'")
 
 
@@ -112,11 +114,21 @@ def choices(key: str) -> Mapping[str, Text]:
 
 def told(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
     """Return *value* with words for its ids; *awards* says that the cell is about awards."""
+    if key == CORRECTS:
+        return value  # its words stand for a whole correction, not for a stage
     names = {one: said.in_(language) for one, said in _known(key, awards=awards)}
     bands = language == "vi" and (awards or key == "with.table")
     return renamed(
         value, lambda text: names.get(text) or (band_in_words(text) if bands else text), key
     )
+
+
+def correction_in_words(corrects: object) -> Text | None:
+    """Return the choice that says all of *corrects*, which is so where one usual stage corrects the final one."""
+    for stage, sentence in choices(CORRECTS).items():
+        if corrects == {stage: FINAL}:
+            return sentence
+    return None
 
 
 def meant(value: Any, key: str, *, awards: bool = False) -> Any:
@@ -128,6 +140,9 @@ def meant(value: Any, key: str, *, awards: bool = False) -> Any:
         for text in (said.vi, said.en)
         if text != one or not awards  # `Any` may be somebody's id
     }
+    if key == CORRECTS and isinstance(value, str):
+        stage = ids.get(name_key(value)) or usual_stage(value)
+        return value if stage is None else {stage: FINAL}
     bands = awards or key == "with.table"
     if key == "with":
         ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")

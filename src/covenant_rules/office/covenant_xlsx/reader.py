@@ -32,6 +32,11 @@ from covenant_rules.formula.quantity import parse_date, unmistakable_text
 from covenant_rules.formula.units_of_measure import multiplier_of
 from covenant_rules.model.terms import Combine
 from covenant_rules.office.covenant_xlsx import slots
+from covenant_rules.office.covenant_xlsx.amount_decimals import (
+    AMOUNT_DECIMALS,
+    limit_new_indicators,
+    take_amount_decimals,
+)
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
     CLOSED,
     LISTED,
@@ -219,14 +224,14 @@ def _read(data: bytes, shown: str, warnings: list[Diagnostic]) -> _Reader:
 def _find_header(grid: Grid) -> tuple[str, int, Mapping[int, str]] | None:
     """Return the key that tells what a worksheet holds, the row of its header, and the key of each column."""
     for row in islice(grid.values, MAX_TITLE_ROWS):
-        keys = {column: grid.text(row, column) for column in grid.filled_columns(row)}
+        keys = grid.filled_texts(row)
         is_first = row == next(iter(grid.values))
         for mark, (_, known) in WORKSHEETS.items():
             if mark in keys.values() and (
                 is_first or len({*known} & {*keys.values()}) >= len(HEAD)
             ):
                 return mark, row, keys
-            if titled := _keys_by_title(grid, row, mark):
+            if titled := _keys_by_title(keys, mark):
                 return mark, row, titled
     return _header_without_mark(grid)
 
@@ -241,7 +246,7 @@ def _header_without_mark(grid: Grid) -> tuple[str, int, Mapping[int, str]] | Non
         and name in (name_key(say(f"worksheets.{worksheet}", at)) for at in ("vi", "en"))
     ]
     for row in islice(grid.values, MAX_TITLE_ROWS):
-        keys = {column: grid.text(row, column) for column in grid.filled_columns(row)}
+        keys = grid.filled_texts(row)
         fitting = [mark for mark, (_, known) in WORKSHEETS.items() if {*keys.values()} <= {*known}]
         # A key with a dot is no word that an office would head a worksheet of its own with.
         if any("." in key for key in keys.values()):
@@ -249,28 +254,24 @@ def _header_without_mark(grid: Grid) -> tuple[str, int, Mapping[int, str]] | Non
             if len(marks) == 1:
                 return marks[0], row, keys
         for mark in named:
-            if titled := _keys_by_title(grid, row, mark, is_known=True):
+            if titled := _keys_by_title(keys, mark, is_known=True):
                 return mark, row, titled
     return None
 
 
-def _keys_by_title(grid: Grid, row: int, mark: str, *, is_known: bool = False) -> dict[int, str]:
-    """Return the key of each column, if *row* holds the visible headers of such a worksheet.
+def _keys_by_title(
+    texts: Mapping[int, str], mark: str, *, is_known: bool = False
+) -> dict[int, str]:
+    """Return the key of each column, if the *texts* of a row are the visible headers of such a worksheet.
 
     Where the kind of worksheet *is_known*, any of them will do, if the row holds nothing else.
     """
     index = _header_index(mark)
-    keys = {
-        column: key
-        for column in grid.filled_columns(row)
-        if (key := index.find(grid.text(row, column)))
-    }
+    keys = {column: key for column, text in texts.items() if (key := index.find(text))}
     expected = {*WORKSHEETS[mark][1]} - {"wording"}  # older workbooks lack it
     is_header = mark in keys.values() and 2 * len(keys) > len(expected)
     if is_known and not is_header:
-        others = (
-            grid.text(row, column) for column in grid.filled_columns(row) if column not in keys
-        )
+        others = (text for column, text in texts.items() if column not in keys)
         is_header = all(map(is_target_header, others))
     return keys if is_header else {}
 
@@ -279,7 +280,12 @@ def _target_headers(grid: Grid, top: int) -> dict[int, Header]:
     """Return the visible headers that name a target, by their columns."""
     rows = islice(grid.values, MAX_TITLE_ROWS)
     head = next(
-        (row for row in rows if row > top and _keys_by_title(grid, row, MERGED, is_known=True)), top
+        (
+            row
+            for row in rows
+            if row > top and _keys_by_title(grid.filled_texts(row), MERGED, is_known=True)
+        ),
+        top,
     )
     headers = {column: grid.text(head, column) for column in grid.filled_columns(head)}
     return {
@@ -393,8 +399,11 @@ class _Reader:
             if "post" in unit:
                 unit["post"] = resolve_post(unit["post"], self.values)
         mark_decided_awards(policy)
-        self._put_slots()
+        decimals = take_amount_decimals(self.values, self.cells.get((AMOUNT_DECIMALS,)))
+        self._put_slots(decimals)
+        declared = dict(self.values.get("measures") or {})
         self._apply_rules()
+        limit_new_indicators(self.values, declared, decimals)
         self.warnings += self._moved_numbers(
             policy
         )  # the headers of targets are judged by their words
@@ -404,10 +413,10 @@ class _Reader:
             raise SpecError(self.found)
         return {**self.values, AWARDS: policy}
 
-    def _put_slots(self) -> None:
+    def _put_slots(self, most_decimals: int) -> None:
         """Add the rules of slots and what units registered, once criteria and units are known."""
         reader = slots.SlotReader(
-            self.values, partial(_value, awards=False), self._put, self.warnings
+            self.values, partial(_value, awards=False), self._put, self.warnings, most_decimals
         )
         for read, rows in ((reader.rule, self.slot_rules), (reader.target, self.slot_targets)):
             for row in rows:
@@ -520,7 +529,7 @@ class _Reader:
             (
                 row
                 for row in rows[:MAX_TITLE_ROWS]
-                if _keys_by_title(grid, row, mark, is_known=True)
+                if _keys_by_title(grid.filled_texts(row), mark, is_known=True)
             ),
             top,
         )

@@ -15,6 +15,8 @@ from covenant_rules.formula.typed_numbers import read_typed
 from covenant_rules.formula.units_of_measure import (
     conversion_factor,
     counted_kind,
+    decimals_of_amount,
+    last_brackets,
     multiplier_of,
     states_denomination,
     title_scale,
@@ -68,6 +70,7 @@ class SlotReader:
     value_of: Callable[[Box, str], Any]
     put: Callable[[Body, PathKey, Sequence[str], Any, Span], None]
     warnings: list[Diagnostic]
+    most_decimals: int
 
     def rule(self, cells: Cells) -> None:
         """Make the criterion of a row a slot with the rule of that row."""
@@ -151,7 +154,8 @@ class SlotReader:
             high = str(HIGHEST.get(unit, USUAL_HIGHEST))
             measure = {"title": title, "unit": unit, "low": "0", "high": high}
             if unit not in WHOLE_UNITS or self._has_decimals(title, unit, cells):
-                measure["decimals"] = "2"
+                decimals = max(map(decimals_of_amount, (last_brackets(title), cells[UNIT].text)))
+                measure["decimals"] = str(min(decimals, self.most_decimals))
             self.put(measures, ("measures",), (name,), measure, cells[INDICATOR].span)
         if measures[name].get("unit", unit) != unit:
             raise SpecError(diagnostic(OTHER_UNIT, cells[UNIT].span, title=title))

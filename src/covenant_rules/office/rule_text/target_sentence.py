@@ -15,6 +15,7 @@ from attrs import frozen
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.units_of_measure import (
     counted_kind,
+    decimals_of_amount,
     last_brackets,
     multiplier_of,
     with_unit,
@@ -197,4 +198,4 @@ def new_measure(name: str) -> dict[str, Any]:
         "low": 0,
         "high": HIGHEST.get(kind, USUAL_HIGHEST),
     }
-    return measure if is_whole else {**measure, "decimals": 2}
+    return measure if is_whole else {**measure, "decimals": decimals_of_amount(unit)}

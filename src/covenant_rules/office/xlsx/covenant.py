@@ -15,11 +15,15 @@ from covenant_rules.compiler.policy.structuring import KINDS
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.loader import load
 from covenant_rules.files.tabular.values import may_be_thousands
+from covenant_rules.formula.units_of_measure import FINE_DECIMALS
 from covenant_rules.office.covenant_xlsx import reader as layout
 from covenant_rules.office.covenant_xlsx import slots
+from covenant_rules.office.covenant_xlsx.amount_decimals import AMOUNT_DECIMALS
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
+    CORRECTS,
     cell_text,
     choices,
+    correction_in_words,
     facts_in_lines,
     meant,
     renamed,
@@ -156,6 +160,7 @@ def bloc_workbook(
     facts = policy.pop("facts", None) or {}
     given |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
     given |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, one) for key, one in facts.items()}
+    given[AMOUNT_DECIMALS] = str(FINE_DECIMALS)
     settings = [
         {"meaning": book.meaning(key), VALUE: value, KEY: key} for key, value in given.items()
     ]
@@ -439,6 +444,8 @@ class _Book(Book):
         key = key.removeprefix(f"{AWARDS}.")
         if key == slots.INDICATOR:
             found = self.indicator_label(value)
+        elif key == CORRECTS and (correction := correction_in_words(value)):
+            return correction.in_(self.language)
         elif key == "rule":
             found = self.label(value)
         else:
@@ -455,6 +462,8 @@ class _Book(Book):
         lists = {"rule": ("A", rules), KIND: ("D", len(layout.KINDS))}
         said = choices(key.removeprefix(f"{AWARDS}.")).values() if key not in STRUCTURED else ()
         source: Any = [one.in_(self.language) for one in said]
+        if key == CORRECTS:
+            source = [one.in_(self.language) for one in choices(key).values()]
         if key == SORT:
             source = [say(f"worksheets.sort_{one}", self.language) for one in RESULTS]
         if key == slots.INDICATOR and self.indicators:

@@ -1,0 +1,49 @@
+"""The decimals of the amounts in tỷ đồng, ha or km that a workbook's sentences and slots bring into being.
+
+Those cells are read anew at every load, so the workbook itself must say how many decimals they mean.
+One that lacks the row was written when such amounts had two, and keeps its results.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from covenant_rules.formula.units_of_measure import FINE_DECIMALS, USUAL_DECIMALS
+from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
+
+AMOUNT_DECIMALS = "amount_decimals"  # its key on the worksheet of general terms
+_ALLOWED = (str(USUAL_DECIMALS), str(FINE_DECIMALS))
+
+
+def take_amount_decimals(values: dict[str, Any], at: Span | None) -> int:
+    """Remove the setting from the *values* of a workbook, since it is no key of a covenant, and return it.
+
+    Raises:
+        SpecError: its cell holds anything else than 2 or 3.
+    """
+    stated = values.pop(AMOUNT_DECIMALS, str(USUAL_DECIMALS))
+    if stated not in _ALLOWED:
+        raise SpecError(diagnostic("E216", at, word=stated, words=", ".join(_ALLOWED)))
+    return int(stated)
+
+
+def limit_new_indicators(values: dict[str, Any], declared: Mapping[str, Any], most: int) -> None:
+    """Give at *most* so many decimals to each indicator's figure that was not *declared* before rules were typed."""
+    measures = values.get("measures") or {}
+    for name in _indicator_figures(values.get("contents")):
+        measure = measures.get(name, {})
+        is_new = measure.get("title") != declared.get(name, {}).get("title")
+        if is_new and measure.get("decimals") == FINE_DECIMALS:
+            measure["decimals"] = most
+
+
+def _indicator_figures(nodes: object) -> Iterator[str]:
+    if not isinstance(nodes, list):
+        return
+    for node in nodes:
+        match node:
+            case {"indicator": {"figure": str(name)}}:
+                yield name
+            case {"criteria": inner}:
+                yield from _indicator_figures(inner)
