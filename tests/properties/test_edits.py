@@ -23,6 +23,7 @@ def exchange(kind):
 # Chance seldom draws the two steps that some faults need, so these sequences run in every build.
 SEQUENCES = {
     ("vi", "table"): [
+        steps.change_shared_rule,
         exchange(ASSIGNED),
         steps.replace_indicator,
         steps.change_deduction,

@@ -63,6 +63,7 @@ class Office:
         self.year = book.year
         self.way = way
         self.unanswered = set()
+        self.retitled = set()  # since the units reported
         self.previous = None
         self.record = None
 
@@ -71,8 +72,9 @@ class Office:
 
     def report(self):
         self.book.save()
-        WAYS_TO_REPORT[self.way](self.book, self.unanswered)
+        WAYS_TO_REPORT[self.way](self)
         self.unanswered = set()
+        self.retitled = set()
 
     def settle(self, *excuses):
         """Follow the messages with one of these codes, and compare all results. Return whether there were any."""

@@ -8,6 +8,7 @@ from tests.properties.edits.workbook import Worksheet, command
 
 import covenant_rules as cr
 
+NOT_CARRIED = "W940"
 AUTHORITY = "Hội đồng"
 REASON = "Do bão lũ"
 
@@ -18,9 +19,10 @@ def measure_of(covenant, criterion):
     return covenant.measures[name]
 
 
-def fill_table(book, _unanswered):
+def fill_table(office):
     """Write `reports.csv` anew. It names a figure by its title, or by its id where titles are alike."""
-    year = book.year
+    book = office.book
+    year = office.year
     covenant = cr.load(book.folder, reports=[]).covenant
     rows = [["unit", "stage", "measure", "value", "note"]]
     for criterion in year.criteria:
@@ -38,15 +40,21 @@ def fill_table(book, _unanswered):
         csv.writer(file).writerows(rows)
 
 
-def fill_forms(book, unanswered):
+def fill_forms(office):
     """Hand out new forms, and type only what was never answered: `--prefill` must carry the rest."""
+    book = office.book
+    year = office.year
     (book.folder / "reports").mkdir(exist_ok=True)
-    for stage in book.year.stages:
+    for stage in year.stages:
         path = book.folder / "reports" / f"{stage}.xlsx"
         is_new = not path.exists()
         prefill = [] if is_new else ["--prefill", stage]
-        command(book.language, "form", book.folder, "--out", path, "--stage", stage, *prefill)
-        asked = [(criterion, unit) for criterion, at, unit in unanswered if at == stage]
+        words = ["form", book.folder, "--out", path, "--stage", stage, *prefill]
+        printed = command(book.language, *words)
+        # Under a wholly new title the pairing is unsure, so the answer is named and left behind.
+        left = office.retitled & set(year.criteria) if NOT_CARRIED in printed else set()
+        asked = [(criterion, unit) for criterion, at, unit in office.unanswered if at == stage]
+        asked += [(criterion, unit) for criterion in left for unit in year.units]
         if not asked:
             continue
         form = openpyxl.load_workbook(path)
@@ -54,8 +62,8 @@ def fill_forms(book, unanswered):
             page, row = _row(form, unit, f"#{criterion.number}")
             figure = criterion.typed(criterion.figures[stage, unit])
             page.type(row + 1, {"cr:value": float(figure)})
-        if is_new and stage == FINAL:
-            _waive(form, book.year)
+        if stage == FINAL and (is_new or year.waiver_of in left):
+            _waive(form, year)
         form.save(path)
 
 

@@ -29,7 +29,7 @@ import covenant_rules as cr
 OLD_FORM = "E907"
 UNKNOWN_FIGURE = ("E513",)
 UNKNOWN_UNIT = ("E510", "E216")
-UNKNOWN_NUMBER = ("E216", "E254", "E516")
+UNKNOWN_NUMBER = ("E216", "E254", "E516", "E870")
 RENUMBERED = (NUMBER_MOVED, OLD_FORM, *UNKNOWN_NUMBER, *UNKNOWN_FIGURE)
 STEPS = []
 
@@ -52,6 +52,7 @@ def change_title(office, random):
     title = office.year.new_name("Nhiệm vụ")
     office.book.type_criterion(criterion, {"title.vi": title})
     criterion.title = title
+    office.retitled.add(criterion)
     return office.settle()
 
 
@@ -78,6 +79,16 @@ def change_rule_of_target(office, random):
     criterion = random.choice(office.year.of_kind(ASSIGNED))
     _change_rule(criterion, random)
     office.book.type_rule(criterion)
+    return office.settle()
+
+
+@step
+def change_shared_rule(office, random):
+    if groups := office.book.shared_rules():
+        row = random.choice(list(groups))
+        for criterion in groups[row]:
+            criterion.in_proportion = not criterion.in_proportion
+        office.book.type_shared_rule(row, groups[row][0])
     return office.settle()
 
 

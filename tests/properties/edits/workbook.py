@@ -1,6 +1,7 @@
 """Types a year into the visible cells of `covenant.xlsx`, and runs the commands of the manual."""
 
 import csv
+import re
 from contextlib import redirect_stderr, redirect_stdout
 from io import StringIO
 
@@ -187,6 +188,20 @@ class Workbook:
     def type_rule(self, criterion):
         self.type_review(criterion, {"review.correction": sentence_of(criterion)})
         self.corrected.add(criterion)
+
+    def shared_rules(self):
+        """Return the criteria that still follow each shared row of Review, whose title lists their numbers."""
+        review = self[REVIEW]
+        followers = [one for one in self.year.of_kind(ASSIGNED) if one not in self.corrected]
+        groups = {}
+        for (cell,) in review.cells.iter_rows(min_col=2, max_col=2):
+            if str(cell.value).startswith(("QUY TẮC CHUNG", "SHARED RULE")):
+                numbers = re.findall(r"\d+", cell.value)
+                groups[cell.row] = [one for one in followers if self.written[one] in numbers]
+        return {row: members for row, members in groups.items() if members}
+
+    def type_shared_rule(self, row, member):
+        self[REVIEW].type(row, {"review.correction": f"Đạt chỉ tiêu thì đủ điểm, {_miss(member)}"})
 
     def header_of(self, criterion):
         number = self.written[criterion]
