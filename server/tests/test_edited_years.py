@@ -106,7 +106,7 @@ class EditedYear(RuleBasedStateMachine):
             page = self.head.submit(page)
         if page.url.endswith("/setup"):
             return True
-        problems = " ".join(one.text_content() for one in page.main.xpath(".//*[contains(@class, 'problem')]"))
+        problems = " ".join(one.text_content() for one in page.main.xpath(".//*[contains(@class, 'problem')][not(@hidden)]"))
         if not (excuse and excuse in problems):
             raise WronglyRefusedError(f"{path}: {problems or page.text[:600]}")
         self.was_told = True
@@ -306,6 +306,23 @@ class EditedYear(RuleBasedStateMachine):
         self.state_rule(criterion)
 
     @step
+    def change_shared_rule(self, n):
+        """Change what a miss earns, for all rows that have the rule of one."""
+        rules = self.now().rules
+        chosen = pick(self.model.of_kind("assigned"), n)
+        path = f"targets?of={compiled(rules, chosen.title).id}"
+        _, shown = self.at().get(f"setup/{path}").form()
+        below = "nothing" if chosen.below == "proportion" else "proportion"
+        for criterion in self.model.of_kind("assigned"):
+            if shown.get(f"better:{compiled(rules, criterion.title).id}"):
+                criterion.below = below
+                criterion.full_stop = ""
+        assert chosen.below == below
+        typed = {"below": below, "wording": chosen.words, "words_hold": "on", "preview": ""}
+        _, previewed = self.head.submit(f"setup/{path}", typed).form()
+        self.change(path, previewed)
+
+    @step
     def change_scale(self, n):
         criterion = pick(self.model.of_kind("assigned"), n)
         criterion.counted_in = "tỷ đồng" if criterion.counted_in == "triệu đồng" else "triệu đồng"
@@ -438,7 +455,7 @@ def written(text):
 SEQUENCES = {
     "table": "change_rule insert_row shuffle_rows:1 change_points change_deduction:1 delete_row approve_targets",
     "workbook": "adjust_target_in_workbook:2 approve_targets type_target adjust_target_in_workbook:3 change_rule:1",
-    "indicator": "replace_indicator type_target:1 change_scale:1 approve_targets",
+    "indicator": "change_shared_rule replace_indicator type_target:1 change_scale:1 approve_targets",
     "words": "publish tidy_words retitle exchange_numbers_in_text change_units remove_on_page",
     "next year": "start_next_year exchange_numbers_in_text insert_row shuffle_rows:4 replace_indicator read_report",
 }

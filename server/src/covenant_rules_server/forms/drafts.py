@@ -17,6 +17,8 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.services.editions import Draft, retired_id
 from covenant_rules_server.state.differences import part_title
 from covenant_rules_server.state.keys import RETIRED
+from covenant_rules_server.state.levels import renumbered_levels
+from covenant_rules_server.state.references import with_references_moved
 from covenant_rules_server.state.renames import Doubt, Renames
 from covenant_rules_server.state.rules import PARTS
 from covenant_rules_server.wording import spoken
@@ -39,6 +41,7 @@ class DraftForm(forms.Form):
         self.draft = draft
         self.edited = draft
         self.assumed: list[cr.Diagnostic] = []  # what the library took for granted in making the edit
+        self.notices: list[str] = []  # what else the head should know of it
         self.sections: list[tuple[object, str, list[forms.BoundField]]] = []
         self.add_fields()
 
@@ -74,7 +77,10 @@ class DraftForm(forms.Form):
         for entry in registrations.get("units", []):
             fillings = entry.get("slots") or {}
             put(entry, "slots", {new_ids[slot]: fillings[slot] for slot in fillings if slot in new_ids})
-        return self.with_parts(**{"registrations": registrations, **parts, "covenant": covenant})
+            if moved is not None:
+                put(entry, "targets", renumbered_levels(self.draft.rules, entry.get("targets") or {}, moved))
+        following = with_references_moved(self.draft.rules, covenant)
+        return self.with_parts(**{"registrations": registrations, **following, **parts})
 
     def with_policy(self, policy: dict[str, Any]) -> Draft:
         """Return the draft with other rules of awards."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import PurePath
 from typing import Any
 
@@ -11,20 +11,27 @@ from attrs import evolve
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.drafts import DraftForm, outline, vietnamese
+from covenant_rules_server.forms.drafts import DraftForm, outline
+from covenant_rules_server.forms.kept_criteria import keep_criteria
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.rules import PARTS
-from covenant_rules_server.wording import both_languages
+from covenant_rules_server.state.rules import PARTS, Rules
+from covenant_rules_server.wording import both_languages, open_question
 
 NO_COVENANT_IN_WORKBOOK = "E943"
 SELDOM = ("tables", "text_column", "points_column", "registrations", "awards")
 HAVE_OWN_ROWS = ("W951", "W952", "W974")  # rows of the table, and words that became criteria
 # No table says these, so they stay when another one is uploaded.
 KEPT_KEYS = ("covenant", "edition", "title", "year", "themed", "periods", "rounding", "ranking", "when_missing")
+NEW_WORDS = {
+    "vi": "lời quy định đã đổi, còn cách tính điểm vẫn như cũ; nếu cần, hãy sửa cách tính ở trang của tiêu chí",
+    "en": "the words have changed, but the way of scoring has not; if it should, change it on the criterion's page",
+}
 
 
 class TableFields(forms.Form):
     """The files, and how a table is read."""
+
+    workbook_warnings: Sequence[cr.Diagnostic] = ()
 
     covenant = forms.FileField(
         label=_("Bảng điểm"), help_text=_("Tệp Word hoặc Excel của khối; hoặc covenant.xlsx, covenant.yaml.")
@@ -54,6 +61,11 @@ class TableFields(forms.Form):
         """Return the others, which the page collapses."""
         return [self[name] for name in SELDOM]
 
+    def cell_warnings(self, rules: Rules) -> list[cr.Diagnostic]:
+        """Return the warnings about an uploaded workbook that its *rules* do not repeat, since they are only texts."""
+        lasting = {warning.code for warning in rules.bloc.warnings}
+        return [warning for warning in self.workbook_warnings if warning.code not in lasting]
+
     def read_parts(self, identity: dict[str, Any]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
         """Return the uploaded parts, and the rows that an imported table leaves open; it gets this *identity*."""
         parts = {part: self.cleaned_data[part].read() for part in PARTS if self.cleaned_data.get(part)}
@@ -61,7 +73,9 @@ class TableFields(forms.Form):
         suffix = PurePath(name).suffix.lower()
         if not name or suffix in (".yaml", ".yml"):
             return parts, []
-        if suffix == ".xlsx" and (texts := _workbook_texts(parts["covenant"])):
+        if suffix == ".xlsx" and (workbook := _load_workbook(parts["covenant"])) is not None:
+            self.workbook_warnings = workbook.warnings
+            texts = {part: workbook.texts[f"{part}.yaml"] for part in PARTS if f"{part}.yaml" in workbook.texts}
             del parts["covenant"]
             return texts | parts, []
         tables = [int(number) for number in self.cleaned_data["tables"].replace(",", " ").split()]
@@ -102,29 +116,20 @@ class UploadForm(TableFields, DraftForm):
         covenant = self.draft.rules.definition("covenant")
         parts, open_rows = self.read_parts({key: covenant[key] for key in KEPT_KEYS if key in covenant})
         if isinstance(parts.get("covenant"), dict):
-            edited = self.with_covenant(moved=_keep_slots(covenant, parts["covenant"]), **parts)
-        else:
-            edited = self.with_parts(**parts)
+            return self._with_table(parts, open_rows)
+        edited = self.with_parts(**parts)
+        self.assumed += self.cell_warnings(edited.rules)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
 
-
-def _keep_slots(old: dict[str, Any], imported: dict[str, Any]) -> dict[str, str]:
-    """Let units still register the criteria that the new table has under the same title; return their new ids."""
-    criteria = [node for node, _siblings in outline(imported["contents"]) if "criteria" not in node]
-    new_ids = {}
-    for slot, _siblings in outline(old["contents"]):
-        namesakes = (
-            node for node in criteria if "lines" in node and node["title"] == vietnamese(slot.get("title", ""))
-        )
-        if "registered" in slot and (node := next(namesakes, None)):
-            for line in node["lines"]:
-                for measure in line.get("from", {}).values():
-                    imported["measures"].pop(str(measure), None)
-            printed = {key: node[key] for key in ("id", "points", "wording") if key in node}
-            node.clear()
-            node.update(slot | printed)
-            new_ids[slot["id"]] = node["id"]
-    return new_ids
+    def _with_table(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
+        """Return the draft with an imported table. What no table says follows its criteria to their new numbers."""
+        kept = keep_criteria(self.draft.rules, parts["covenant"])
+        edited = self.with_covenant(moved=kept.new_ids, **parts)
+        open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
+        for criterion, title in kept.reworded.items():
+            open_rows.append({"row": "", "title": title, "questions": [NEW_WORDS], "criterion": criterion})
+            self.notices.append(f"{title}: {open_question(NEW_WORDS)}")
+        return evolve(edited, open_rows=open_rows)
 
 
 def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
@@ -152,12 +157,11 @@ def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
             }
 
 
-def _workbook_texts(data: bytes) -> dict[str, str]:
-    """Return the parts of a `covenant.xlsx`, and none of any other workbook."""
+def _load_workbook(data: bytes) -> cr.Bloc | None:
+    """Return the year in a `covenant.xlsx`, and None for any other workbook."""
     try:
-        texts = cr.load(data).texts
+        return cr.load(data)
     except cr.CovenantError as error:
         if any(diagnostic.code == NO_COVENANT_IN_WORKBOOK for diagnostic in error.diagnostics):
-            return {}
+            return None
         raise
-    return {part: texts[f"{part}.yaml"] for part in PARTS if f"{part}.yaml" in texts}

@@ -32,6 +32,7 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
 from covenant_rules_server.state.keys import RETIRED, period_of
+from covenant_rules_server.state.levels import left_behind, with_levels_moved
 from covenant_rules_server.state.progress import Step
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.rules import Rules, rules_in
@@ -120,6 +121,10 @@ def discard(actor: Actor, year: Year) -> None:
 def review(year: Year, draft: Draft, renames: Renames) -> Review:
     """Return what a draft would do. A section of facts that it changes replaces the one that was entered."""
     now = Snapshot.of(year.final_round())
+    if renames.keys:
+        stranded = left_behind(now.rules, draft.rules, renames.between(now.rules, draft.rules), renames.unit)
+        moves = {key: new_key for key, new_key in renames.keys.items() if key in stranded}
+        draft = evolve(draft, rules=with_levels_moved(draft.rules, moves))
     registered = {registration.unit for registration in draft.rules.bloc.registrations}
     gone = {unit for unit in now.rules.titles if renames.unit(unit) not in registered}
 
@@ -161,9 +166,8 @@ def retired_id(draft: Draft, old: str) -> str:
 def enact_proposal(actor: Actor, year: Year, confirmed: Review) -> None:
     """Put the proposal into force, if it still does what the head saw."""
     with writing(year):
-        draft = confirmed.draft
-        _check_current(year, draft)
-        current = review(year, draft, confirmed.renames)
+        _check_current(year, confirmed.draft)
+        current = review(year, draft_of(year), confirmed.renames)
         if current.digest != confirmed.digest:
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
         _enact(actor, year, current)

@@ -11,7 +11,7 @@ from attrs import frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.state.facts import group_title
-from covenant_rules_server.state.rules import PARTS, THIS_YEAR, Rules
+from covenant_rules_server.state.rules import PARTS, THIS_YEAR, Rules, as_compared
 from covenant_rules_server.wording import label, spoken
 
 PROSE_KEYS = ("title", "note", "because", "source", "kind", "authority")
@@ -27,11 +27,20 @@ class Difference:
 
 
 def differences(old: Rules, new: Rules) -> Iterator[Difference]:
-    """Yield all that differs but comments and layout."""
+    """Yield all that differs but comments, layout and levels."""
     titles = titles_of(old) | titles_of(new)
     for part in PARTS:
-        yield from compare(old.definition(part), new.definition(part), part, titles, (part_title(part),))
+        yield from compare(_comparable(old, part), _comparable(new, part), part, titles, (part_title(part),))
     yield from compare(_sources(old), _sources(new), "links", titles, (part_title("links"),))
+
+
+def _comparable(rules: Rules, part: str) -> Any:
+    """Return a part without the levels of targets, which may be written in two ways and are listed on their own."""
+    definition = rules.definition(part)
+    if part == "registrations":
+        for entry in definition.get("units") or []:
+            entry.pop("targets", None)
+    return as_compared(definition)
 
 
 def part_title(part: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 import covenant_rules as cr
 from attrs import frozen
@@ -12,8 +12,10 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state import results
-from covenant_rules_server.state.keys import Key
-from covenant_rules_server.state.meanings import indicators
+from covenant_rules_server.state.differences import Difference
+from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.levels import printed_levels
+from covenant_rules_server.state.meanings import indicators, meanings
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.renames import Renames
@@ -55,6 +57,24 @@ class Effects:
     moves: list[Move]
 
 
+def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
+    """Yield each target of a unit that a new edition sets, adjusts or drops."""
+    new_keys = renames.between(old, new)
+    taken = set(new_keys.values())
+    former_ids = {renames.unit(unit): unit for unit in old.registrations}
+    for registration in new.bloc.registrations:
+        name = spoken(registration.title)
+        former = former_ids.get(registration.unit)
+        before = printed_levels(old, former) if former else {}
+        after = printed_levels(new, registration.unit)
+        for key, level in before.items():
+            now = after.pop(new_keys.get(key, "" if key in taken else key), "—")
+            if now != level:
+                yield Difference(f"{name}, {spoken(meanings(old)[key].label)}", level, now)
+        for key, level in after.items():
+            yield Difference(f"{name}, {spoken(meanings(new)[key].label)}", "—", level)
+
+
 def effects(year: Year, new: Rules, renames: Renames) -> Effects:
     """Score every round that has begun under both editions."""
     outcome = Effects([], [])
@@ -71,16 +91,23 @@ def effects(year: Year, new: Rules, renames: Renames) -> Effects:
 
 
 def _changed_targets(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str]) -> Iterator[Move]:
+    has_new_covenant = new.texts["covenant"] != snapshot.rules.texts["covenant"]
+    new_keys = renames.between(snapshot.rules, new) if has_new_covenant else {}
     for unit in sorted(appraised):
         before = snapshot.rules.registrations[unit]
         after = new.registrations.get(renames.unit(unit))
-        if after and after.unit == renames.unit(unit) and _signed(before) != _signed(after):
+        if after and after.unit == renames.unit(unit) and _signed(before, new_keys) != _signed(after, {}):
             yield Move(snapshot.round, after.unit, None, None, revoked=True)
 
 
-def _signed(registration: cr.Registration) -> object:
+def _signed(registration: cr.Registration, new_keys: Mapping[str, str]) -> object:
+    """Return what an approval of targets vouches for; a renumbering does not change that."""
+    levels = set()
+    for (line_id, setting), level in registration.targets.items():
+        key = str(Key(Mark.TARGET, line_id, setting))
+        levels.add((new_keys.get(key, key), level))
     lines = (line for filling in registration.slots.values() for line in filling.lines)
-    return dict(registration.targets), [(line.rule.id, dict(line.settings)) for line in lines]
+    return levels, [(line.rule.id, dict(line.settings)) for line in lines]
 
 
 def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: set[str], outcome: Effects) -> None:

@@ -3,25 +3,32 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping
 
 import covenant_rules as cr
-from attrs import frozen
+from attrs import evolve, frozen
 
+from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import subjects
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.targets import typed_measure
+from covenant_rules_server.state.targets import open_targets, typed_measure
 
 SCALED_UNITS = ("money", "count", "number")
+TARGET_OF = cr.Text(vi="Chỉ tiêu về {}", en="Target for {}")
 
 
 @frozen
 class Meaning:
-    """What a row asks, under which criteria it stands, and what it is counted in."""
+    """What a row asks, under which criteria it stands, and what it is counted in.
+
+    Its *place*, from its line up to its content, only tells it from rows that are alike in the rest.
+    """
 
     title: cr.Text
     owners: tuple[cr.Text, ...] = ()
     counted_in: tuple[str, ...] = ()
+    place: tuple[str, ...] = ()
 
     @property
     def label(self) -> cr.Text:
@@ -37,34 +44,69 @@ class Meaning:
         return any(own.vi == theirs.vi for own in self.owners for theirs in other.owners)
 
 
-def meanings(rules: Rules) -> dict[str, Meaning]:
+@cached(MAX_YEARS)
+def meanings(rules: Rules) -> Mapping[str, Meaning]:
     """Return the meaning of all that a figure can be about, by its key without a period."""
     covenant = rules.bloc.covenant
     of_measures = defaultdict(list)
     of_lines = defaultdict(list)
-    for criterion in covenant.criteria:
-        for line in criterion.lines:
-            of_lines[line.id].append(criterion.title)
-            for name in line.measures:
-                of_measures[name].append(criterion.title)
+    places: dict[str, tuple[str, ...]] = {}
+    measure_places: dict[str, tuple[str, ...]] = {}
+    for content in covenant.contents:
+        for criterion in content.criteria:
+            place = (*(heading.title.vi for heading in reversed(criterion.headings)), content.title.vi)
+            places[criterion.id] = place
+            for line in criterion.lines:
+                of_lines[line.id].append(criterion.title)
+                places[line.id] = (line.effect, line.title.vi, *place)
+                for name in line.measures:
+                    of_measures[name].append(criterion.title)
+                    measure_places[name] = place
     by_key = {}
     for subject, title in subjects(rules).items():
         key = Key.parse(subject)
         if key.mark in (Mark.MEASURE, Mark.INVALID):
-            unit = covenant.measures[key.name].quantity.unit
-            by_key[subject] = Meaning(title, tuple(of_measures[key.name]), (unit, _scale(unit, title)))
-        elif key.mark in (Mark.TARGET, Mark.WAIVER):
-            by_key[subject] = Meaning(title, tuple(of_lines[key.name]))
+            counted_in = _counted_in(covenant.measures[key.name].quantity, title)
+            by_key[subject] = Meaning(title, tuple(of_measures[key.name]), counted_in, measure_places.get(key.name, ()))
         else:
-            by_key[subject] = Meaning(title)
+            by_key[subject] = Meaning(title, tuple(of_lines[key.name]), place=places.get(key.name, ()))
+    # A target of the covenant is a level of its indicator, which may be replaced under the same criterion.
+    for registration in rules.bloc.registrations[:1]:
+        for target in open_targets(covenant, registration):
+            if of_lines[target.line]:
+                title = TARGET_OF.filled(target.unit_hint)
+                counted_in = _counted_in(target.quantity, title)
+                by_key[target.key] = evolve(by_key[target.key], title=title, counted_in=counted_in)
     return by_key
 
 
-def _scale(unit: str, title: cr.Text) -> str:
-    """Return how one large amount is stored under a title, which may say that it counts in millions."""
-    if unit not in SCALED_UNITS:
-        return ""
-    return cr.read_value("1000 tỷ", cr.Quantity("money"), title=title.vi)
+def partners(old: Mapping[str, Meaning], new: Mapping[str, Meaning]) -> dict[str, str]:
+    """Return the new key of all that surely asks the same and is counted alike."""
+    return cr.pair_by_title(_descriptions(old), _descriptions(new))
+
+
+def _descriptions(by_key: Mapping[str, Meaning]) -> dict[str, list[tuple[str, ...]]]:
+    descriptions: dict[str, list[tuple[str, ...]]] = {}
+    for key, meaning in by_key.items():
+        kind = " ".join([*sort_of(key), *meaning.counted_in])
+        descriptions[key] = []
+        for owner in [title.vi for title in meaning.owners] or [""]:
+            asks = (kind, meaning.title.vi, owner)
+            descriptions[key] += [(*asks, *meaning.place[:depth]) for depth in range(len(meaning.place) + 1)]
+    return descriptions
+
+
+def sort_of(key: str) -> tuple[str, ...]:
+    """Return what kind of figure a key is: all of it but the id, as `points` of `points:1.2`."""
+    parsed = Key.parse(key)
+    return parsed.mark, parsed.part
+
+
+def _counted_in(quantity: cr.Quantity, title: cr.Text) -> tuple[str, ...]:
+    """Return the unit, and how one large amount is stored under a title, which may say that it counts in millions."""
+    if quantity.unit not in SCALED_UNITS:
+        return (quantity.unit,)
+    return quantity.unit, cr.read_value("1000 tỷ", cr.Quantity("money"), title=title.vi)
 
 
 def moved_periods(old: Rules, new: Rules) -> set[str]:

@@ -9,8 +9,9 @@ import covenant_rules as cr
 from attrs import field, frozen
 
 from covenant_rules_server.models import Evidence, Figure, Membership, Signature, Year
-from covenant_rules_server.state.keys import RETIRED, Key, in_period, split_period
-from covenant_rules_server.state.meanings import Meaning, meanings, moved_periods
+from covenant_rules_server.state.keys import RETIRED, in_period, split_period
+from covenant_rules_server.state.levels import left_behind
+from covenant_rules_server.state.meanings import Meaning, meanings, moved_periods, partners, sort_of
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Answer, Answers
 
@@ -31,6 +32,10 @@ class Renames:
         subject, period = split_period(key)
         return in_period(self.keys.get(subject, subject), period)
 
+    def between(self, old: Rules, new: Rules) -> dict[str, str]:
+        """Return these new keys together with those that nobody had to be asked about."""
+        return {**partners(meanings(old), meanings(new)), **self.keys}
+
     def inverse(self) -> Renames:
         """Return the way back."""
         return Renames({new: old for old, new in self.units.items()}, {new: old for old, new in self.keys.items()})
@@ -46,7 +51,7 @@ class Renames:
 
 @frozen
 class Doubt:
-    """Something with stored acts whose id is gone, or has another meaning now; *suggestion* is what it may be."""
+    """Something with acts or levels whose id is gone, or has another meaning now; *suggestion* is what it may be."""
 
     kind: str  # a field of `Renames`
     old: str
@@ -64,9 +69,10 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     stored = [split_period(key) for key in _distinct("measure", figures, files)]
     moved = moved_periods(old, new)
     redated = {subject for subject, period in stored if period in moved}
+    used = {subject for subject, _period in stored} | left_behind(old, new, Renames().between(old, new))
     return [
         *_doubts("units", units, _unit_meanings(old), _unit_meanings(new), ()),
-        *_doubts("keys", {subject for subject, _period in stored}, meanings(old), meanings(new), redated),
+        *_doubts("keys", used, meanings(old), meanings(new), redated),
     ]
 
 
@@ -81,31 +87,16 @@ def _distinct(column: str, *tables: Any) -> set[str]:
 def _doubts(
     kind: str, used: Container[str], old: Mapping[str, Meaning], new: Mapping[str, Meaning], redated: Container[str]
 ) -> Iterator[Doubt]:
-    def counts_alike(name: str, other: str) -> bool:
-        return name not in redated and old[name].counted_in == new[other].counted_in
-
-    kept = {name for name in new.keys() & old.keys() if _asks_alike(old[name], new[name]) and counts_alike(name, name)}
+    pairs = {name: other for name, other in partners(old, new).items() if name not in redated}
+    kept = {name for name, other in pairs.items() if name == other}
+    unpaired = new.keys() - pairs.values()
     for name, meaning in old.items():
         if name not in used or name in kept:
             continue
-        candidates = {other: new[other] for other in new if other not in kept and _sort(other) == _sort(name)}
-        alike = [other for other in candidates if _asks_alike(meaning, new[other])]
-        suggestion = ""
-        if len(alike) == 1:
-            suggestion = alike[0]
-        elif name in candidates and not alike and meaning.stands_with(new[name]):
-            is_reworded = not any(_asks_alike(earlier, new[name]) for earlier in old.values())
-            suggestion = name if is_reworded else ""
-        if suggestion and not counts_alike(name, suggestion):
-            suggestion = ""  # two cases are not two points, so only the head may say that the figures stay
-        yield Doubt(kind, name, meaning.label, {other: new[other].label for other in candidates}, suggestion)
-
-
-def _asks_alike(old: Meaning, new: Meaning) -> bool:
-    return old.title.vi == new.title.vi and old.stands_with(new)
-
-
-def _sort(key: str) -> tuple[str, ...]:
-    """Return what kind of figure a key is: all of it but the id, as `points` of `points:1.2`."""
-    parsed = Key.parse(key)
-    return parsed.mark, parsed.part
+        suggestion = pairs.get(name, "")
+        is_reworded = not suggestion and name in unpaired and meaning.stands_with(new[name])
+        # Two cases are not two points, so only the head may say that such figures stay.
+        if is_reworded and name not in redated and meaning.counted_in == new[name].counted_in:
+            suggestion = name
+        candidates = {other: new[other].label for other in new if other not in kept and sort_of(other) == sort_of(name)}
+        yield Doubt(kind, name, meaning.label, candidates, suggestion)

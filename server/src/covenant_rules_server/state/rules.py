@@ -191,6 +191,17 @@ def as_list(value: Any) -> list[Any]:
     return [value] if isinstance(value, str) else list(value or [])
 
 
+def as_compared(value: Any) -> Any:
+    """Return written values in one spelling: a workbook writes `{vi: title}` where a page writes the title alone."""
+    if isinstance(value, list):
+        return [as_compared(member) for member in value]
+    if not isinstance(value, dict):
+        return None if value is None else str(value)
+    if "vi" in value and value.keys() <= {"vi", "en"} and value.get("en") in (None, value["vi"]):
+        return value["vi"]
+    return {key: as_compared(member) for key, member in value.items()}
+
+
 def used_sources(links: Mapping[str, Any]) -> dict[str, Any]:
     """Return the sources from which *links* take something."""
     used = {*as_list(links.get("units")), *as_list(links.get("earlier"))}

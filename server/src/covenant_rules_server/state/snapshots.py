@@ -130,6 +130,9 @@ class Snapshot:
         """Return the figures of *unit*; in the round of a period, none of other periods or of the year-end form."""
         last = self._last_figures.get(unit, 0)
         answers = _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
+        if self.round.kind == Round.Kind.TARGETS and last:
+            edition = Snapshot(self.round, Version(self.version.sheet, 0, last), self.cache_key)
+            answers = _current_targets(edition, answers)
         if unit in self.hidden_periods:
             return _without_periods(answers, self.hidden_periods[unit])
         return answers
@@ -170,6 +173,13 @@ def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> A
         if not key.startswith(RETIRED) and (not period or period_of(key) in ("", period)):
             stages[stage][key] = Answer(value, note, pk)
     return Answers(unit, stages[SELF], stages[FINAL])
+
+
+@cached(MAX_UNITS)
+def _current_targets(snapshot: Snapshot, answers: Answers) -> Answers:
+    from covenant_rules_server.state.outdated_targets import without_outdated  # noqa: PLC0415  (it reads snapshots)
+
+    return without_outdated(snapshot, answers) if answers.unit in snapshot.rules.registrations else answers
 
 
 @cached(MAX_UNITS)

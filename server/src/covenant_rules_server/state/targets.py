@@ -11,9 +11,10 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
+from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES, fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.rules import Rules, as_compared
 from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.wording import spoken
 
@@ -238,6 +239,28 @@ def with_targets(snapshot: Snapshot, signed: Mapping[str, date], *, is_draft: bo
                 if parts["use"] or parts["title"] or criterion.slot.with_ is not None:
                     (entry.get("targets") or {}).pop(criterion.id, None)
     return rules if definition == rules.definition("registrations") else rules.replace(registrations=definition)
+
+
+def is_row_in_force(rules: Rules, unit: str, criterion: Any, parts: Mapping[str, str]) -> bool:
+    """Say whether approving the row of a slot would leave its filling and its measure as they are."""
+    entries, measures = _written(rules)
+    entry = entries.get(unit, {})
+    present = rules.registrations[unit].slots.get(criterion.id)
+    given = {part for part, text in parts.items() if text}
+    if criterion.id not in (entry.get("slots") or {}) or _row_problem(criterion.slot, present, given):
+        return False
+    measure = typed_measure(present)
+    definition = {"measures": dict(measures)}
+    filling = _row_filling(rules, definition, entry, criterion, parts)
+    typed = [filling, definition["measures"].get(measure)]
+    return bool(as_compared(typed) == as_compared([entry["slots"][criterion.id], measures.get(measure)]))
+
+
+@cached(MAX_YEARS)
+def _written(rules: Rules) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
+    """Return the entry of each unit, and the measures of the registrations, only to be read."""
+    registrations = rules.registrations_with()
+    return {entry["unit"]: entry for entry in registrations["units"]}, registrations.get("measures") or {}
 
 
 def _row_filling(

@@ -24,7 +24,9 @@ from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
 from covenant_rules_server.state.differences import differences
+from covenant_rules_server.state.effects import level_changes
 from covenant_rules_server.state.questions import sample_rows
+from covenant_rules_server.state.references import strayed_references
 from covenant_rules_server.state.renames import doubts
 from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
@@ -67,7 +69,8 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **subject: obje
     if form.is_valid():
         with shown_as_message(request):
             is_in_force = editions.propose(actor(request), year, form.edited)
-            messages.warning(request, explain(form.assumed))
+            messages.warning(request, explain(form.assumed, located=form.locates_errors))
+            messages.warning(request, "\n".join(form.notices))
             if not is_in_force:
                 messages.success(request, _("Đã lưu bản sửa; chưa áp dụng."))
                 return redirect("changes", request.round.pk)
@@ -121,6 +124,7 @@ def changes(request: Request) -> HttpResponse:
             if request.method == "POST":
                 messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
             context["review"] = review
+            context["levels"] = list(level_changes(current, review.draft.rules, review.renames))
             context["differences"] = differences(current, draft.rules.with_facts(review.facts))
     return render(request, "changes.html", context)
 
@@ -158,4 +162,5 @@ def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
 def _new_warnings(old: Rules, new: Rules) -> str:
     known = {warning.message("vi") for warning in old.bloc.warnings}
     warnings = (warning for warning in new.bloc.warnings if warning.code not in SHOWN_ELSEWHERE)
-    return explain((warning for warning in warnings if warning.message("vi") not in known), names=new.names)
+    told = explain((warning for warning in warnings if warning.message("vi") not in known), names=new.names)
+    return "\n".join([*dict.fromkeys(strayed_references(old, new)), told]).strip()

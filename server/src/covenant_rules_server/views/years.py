@@ -113,6 +113,8 @@ def new_year(request: Request) -> HttpResponse:
     typed = form.cleaned_data
     settings = {name: typed[name] for name in ("title", "edition", "rates_persons") if typed.get(name)}
     year = year_services.set_up_year(actor(request), form.draft, year_end_only=starter == PROVINCE, **settings)
+    if isinstance(form, TableYearForm):
+        messages.warning(request, explain(form.cell_warnings(form.draft.rules), located=True))
     return redirect("edit_member_blocs" if starter == PROVINCE else "setup", due_round(year).pk)
 
 

@@ -1,0 +1,106 @@
+"""Entries on the form of targets that a later edition has overtaken.
+
+A target is stored twice: as the entry that somebody typed, and as the level in the registrations. The later one counts.
+That is decided on reading, so it also holds for what earlier versions stored, and the log keeps what was typed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from fractions import Fraction
+
+import covenant_rules as cr
+
+from covenant_rules_server.models import Figure, Sheet, Signature
+from covenant_rules_server.state.fillings import fixed_target
+from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.renames import Renames
+from covenant_rules_server.state.rules import Rules, stored_rules
+from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, Snapshot
+from covenant_rules_server.state.targets import SLOT_PARTS, is_row_in_force, open_targets, slot_key
+
+
+def without_outdated(snapshot: Snapshot, answers: Answers) -> Answers:
+    """Return the entries of a unit with the outdated ones empty, which means that the target in force stays."""
+    unit = answers.unit
+    entries = answers.at(FINAL)
+    rows = list(_differing_rows(snapshot.rules, unit, {key: entry.value for key, entry in entries.items()}))
+    if not rows:
+        return answers
+    approvals = Signature.objects.filter(
+        round=snapshot.round, unit=unit, kind=Signature.Kind.APPROVE, sheet__lte=snapshot.version.sheet
+    )
+    approved_until = approvals.values_list("figure", flat=True).last() or 0
+    approved = _values_until(snapshot, unit, approved_until)
+    outdated_until = {key: approved_until for row in _differing_rows(snapshot.rules, unit, approved) for key in row}
+    for row in rows:
+        waiting = [key for key in row if entries[key].pk > approved_until]
+        # Several waiting cells of a slot ask for another indicator, to which the adjusted level does not apply.
+        if len(waiting) == 1 and _was_adjusted_since(snapshot, unit, waiting[0], entries[waiting[0]].pk):
+            outdated_until[waiting[0]] = entries[waiting[0]].pk
+
+    def emptied(stage: Mapping[str, Answer]) -> dict[str, Answer]:
+        return {key: Answer(pk=entry.pk) for key, entry in stage.items() if entry.pk <= outdated_until.get(key, 0)}
+
+    return answers.updated(SELF, emptied(answers.own)).updated(FINAL, emptied(answers.decided))
+
+
+def _differing_rows(rules: Rules, unit: str, values: Mapping[str, str]) -> Iterator[list[str]]:
+    """Yield the filled keys of each row that says something else than is in force."""
+    if not values:
+        return
+    covenant = rules.bloc.covenant
+    for target in open_targets(covenant, rules.registrations[unit]):
+        text = values.get(target.key)
+        if text and not _states(text, target.quantity, _level(rules, unit, target.key)):
+            yield [target.key]
+    for criterion in covenant.criteria:
+        if criterion.slot:
+            parts = {part: values.get(slot_key(criterion.id, part), "") for part in SLOT_PARTS}
+            if any(parts.values()) and not is_row_in_force(rules, unit, criterion, parts):
+                yield [slot_key(criterion.id, part) for part, text in parts.items() if text]
+
+
+def _states(text: str, quantity: cr.Quantity, level: Fraction | None) -> bool:
+    try:
+        return quantity.parse(text.removesuffix("%")) == level
+    except cr.CovenantError:  # it was typed for another kind of figure
+        return False
+
+
+def _level(rules: Rules, unit: str, key: str) -> Fraction | None:
+    """Return the level in force for the field *key*, if it has one."""
+    registration = rules.registrations.get(unit)
+    field = Key.parse(key)
+    if registration is None:
+        return None
+    if field.mark == Mark.TARGET:
+        return registration.targets.get((field.name, field.part))
+    fixed = fixed_target(registration.slots.get(field.name))
+    return fixed.value if fixed and field.part == "target" else None
+
+
+def _values_until(snapshot: Snapshot, unit: str, until: int) -> dict[str, str]:
+    if not until:
+        return {}
+    figures = Figure.objects.filter(round=snapshot.round, unit=unit, pk__lte=until).values_list("measure", "value")
+    return dict(figures.filter(stage=SELF)) | dict(figures.filter(stage=FINAL))
+
+
+def _was_adjusted_since(snapshot: Snapshot, unit: str, key: str, figure: int) -> bool:
+    """Say whether an edition has set another level since an entry was typed."""
+    level = _level(snapshot.rules, unit, key)
+    if level is None:
+        return False
+    typed_at = Figure.objects.get(pk=figure).at
+    sheets = Sheet.objects.filter(year=snapshot.round.year_id, pk__lte=snapshot.version.sheet).order_by("-pk")
+    for sheet, enacted_at, renames in sheets.values_list("pk", "at", "renames"):
+        if enacted_at <= typed_at:
+            try:
+                return _level(stored_rules(snapshot.cache_key, sheet, 0), unit, key) != level
+            except cr.CovenantError:  # a past edition may need a plugin that is gone
+                return False
+        way_back = Renames(**renames).inverse()
+        unit = way_back.unit(unit)
+        key = way_back.key(key)
+    return False

@@ -1,0 +1,119 @@
+"""Where tie-breakers, conditions and links name a criterion or measure by its id, which an edit may give to another."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from copy import deepcopy
+from typing import Any
+
+from attrs import frozen
+from django.utils.translation import gettext as _
+
+from covenant_rules_server.state.keys import Key, Mark, in_period, split_period
+from covenant_rules_server.state.meanings import meanings, partners
+from covenant_rules_server.state.rules import Rules, load_rules
+from covenant_rules_server.wording import label, spoken
+
+NAMED = {
+    "points": Mark.POINTS,
+    "percent": Mark.POINTS,
+    "bonus": Mark.POINTS,
+    "penalty": Mark.POINTS,
+    "measure": Mark.MEASURE,
+    "highest": Mark.MEASURE,
+    "lowest": Mark.MEASURE,
+}
+
+
+@frozen
+class Reference:
+    """An id that is written in *holder* under *field*; *mark* tells a criterion's from a measure's."""
+
+    holder: dict[str, Any]
+    field: str
+    mark: Mark
+
+    @property
+    def subject(self) -> str:
+        """The key by which editions are paired."""
+        name, _period = split_period(self.holder[self.field])
+        return str(Key(self.mark, name))
+
+
+def with_references_moved(rules: Rules, covenant: dict[str, Any]) -> dict[str, Any]:
+    """Return the parts of *rules* with an edited *covenant*, so that they name the same things by their new ids."""
+    if not _subjects(rules):
+        return {"covenant": covenant}
+    covenant = deepcopy(covenant)
+    awards = rules.definition("awards")
+    links = rules.definition("links")
+    edited = without_references(covenant)
+    new_keys = partners(meanings(rules), meanings(edited))
+
+    def renamed(subject: str, written: str) -> str:
+        _name, period = split_period(written)
+        return in_period(Key.parse(new_keys.get(subject, subject)).name, period)
+
+    for reference in (*_tie_breakers(covenant["ranking"]), *_conditions(awards)):
+        subject = reference.subject
+        reference.holder[reference.field] = renamed(subject, reference.holder[reference.field])
+        if reference.subject != subject and _is_unread(edited, subject):
+            covenant["measures"].pop(subject, None)  # a new rule had left it for this reference alone
+    figures = links.get("figures") or {}
+    moved = {key: renamed(split_period(key)[0], key) for key in figures}
+    if figures and len(set(moved.values())) == len(figures):  # else they stay, and `strayed_references` tells
+        links["figures"] = {moved[key]: link for key, link in figures.items()}
+    return {"covenant": covenant, "awards": awards, "links": links}
+
+
+def without_references(covenant: dict[str, Any]) -> Rules:
+    """Load an edited covenant alone and without its tie-breakers, whose ids may be those of the old edition."""
+    return load_rules({"covenant": covenant | {"ranking": covenant["ranking"] | {"tie_breakers": []}}}, {})
+
+
+def _is_unread(rules: Rules, measure: str) -> bool:
+    covenant = rules.bloc.covenant
+    return measure in covenant.measures and not covenant.computed and not meanings(rules)[measure].owners
+
+
+def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
+    """Yield a warning for each id that is named as before, and now stands for something else."""
+    named_now = _subjects(new)
+    unchanged = [place for place in _subjects(old) if place in named_now]
+    if not unchanged:
+        return
+    before = meanings(old)
+    after = meanings(new)
+    new_keys = partners(before, after)
+    message = _("{}: chỗ trước đây xét “{}” nay xét “{}”. Nếu không đúng ý, hãy sửa ở “Toàn văn (YAML)”.")
+    for part, _position, subject in unchanged:
+        if subject in before and subject in after and new_keys.get(subject) != subject:
+            yield message.format(label(part), spoken(before[subject].label), spoken(after[subject].label))
+
+
+def _subjects(rules: Rules) -> list[tuple[str, int, str]]:
+    """Return the part, the position in it and the subject of each reference."""
+    by_part = {
+        "ranking.tie_breakers": [one.subject for one in _tie_breakers(rules.definition("covenant")["ranking"])],
+        "awards": [one.subject for one in _conditions(rules.definition("awards"))],
+        "links": [split_period(key)[0] for key in rules.definition("links").get("figures") or {}],
+    }
+    return [(part, *numbered) for part, subjects in by_part.items() for numbered in enumerate(subjects)]
+
+
+def _tie_breakers(ranking: Mapping[str, Any]) -> Iterator[Reference]:
+    for breaker in ranking.get("tie_breakers") or []:
+        if isinstance(breaker, dict):
+            yield from (Reference(breaker, kind, NAMED[kind]) for kind in breaker if kind in NAMED)
+
+
+def _conditions(value: Any) -> Iterator[Reference]:
+    if isinstance(value, list):
+        for member in value:
+            yield from _conditions(member)
+    elif isinstance(value, dict):
+        for kind, member in value.items():
+            if kind in NAMED and isinstance(member, dict) and isinstance(member.get("of"), str):
+                yield Reference(member, "of", NAMED[kind])
+            else:
+                yield from _conditions(member)
