@@ -41,6 +41,10 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
     for name in set(_measures_of(table.criteria)) - set(_measures_of(others)):
         measures.pop(name, None)
     carrier = _MeasureCarrier(old.get("measures") or {}, measures)
+    for registration in rules.bloc.registrations:
+        for name in _measures_of(filling for slot, filling in registration.slots.items() if slot in kept.new_ids):
+            if name not in measures:  # a workbook declares in the covenant what units report for their slots
+                carrier.carry(name)
     for old_id, new_id in kept.new_ids.items():
         before = _with_measures(old_nodes[old_id], carrier.carry)
         node = new_nodes[new_id]

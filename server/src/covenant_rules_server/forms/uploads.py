@@ -14,7 +14,8 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import DraftForm, outline
 from covenant_rules_server.forms.kept_criteria import keep_criteria
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.rules import PARTS, Rules
+from covenant_rules_server.state.meanings import indicators
+from covenant_rules_server.state.rules import PARTS, Rules, load_rules
 from covenant_rules_server.wording import both_languages, open_question
 
 NO_COVENANT_IN_WORKBOOK = "E943"
@@ -75,9 +76,8 @@ class TableFields(forms.Form):
             return parts, []
         if suffix == ".xlsx" and (workbook := _load_workbook(parts["covenant"])) is not None:
             self.workbook_warnings = workbook.warnings
-            texts = {part: workbook.texts[f"{part}.yaml"] for part in PARTS if f"{part}.yaml" in workbook.texts}
             del parts["covenant"]
-            return texts | parts, []
+            return _workbook_parts(workbook) | parts, []
         tables = [int(number) for number in self.cleaned_data["tables"].replace(",", " ").split()]
         columns = cr.TableColumns(
             text=self.cleaned_data["text_column"] or 0, points=self.cleaned_data["points_column"] or 0
@@ -155,6 +155,21 @@ def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:
                 "criterion": criterion,
                 "marks": list(row.marks),
             }
+
+
+def _workbook_parts(workbook: cr.Bloc) -> dict[str, str]:
+    """Return the texts of a workbook. It has one list of measures, so those of units' own targets are put back."""
+    texts = {part: workbook.texts[f"{part}.yaml"] for part in PARTS if f"{part}.yaml" in workbook.texts}
+    definition = cr.definition(workbook)
+    measures = definition["covenant"].get("measures") or {}
+    scored = {name for line in workbook.covenant.lines for name in line.measures}
+    typed = {name for registration in workbook.registrations for name in indicators(registration)} - scored
+    own = {name: measures.pop(name) for name in list(measures) if name in typed}
+    if not own:
+        return texts
+    definition["registrations"]["measures"] = (definition["registrations"].get("measures") or {}) | own
+    rules = load_rules({part: definition[part] for part in ("covenant", "registrations")}, {})
+    return texts | {part: text for part, text in rules.texts.items() if text}
 
 
 def _load_workbook(data: bytes) -> cr.Bloc | None:

@@ -286,7 +286,7 @@ def _row_filling(
         measures.setdefault(measure, {"title": title, **AMOUNT_FIELDS})
         return _filling(parts, measure, has_bonus=bool(criterion.limits.bonus))
     name = own_title(parts["title"], parts["unit"])
-    measure = _own_measure(present, criterion.id, measures)
+    measure = _own_measure(present, criterion.id, {*measures, *rules.bloc.covenant.measures})
     if not _is_shared(rules, measure):
         unit = "percent" if parts["unit"] == "%" else "number"
         measures[measure] = {"title": name, **AMOUNT_FIELDS, "unit": unit}
