@@ -20,7 +20,8 @@ Values = Mapping[str, Any]
 class TargetColumn:
     """One number that each unit registers: a *setting* of all *lines* that look at the same evidence.
 
-    *figure* is the id of that evidence, where it is a single measure.
+    *figure* is the id of that evidence, where it is a single measure. The server writes the target of an
+    indicator under the lines that the loader makes of it, its *made_lines*.
     """
 
     header: Text
@@ -30,6 +31,7 @@ class TargetColumn:
     criterion: str
     figure: str | None
     is_indicator: bool
+    made_lines: tuple[str, ...] = ()
 
 
 def is_target_header(text: str) -> bool:
@@ -71,7 +73,16 @@ def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator
                 criterion=name,
                 figure=None if is_borrowed else _figure(bodies[ids[0]]),
                 is_indicator="indicator" in bodies[ids[0]],
+                made_lines=_made_lines(criterion, name) if settings == ["target"] else (),
             )
+
+
+def _made_lines(criterion: Values, name: str) -> tuple[str, ...]:
+    """Return the ids of the award of an indicator and of its bonus, where units register their target."""
+    settings = _mapping(criterion.get("with"))
+    if "indicator" not in criterion or settings.get("target") != REGISTERED:
+        return ()
+    return (f"{name}/1", f"{name}/2") if "each" in settings else (f"{name}/1",)
 
 
 def _figure(line: Values) -> str | None:
@@ -84,11 +95,14 @@ def _figure(line: Values) -> str | None:
 def take_target(unit: dict[str, Any], column: TargetColumn) -> Any:
     """Take out of a registration what *column* can hold; lines with different targets keep them."""
     targets = unit.get("targets") or {}
-    value, *others = (targets.get(line, {}).get(column.setting) for line in column.lines)
+    lines = column.lines
+    if any(line in targets for line in column.made_lines):
+        lines = column.made_lines  # a line's own target outweighs that of its criterion
+    value, *others = (targets.get(line, {}).get(column.setting) for line in lines)
     if value is None or any(other != value for other in others):
         return None
-    for line in column.lines:
-        del targets[line][column.setting]
+    for line in targets.keys() & {*lines, *column.lines}:
+        targets[line].pop(column.setting, None)
         if not targets[line]:
             del targets[line]
     if not targets:
