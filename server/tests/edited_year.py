@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 from fractions import Fraction
-from itertools import count, cycle, product
+from itertools import product
 
 MISSES = {"proportion": "tính theo tỷ lệ", "nothing": "0 điểm"}
 SUBJECTS = ["Nước sạch", "Trồng rừng", "Dạy nghề", "Hòa giải", "Thủy lợi", "Y tế", "Văn thư", "Dân vận"]
@@ -55,9 +55,9 @@ class Year:
     last_year: dict = field(default_factory=dict)
 
     def __post_init__(self):
-        self.titles = (f"{subject} ở {place}" for place, subject in product(PLACES, SUBJECTS))
-        self.amounts = (300 + step * 233 % 601 for step in count())
-        self.cases = cycle(range(1, 98))
+        self.titles = iter([f"{subject} ở {place}" for place, subject in product(PLACES, SUBJECTS)])
+        self.amounts = iter([300 + step * 233 % 601 for step in range(601)])
+        self.cases = iter(list(range(1, 98)) * 5)
 
     def new_criterion(self, kind):
         return Criterion(kind, next(self.titles))

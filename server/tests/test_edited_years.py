@@ -9,6 +9,7 @@ import json
 import re
 from collections import Counter
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
+from copy import copy, deepcopy
 from io import BytesIO, StringIO
 from itertools import product
 from pathlib import Path
@@ -76,6 +77,7 @@ class EditedYear(RuleBasedStateMachine):
         self.savepoint = transaction.savepoint()
         self.was_told = False
         self.published = {}
+        self.rescaled = set()  # the report converts last year's figures of these
         self.model = Year(units=["xa-a", "xa-b"])
         kinds = ("assigned", "assigned", "deduction", "deduction", "slot")
         self.model.criteria = [self.model.new_criterion(kind) for kind in kinds]
@@ -225,10 +227,15 @@ class EditedYear(RuleBasedStateMachine):
         key = (pick(model.of_kind("assigned", "slot"), n), pick(model.units, n // 6))
         with self.workbook(pick(["vi", "en"], n // 3)) as cells:
             if key in model.targets:
-                (cell,) = (cell for cell in cells if str(cell.value) == str(model.targets[key]))
+                old = model.targets[key]
                 model.targets[key] = next(model.amounts)
                 model.typed.pop(key, None)
-                cell.value = model.targets[key]
+                if key[0].kind == "slot":  # some stand as text in the column “Other”
+                    (cell,) = (cell for cell in cells if re.search(rf"(^|target: ){old}\b", str(cell.value)))
+                    cell.value = str(cell.value).replace(str(old), str(model.targets[key]))
+                else:
+                    (cell,) = (cell for cell in cells if cell.value == old)
+                    cell.value = model.targets[key]
 
     @step
     def exchange_numbers_in_text(self, n):
@@ -327,6 +334,7 @@ class EditedYear(RuleBasedStateMachine):
         criterion = pick(self.model.of_kind("assigned"), n)
         criterion.counted_in = "tỷ đồng" if criterion.counted_in == "triệu đồng" else "triệu đồng"
         self.model.forget(criterion)
+        self.rescaled.add(criterion)
         self.state_rule(criterion, {criterion.title: None})
 
     @step
@@ -381,14 +389,13 @@ class EditedYear(RuleBasedStateMachine):
         self.complete(n)
         report = docx.Document(BytesIO(self.at().get("papers?name=bao-cao-tong-ket.docx").content))
         cells = [cell.text for table in report.tables for row in table.rows for cell in row.cells]
-        numbers = [{int(number) for number in re.findall(r"(?<![\d,.])\d{3}(?![\d,.%])", text)} for text in cells]
+        compared = (re.match(r"(\d{3})\b.*năm trước \((\d+)", text) for text in cells)
+        before = {int(match[1]): int(match[2]) for match in compared if match}
         self.compared = 0
         for key in product(model.of_kind("assigned", "slot"), model.units):
-            for text, found in zip(cells, numbers, strict=True):
-                before = re.search(r"năm trước \((\d{3})[ )]", text)
-                if before and model.figures["final"][key] in found - {int(before[1])}:
-                    assert int(before[1]) == model.last_year.get(key), text
-                    self.compared += 1
+            if model.figures["final"][key] in before and key[0] not in self.rescaled:
+                assert before[model.figures["final"][key]] == model.last_year.get(key)
+                self.compared += key[0].kind == "assigned"
 
     @invariant()
     def is_as_if_written_afresh(self):
@@ -437,8 +444,20 @@ class EditedYear(RuleBasedStateMachine):
                 assert self.deciding.earned(figures[self.deciding, given.unit], None) >= 19.65
 
 
-def play(steps):
+@pytest.fixture
+def start(database):
     machine = EditedYear()
+    yield machine
+    machine.teardown()
+
+
+def play(start, steps):
+    """Take steps from a finished year, which is left as it was."""
+    machine = copy(start)
+    machine.savepoint = transaction.savepoint()
+    machine.model, machine.deciding = deepcopy((start.model, start.deciding))
+    machine.published = {}
+    machine.rescaled = set()
     try:
         for name, n in steps:
             getattr(machine, name)(n=n)
@@ -453,8 +472,9 @@ def written(text):
 
 
 SEQUENCES = {
-    "table": "change_rule insert_row shuffle_rows:1 change_points change_deduction:1 delete_row approve_targets",
-    "workbook": "adjust_target_in_workbook:2 approve_targets type_target adjust_target_in_workbook:3 change_rule:1",
+    "table": "insert_row shuffle_rows:1 change_points change_deduction:1 delete_row approve_targets",
+    "workbook": "adjust_target_in_workbook:2 type_target adjust_target_in_workbook:3 approve_targets shuffle_rows",
+    "bonus": "change_rule type_target approve_targets insert_row adjust_target_in_workbook change_rule:1",
     "indicator": "change_shared_rule replace_indicator type_target:1 change_scale:1 approve_targets",
     "words": "publish tidy_words retitle exchange_numbers_in_text change_units remove_on_page",
     "next year": "start_next_year exchange_numbers_in_text insert_row shuffle_rows:4 replace_indicator read_report",
@@ -465,10 +485,9 @@ def test_the_sequences_take_every_step():
     assert {name for text in SEQUENCES.values() for name, _ in written(text)} | {"complete"} == set(STEPS)
 
 
-@pytest.mark.parametrize("name", SEQUENCES)
-def test_a_telling_sequence(name):
-    machine = play(written(SEQUENCES[name]))
-    assert name != "next year" or machine.compared
+def test_the_telling_sequences(start):
+    ends = {name: play(start, written(text)) for name, text in SEQUENCES.items()}
+    assert ends["next year"].compared
 
 
 @pytest.mark.whole_year
@@ -485,7 +504,7 @@ def test_drawn_edits(pytestconfig):
     run_state_machine_as_test(EditedYear, settings=chosen)
 
 
-def test_the_campaign(pytestconfig):
+def test_the_campaign(start, pytestconfig):
     """Drawn by plain seeds, so that it goes on after a failure and each sequence can be repeated."""
     first = pytestconfig.getoption("first_seed")
     outcomes = Counter()
@@ -493,9 +512,9 @@ def test_the_campaign(pytestconfig):
         random = Random(seed)
         steps = [(random.choice(STEPS), random.randrange(CHOICES)) for _ in range(pytestconfig.getoption("acts"))]
         try:
-            outcomes["told" if play([*steps, ("approve_targets", 0)]).was_told else "equal"] += 1
+            outcomes["told" if play(start, [*steps, ("approve_targets", 0)]).was_told else "equal"] += 1
         except AssertionError as error:
             outcomes["wrongly refused" if isinstance(error, WronglyRefusedError) else "silently wrong"] += 1
-            print(seed, steps, error)
-    print(dict(outcomes))
+            print(seed, steps, error, flush=True)
+        print(dict(outcomes), flush=True)
     assert outcomes.keys() <= {"equal", "told"}
