@@ -34,8 +34,8 @@ def limit_new_indicators(values: dict[str, Any], declared: Mapping[str, Any], mo
     for name in _indicator_figures(values.get("contents")):
         measure = measures.get(name, {})
         is_new = measure.get("title") != declared.get(name, {}).get("title")
-        if is_new and measure.get("decimals") == FINE_DECIMALS:
-            measure["decimals"] = most
+        if is_new and measure.get("decimals") == str(FINE_DECIMALS):
+            measure["decimals"] = str(most)
 
 
 def _indicator_figures(nodes: object) -> Iterator[str]:
