@@ -69,7 +69,7 @@ FAULTS = {
     "rule breaks its promise": (
         HEALTHY.replace("return points", "return points * 2"),
         "P104",
-        "2..2",
+        "`points`",
     ),
     "rule exits while it is read": (
         HEALTHY.replace("return points", "raise SystemExit(5)"),
