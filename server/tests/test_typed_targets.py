@@ -25,7 +25,7 @@ def test_a_vietnamese_page_reads_its_own_spelling(text, quantity, stored):
 
 @pytest.mark.parametrize(
     ("text", "quantity", "language"),
-    [("1.200", MONEY, "en"), ("1.200", RATE, "vi"), ("1.200 tỷ", MONEY, "vi"), ("1.200", cr.Quantity("number", decimals=3), "vi")],
+    [("1.200", MONEY, "en"), ("1,200", MONEY, "vi"), ("1,200", cr.Quantity("number", decimals=3), "en"), ("1.200", RATE, "vi"), ("1.200 tỷ", MONEY, "vi"), ("1.200", cr.Quantity("number", decimals=3), "vi")],
 )
 def test_what_may_be_a_decimal_is_not_guessed(text, quantity, language):
     with translation.override(language), pytest.raises(ValidationError, match="200"):
@@ -54,6 +54,16 @@ def test_a_step_of_one_per_cent_is_no_point_for_each_dong(database):
     head.change("setup/criteria/2.1", {"below": "proportion", "each": "1", "per": "1%", "counted": "points"})
     register(head, clerk, title="Thu", unit="triệu đồng", way="higher", target="4.000")
     assert " 10 / 8" in clerk.at(end).fill("a", {"ket-qua-2.1": "4.080"}).text
+
+
+@pytest.mark.slow
+def test_billions_are_typed_with_three_decimals(database):
+    head, clerk, end = year_with_slots()
+    head.change("setup/criteria/2.1", {"below": "proportion"})
+    register(head, clerk, title="Thu", unit="tỷ đồng", way="higher", target="190,250")
+    page = clerk.at(end).fill("a", {"ket-qua-2.1": "95,125"})
+    assert " 4 / 8" in page.text
+    assert "“95,125” được đọc là số thập phân, không phải 95125" in page.text
 
 
 @pytest.mark.slow

@@ -12,6 +12,7 @@ from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.state.caching import MAX_YEARS, cached
+from covenant_rules_server.state.amounts import decimals_of
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES, fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules, as_compared
@@ -289,7 +290,10 @@ def _row_filling(
     measure = _own_measure(present, criterion.id, {*measures, *rules.bloc.covenant.measures})
     if not _is_shared(rules, measure):
         unit = "percent" if parts["unit"] == "%" else "number"
-        measures[measure] = {"title": name, **AMOUNT_FIELDS, "unit": unit}
+        stored = measures.get(measure) or {}
+        is_same = stored.get("title") == name and "decimals" in stored
+        decimals = stored["decimals"] if is_same else decimals_of(parts["unit"])
+        measures[measure] = {"title": name, **AMOUNT_FIELDS, "unit": unit, "decimals": decimals}
         if parts["merge"]:
             measures[measure]["merge"] = parts["merge"]
     indicator = {"figure": measure, "better": "lower" if parts["way"] == "lower" else "higher"}
