@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 from tests.properties.edits import workbook
-from tests.properties.edits.model import ASSIGNED, FINAL, Year
+from tests.properties.edits.model import ASSIGNED, FINAL, JUDGED, Year
 from tests.properties.edits.reports import fill_forms, fill_table, measure_of
 from tests.properties.edits.workbook import Workbook, WronglyRefusedError
 
@@ -101,7 +101,11 @@ class Office:
             for remedy in remedies:
                 remedy()
             done += remedies
-        left = [one for one in messages if one.code[0] == "E" or one.code in (NUMBER_MOVED, OTHER_QUESTION)]
+        left = [
+            one
+            for one in messages
+            if one.code[0] == "E" or one.code in (NUMBER_MOVED, OTHER_QUESTION)
+        ]
         if left:
             raise WronglyRefusedError([(one.code, one.message("en")) for one in left])
         return bloc, TOLD if done else EQUAL
@@ -131,12 +135,16 @@ class Office:
         return remedies[message.span.sheet.name]
 
     def _type_targets(self):
-        self.book.type_targets(*(one for one in self.year.of_kind(ASSIGNED) if one in self.book.written))
+        self.book.type_targets(
+            *(one for one in self.year.of_kind(ASSIGNED) if one in self.book.written)
+        )
 
     def _compare(self, bloc, stage):
         year = self.year
         standings = cr.score(bloc, stage=stage)
-        expect({one.unit: one.title.vi for one in standings}, {one.id: one.title for one in year.units})
+        expect(
+            {one.unit: one.title.vi for one in standings}, {one.id: one.title for one in year.units}
+        )
         for unit in year.units:
             card = standings[unit.id].card
             for criterion in year.criteria:
@@ -171,7 +179,8 @@ class Office:
             for criterion in self.year.criteria:
                 measure = measure_of(standings[unit.id].card.filled, criterion)
                 found = last_year.figure(unit.id, Symbol(measure.id, measure.quantity), None)
-                is_retitled = criterion.title != criterion.last_title
+                # The question of entered points is the title that the criterion had when it was imported.
+                is_retitled = criterion.title != criterion.last_title or criterion.kind == JUDGED
                 if found is None and (is_retitled or unit.id not in last_year.predecessors):
                     continue  # no comparison is printed where the partner is unsure
                 before = criterion.last_year.get(unit)

@@ -207,7 +207,8 @@ def delete_criterion(office, random):
     spare = [
         criterion
         for criterion in year.criteria
-        if len(year.of_kind(criterion.kind)) > 1 and criterion.counted_in not in (MILLIONS, BILLIONS)
+        if len(year.of_kind(criterion.kind)) > 1
+        and criterion.counted_in not in (MILLIONS, BILLIONS)
     ]
     if not spare:
         return office.settle()

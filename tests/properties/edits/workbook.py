@@ -171,7 +171,7 @@ class Workbook:
     def cut_criterion(self, criterion):
         """Take out the row of a criterion, and those of its lines."""
         row = self.row_of(criterion)
-        lines = self[CRITERIA].rows("id", None)
+        lines = [*self[CRITERIA].rows("id", None), *self[CRITERIA].rows("id", "")]
         count = 1
         while row + count in lines:
             count += 1

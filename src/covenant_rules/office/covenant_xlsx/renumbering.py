@@ -42,13 +42,17 @@ class _Traits:
     has_measures: bool = True
 
     @property
+    def words(self) -> str:
+        return self.lines.partition("-")[0]
+
+    @property
     def rule(self) -> str:
         return self.lines.partition("-")[2]
 
     @property
     def descriptions(self) -> Iterator[Description]:
-        yield (self.title, self.lines, *self.above)
-        yield (self.title, self.lines)
+        yield (self.words, self.rule, *self.above)
+        yield (self.words, self.rule)
         yield (self.title,)
         if self.has_measures:  # without them, unrelated criteria have the same rule
             yield (self.rule,)
@@ -140,7 +144,9 @@ def _pair_criteria(
             pairs[number] = number
             present = free.pop(number)
             is_retitled = present.rule == former.rule and present.title not in former_titles
-            if present.title != former.title and not is_retitled:
+            # A ready criterion may take its title from its sector; its written words are then alike.
+            has_its_title = present.title == former.title or present.words == former.words
+            if not (has_its_title or is_retitled):
                 unsure.append(number)
     for number, former in then.items():
         twins = [other for other, traits in free.items() if traits.lines == former.lines]

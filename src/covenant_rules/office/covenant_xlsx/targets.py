@@ -65,13 +65,15 @@ def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator
                 header = Text.same("{}, {}").filled(header, choices("with").get(setting, setting))
             # There, `from` only renames the measures of another criterion.
             is_borrowed = "use" in criterion or ("like" in written and "from" in criterion)
+            # An indicator's own lines take the first numbers, so such an id may be one of those.
+            is_shifted = "indicator" in criterion and ids[0].startswith(f"{name}/")
             yield TargetColumn(
                 header,
                 criterion.get("title", criterion.get("use")),
                 setting,
                 tuple(ids),
                 criterion=name,
-                figure=None if is_borrowed else _figure(bodies[ids[0]]),
+                figure=None if is_borrowed or is_shifted else _figure(bodies[ids[0]]),
                 is_indicator="indicator" in bodies[ids[0]],
                 made_lines=_made_lines(criterion, name) if settings == ["target"] else (),
             )

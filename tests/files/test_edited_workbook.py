@@ -1,0 +1,295 @@
+"""Edits of a workbook that the state machine of `tests/properties/test_edits.py` does not make."""
+
+import io
+import json
+
+import docx
+import openpyxl
+import pytest
+from tests.drafting.drawn_rules import CORE
+from tests.properties.edits.workbook import (
+    CRITERIA,
+    GENERAL,
+    MEASURES,
+    REVIEW,
+    UNITS,
+    Worksheet,
+    command,
+)
+
+import covenant_rules as cr
+from covenant_rules.office.xlsx.covenant import bloc_workbook
+from covenant_rules.text.semantics import undoing
+
+pytestmark = pytest.mark.bulk
+
+FIGURES = {"unit": "a", "water": 40, "jobs": 45, "late": 2, "absent": 1, "5": 7}
+TOTAL = 10 + 15 + 18 + 19 + 7  # the targets are 80 and 60
+BONUS = {
+    "id": "more",
+    "bonus": "core.achievement",
+    "points": "10",
+    "with": {"target": "registered"},
+    "from": {"actual": "late"},
+}
+
+
+def assigned(number, title, figure):
+    rule = {"target": "registered", "below": "proportion"}
+    indicator = {"figure": figure, "better": "higher"}
+    return {"id": number, "title": title, "points": "20", "indicator": indicator, "with": rule}
+
+
+def deduction(number, title, figure):
+    rule = {"rule": "core.declining", "with": {"each": "1"}, "from": {"count": figure}}
+    return {"id": number, "title": title, "points": "20", **rule}
+
+
+class Edited:
+    """The workbook of one unit, with two targets in content I and three more criteria in content II."""
+
+    def __init__(self, folder, **first):
+        rate = {"unit": "percent", "low": "0", "high": "100"}
+        cases = {"title": "Số lần", "unit": "count", "low": "0", "high": "100"}
+        targets = [assigned("1", "Nước", "water") | first, assigned("2", "Việc làm", "jobs")]
+        others = [
+            deduction("3", "Báo cáo", "late"),
+            deduction("4", "Dự họp", "absent"),
+            {"id": "5", "title": "Sáng kiến", "points": "20", "graded": "1"},
+        ]
+        covenant = cr.import_table("TT;Nội dung;Điểm\n1;Việc;100".encode()).definition()
+        covenant["measures"] = {
+            "water": {"title": "Tỷ lệ nước sạch", **rate},
+            "jobs": {"title": "Tỷ lệ có việc làm", **rate},
+            "late": {**cases},
+            "absent": {**cases},
+        }
+        covenant["contents"] = [
+            {"id": "I", "title": "Kinh tế", "points": "40", "criteria": targets},
+            {"id": "II", "title": "Phong trào", "points": "60", "criteria": others},
+        ]
+        levels = {"1": {"target": "80"}, "2": {"target": "60"}}
+        units = [{"unit": "a", "title": "Xã A", "targets": levels}]
+        parts = {"covenant.yaml": covenant, "registrations.yaml": {"units": units}}
+        self.id = covenant["covenant"]
+        self.folder = folder
+        self.book = openpyxl.load_workbook(io.BytesIO(bloc_workbook(parts, CORE, "en")))
+        self.units = self[UNITS].cells
+
+    def __getitem__(self, key):
+        return next(one for one in map(Worksheet, self.book) if key in one.columns)
+
+    def type(self, worksheet, key, value, cells):
+        self[worksheet].type(self[worksheet].row(key, value), cells)
+
+    def exchange(self, first, second):
+        for cell in self[CRITERIA].cells["A"]:
+            cell.value = {first: second, second: first}.get(cell.value, cell.value)
+
+    def load(self, **parts):
+        self.book.save(self.folder / "covenant.xlsx")
+        return cr.load(self.folder, registry=CORE, **parts)
+
+    def outcome(self, **parts):
+        """Return the total, and the code and place of each warning about edits."""
+        bloc = self.load(**{"reports": [FIGURES], **parts})
+        told = [one for one in bloc.warnings if one.code in ("W456", "W985", "W986")]
+        return cr.score(bloc)["a"].total, [f"{one.code} {one.span.within}" for one in told]
+
+
+@pytest.fixture
+def year(tmp_path):
+    return Edited(tmp_path)
+
+
+def test_targets_stay_with_their_renumbered_criteria(year):
+    year.exchange("1", "2")
+    assert year.outcome() == (TOTAL, [])
+    with undoing(["renumbering-is-followed"]):
+        assert float(year.outcome()[0]) == round(20 * 40 / 60 + 20 * 45 / 80 + 44, 2)
+
+
+def test_headers_may_be_renumbered_by_hand(year):
+    year.exchange("1", "2")
+    year.units["B2"] = year.units["B2"].value.replace("1", "2")
+    year.units["C2"] = year.units["C2"].value.replace("2", "1")
+    assert year.outcome() == (TOTAL, [])
+
+
+def test_bare_headers_of_moved_numbers_are_warned_of(year):
+    year.exchange("1", "2")
+    year.units["B2"] = "Target 2"
+    year.units["C2"] = "Chỉ tiêu 1"
+    assert year.outcome() == (TOTAL, ["W985 Units!B2", "W985 Units!C2"])
+
+
+@pytest.mark.parametrize("words", [": Tỷ lệ có việc làm (%)", " (việc làm)", "\nViệc làm"])
+def test_a_pasted_header_that_names_another_criterion_is_refused(year, words):
+    year.units["B2"] = f"Chỉ tiêu 1{words}"
+    with pytest.raises(cr.SpecError) as refusal:
+        year.load()
+    (error,) = refusal.value.diagnostics
+    assert (error.code, error.values["wanted"].en) == ("E987", "Target 2")
+
+
+@pytest.mark.parametrize("header", ["Target 1", "Target 1: Tỷ lệ", "Target 1: NS, in %, at least"])
+def test_a_shortened_header_is_read(year, header):
+    year.units["B2"] = header
+    assert year.outcome() == (TOTAL, [])
+
+
+def test_a_narrower_question_does_not_take_the_targets_in_silence(year):
+    year.type(MEASURES, "id", "water", {"title.vi": "Tỷ lệ nước"})
+    assert year.outcome() == (TOTAL, ["W986 Units!B2"])
+
+
+def test_a_new_row_does_not_take_the_targets_of_a_deleted_one_in_silence(year):
+    year[CRITERIA].cut(4, 1)
+    year[REVIEW].cut(year[REVIEW].row("review.number", "1"), 1)
+    rule = "Hỏi “Bảo hiểm (%)”, càng cao càng tốt: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm"
+    year[CRITERIA].paste(4, [["1", "Y tế", "Criterion", 20, rule]])
+    assert "W986" in [warning.code for warning in year.load().warnings]
+
+
+def test_a_correction_follows_a_criterion_with_a_new_number_and_title(year):
+    correction = "Start with 20 points.\nAsk “Số lần”: for each case take 3 points."
+    year.type(REVIEW, "review.number", "3", {"review.correction": correction})
+    year.type(CRITERIA, "id", "3", {"title.vi": "Chế độ thông tin"})
+    year.exchange("3", "4")
+    assert year.outcome() == (TOTAL - 4, [])
+
+
+@pytest.mark.slow
+def test_ready_criteria_without_titles_are_known_when_renumbered(tmp_path):
+    covenant = cr.import_table("TT;Nội dung;Điểm\n1;Việc;40".encode()).definition()
+    covenant["measures"] = {}
+    covenant["ranking"]["tie_breakers"] = [{"points": "1"}]
+    covenant["contents"][0]["criteria"] = [
+        {"id": number, "use": name, "points": "20", "with": {"target": "80"}}
+        for number, name in (("1", "police.clearance"), ("2", "courts.civil_settlement"))
+    ]
+    path = tmp_path / "covenant.xlsx"
+    path.write_bytes(bloc_workbook({"covenant.yaml": covenant}, cr.Registry.discover(), "en"))
+    book = openpyxl.load_workbook(path)
+    book["Criteria"]["A4"] = "2"
+    book["Criteria"]["A5"] = "1"
+    book.save(path)
+    codes = {warning.code for warning in cr.load(path).warnings}
+    assert codes & {"W985", "W907"} == {"W985"}
+
+
+def test_a_renumbered_content_is_warned_of(year):
+    year.type(GENERAL, "key", "ranking.tie_breakers", {"value": "points of: I"})
+    year.exchange("I", "II")
+    assert year.outcome() == (TOTAL, ["W985 General!B18"])
+
+
+def test_a_moved_number_in_a_file_beside_the_workbook_is_warned_of(year):
+    when = [{"not": {"percent": {"of": "3", "is": "< 95"}}}, {"points": "4"}]
+    award = {"id": "co", "title": "Cờ", "when": when, "quota": {"at_most": "none"}}
+    awards = {"covenant": year.id, "compare": "rounded", "awards": [award]}
+    year.exchange("3", "4")
+    assert year.outcome(awards=awards)[1] == ["W985 awards[0].when[0].not.percent.of"]
+
+
+def test_a_link_to_a_moved_number_of_the_same_year_is_warned_of(year):
+    link = {"from": "own", "take": "points", "of": "3", "rounding": "down"}
+    links = {"sources": {"own": {"path": "."}}, "figures": {"5": link}}
+    (year.folder / "links.yaml").write_text(json.dumps(links), "utf-8")
+    year.exchange("3", "4")
+    year.book.save(year.folder / "covenant.xlsx")
+    assert "W985" in [message.code for message in cr.check(year.folder, registry=CORE)]
+
+
+@pytest.mark.parametrize("kind", ["csv", "xlsx"])
+@pytest.mark.parametrize(
+    ("label", "count"), [("4", 1), ("points:5", 1), ("Sáng kiến", 0), ("late", 0)]
+)
+def test_a_report_is_warned_of_only_where_it_names_a_moved_number(year, kind, label, count):
+    path = year.folder / f"reports.{kind}"
+    if kind == "csv":
+        path.write_text(f"unit,measure,value\na,{label},4\n", "utf-8")
+    else:
+        table = openpyxl.Workbook()
+        table.active.append(["unit", label])
+        table.active.append(["a", 4])
+        table.save(path)
+    year.exchange("4", "5")
+    assert [warning.code for warning in year.load().warnings].count("W985") == count
+
+
+@pytest.mark.slow
+def test_sheet_names_the_moved_numbers_of_reports_before_it_forgets_them(year):
+    (year.folder / "reports.csv").write_text("unit,measure,value\na,points:3,9\n", "utf-8")
+    year.exchange("3", "4")
+    year.load()
+    printed = command(
+        "en", "sheet", year.folder, "--out", year.folder / "covenant.xlsx", "--replace"
+    )
+    assert "W985" in printed
+    assert "points:3" in printed
+
+
+def test_two_targets_of_one_criterion_have_a_column_each(tmp_path):
+    year = Edited(tmp_path, lines=[BONUS])
+    year.units["C3"] = 4
+    assert year.outcome() == (TOTAL + 5, [])
+
+
+@pytest.mark.parametrize("header", ["Target 1: Số lần, as a number, at least", "Chỉ tiêu 1"])
+def test_the_one_column_that_0_9_wrote_for_two_targets_is_the_lines(tmp_path, header):
+    year = Edited(tmp_path, lines=[BONUS])
+    year.units.delete_cols(2)
+    year.units["B2"] = header
+    year.units["B3"] = 4
+    year[UNITS].type(3, {"more": "targets: {1/1: {target: 80}}"})
+    assert year.outcome() == (TOTAL + 5, [])
+
+
+@pytest.mark.parametrize("header", ["Target 1: Tỷ lệ nước sạch, in %, at least", "Chỉ tiêu 1"])
+def test_a_line_that_is_added_later_does_not_take_the_indicators_column(tmp_path, header):
+    year = Edited(tmp_path, lines=[BONUS])
+    year.units.delete_cols(3)
+    year.units["B2"] = header
+    assert year.load().registrations[0].targets == {("1/1", "target"): 80, ("2/1", "target"): 60}
+
+
+def imported_year(edition, figures, names="ab"):
+    """Score two communes by a table with a row for each of the *figures*, which both report."""
+    rows = [f"{number};{title};20" for number, title in enumerate(figures, 1)]
+    covenant = cr.import_table("\n".join(["TT;Nội dung;Điểm", *rows]).encode()).definition()
+    rule = "càng cao càng tốt, cộng lại: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm"
+    for number in ("1", "2"):
+        covenant = cr.apply_wording(covenant, number, f"Hỏi “Diện tích (ha)”, {rule}")
+    covenant |= {"edition": edition, "year": {"from": f"{edition}-01-01", "to": f"{edition}-12-31"}}
+    covenant |= {"covenant": f"cum-{names}", "title": f"Cụm {names}"}
+    levels = {"1": {"target": 100}, "2": {"target": 100}}
+    units = [{"unit": unit, "title": f"Xã {unit}", "targets": levels} for unit in names]
+    reported = dict(zip(covenant["measures"], figures.values(), strict=True))
+    registrations = {"covenant": covenant["covenant"], "units": units}
+    reports = [{"unit": unit, **reported} for unit in names]
+    return cr.score(cr.load(covenant, registrations=registrations, reports=reports))
+
+
+@pytest.mark.slow
+def test_the_report_adds_up_last_years_figures_of_the_same_criterion():
+    before = imported_year("2026", {"Trồng rừng": 111, "Khai hoang": 333})
+    now = imported_year("2027", {"Nuôi tôm": 170, "Trồng rừng": 130})
+    report = docx.Document(io.BytesIO(cr.papers(now, previous=before)["bao-cao-tong-ket.docx"]))
+    texts = [paragraph.text for paragraph in report.paragraphs]
+    assert any("260" in text and "222" in text for text in texts)
+    assert not any("666" in text for text in texts)
+
+
+@pytest.mark.slow
+def test_the_summary_pairs_the_criteria_of_a_unit_that_changed_its_cluster():
+    before = [
+        imported_year("2026", {"Trồng rừng": 111, "Khai hoang": 333}, "ab"),
+        imported_year("2026", {"Khai hoang": 444, "Trồng rừng": 122}, "cd"),
+    ]
+    figures = {"Nuôi tôm": 170, "Trồng rừng": 130}
+    now = [imported_year("2027", figures, names) for names in ("ac", "bd")]
+    summary = docx.Document(io.BytesIO(cr.papers(now, previous=before)["tong-hop.docx"]))
+    texts = [paragraph.text for paragraph in summary.paragraphs]
+    assert any("520" in text and "466" in text for text in texts)
+    assert not any("1.110" in text for text in texts)
