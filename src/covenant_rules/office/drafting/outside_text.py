@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from attrs import frozen
 
-from covenant_rules.office.drafting.selection import caption_row
+from covenant_rules.office.drafting.selection import captions
 from covenant_rules.office.drafting.words import Effect, says
 from covenant_rules.office.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, TARGET
 from covenant_rules.office.rule_text.vocabulary import find
@@ -48,7 +48,7 @@ class OutsideRule:
 
 def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
     """Yield each rule around *tables* once."""
-    headings = [heading.text for heading in map(caption_row, tables) if heading is not None]
+    headings = [heading.text for heading in captions(tables) if heading is not None]
     seen = set()
     for table in tables:
         for text in paragraphs_around(table):

@@ -12,7 +12,7 @@ from covenant_rules.office.drafting.arithmetic import Regrouper
 from covenant_rules.office.drafting.items import Item, items_of
 from covenant_rules.office.drafting.running_numbers import running_rows
 from covenant_rules.office.drafting.totals import Outline, build_outline
-from covenant_rules.office.drafting.words import sign_of
+from covenant_rules.office.drafting.words import says, sign_of
 from covenant_rules.office.scoring_tables.header import ABOUT_POINTS, Hint
 from covenant_rules.office.scoring_tables.numbering import Label, split_label
 from covenant_rules.office.scoring_tables.rows import PrintedRow, points_in_title, printed_rows
@@ -129,6 +129,17 @@ def caption_row(table: ScoringTable) -> PrintedRow | None:
     return None
 
 
+def captions(tables: Sequence[ScoringTable]) -> list[PrintedRow | None]:
+    """Return the heading of each table. Above the standard points, `Điểm thưởng: …` may be a rule instead."""
+    headings = [caption_row(table) for table in tables]
+    first = headings[0]
+    if first is not None and tables[0].hint(tables[0].columns.points) is Hint.STANDARD:
+        is_sentence = says("amount", first.text) or first.text.endswith(".")
+        if is_sentence and sign_of(first.title):
+            headings[0] = None
+    return headings
+
+
 def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidate:
     location = tables[0].grid.span(1, 1)
     bodies = [cells for table in tables for cells in table.body.values()]
@@ -136,7 +147,7 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
         raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MOST_LINES))
     if sum(len(text) for cells in bodies for text in cells.values()) > LARGEST_FILE:
         raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
-    headings = [caption_row(table) for table in tables]
+    headings = captions(tables)
     has_sections = any(heading and not sign_of(heading.title) for heading in headings[1:])
     rows: list[PrintedRow] = []
     for table, heading in zip(tables, headings, strict=True):
