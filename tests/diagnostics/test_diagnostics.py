@@ -91,6 +91,7 @@ ELSEWHERE = {
     "E108": "needs a file of 200 000 values: made below",
     "E115": "needs a file of over 100 errors: made below",
     "E116": "needs a sheet of over 2 000 lines: made below",
+    "W334": "is given only while an earlier record is replayed: tests/compat/test_corrections.py",
     "W636": "needs an office's table: made in the tests of files",
     "W625": "comes with the warning of what was skipped: made in the tests of files",
     **dict.fromkeys(
