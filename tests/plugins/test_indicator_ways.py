@@ -103,8 +103,13 @@ def as_typed(value, quantity):
     return quantity.format(value, "en") if quantity.names or quantity.unit == "yes_no" else value
 
 
+def choices_of(ready, name):
+    """Return the choices of a shared setting. A sector's own second line takes `below` too, and knows no `ratio`."""
+    return [word for word in CHOICES.get(name, ()) if word != "ratio" or len(ready.definition["lines"]) <= 1]
+
+
 def ways_of(ready, indicator, quantity):
-    ways = [{"below": "nothing"}, {"below": "proportion"}, {"below": "ratio"}, {"against": "best"}, {"against": "mean"}]
+    ways = [{"below": word} for word in choices_of(ready, "below")] + [{"against": "best"}, {"against": "mean"}]
     if indicator.is_declared or "each" not in ready.optional:
         ways += [
             {"below": "nothing", "each": 2, "per": 3, "counted": "points", "steps_of": "whole"},
@@ -195,7 +200,7 @@ def own_settings(ready, target):
         plain = plain | {"each": 2}
         yield plain
     for name in ready.defaults:
-        for word in CHOICES.get(shared_name(ready, name), ()):
+        for word in choices_of(ready, shared_name(ready, name)):
             yield plain | {name: word}
 
 

@@ -149,7 +149,7 @@ class CriterionForm(DraftForm):
 
     def _add_target_rule(self, assigned_rule: Mapping[str, str]) -> None:
         """Offer the rule of a slot or of assigned levels; the style sheet hides it while another way is chosen."""
-        self.fields.update(rule_fields(assigned_rule or self.slot_rule))
+        self.fields.update(rule_fields(assigned_rule or self.slot_rule, is_slot="registered" in self.node))
         for name in ("each", "at_most", *OF_THE_BONUS):  # what a miss earns comes before the bonus
             self.fields[name] = self.fields.pop(name)
         for name in ("each", "at_most"):

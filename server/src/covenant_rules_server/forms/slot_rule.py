@@ -16,10 +16,11 @@ from covenant_rules_server.state.targets import RESULT, RULE_CHOICES, RULE_LABEL
 OF_THE_BONUS = ("per", "counted", "steps_of")
 IN_PER_CENT = "percent"  # a choice of `counted` that is stored as the sign of `per`
 FIRST_STEP = {"per": "1%", "steps_of": "whole"}  # as in the sentence of a workbook
+FIRST_STEP_OF_A_SLOT = {"counted": "relative"}  # the one way that means the same for every indicator
 
 
-def rule_fields(rule: Mapping[str, str] | None) -> dict[str, forms.Field]:
-    """Return the fields that only a slot has, filled in from its *rule*."""
+def rule_fields(rule: Mapping[str, str] | None, *, is_slot: bool = False) -> dict[str, forms.Field]:
+    """Return the fields of a miss and of the step of a bonus, filled in from a *rule*."""
     stated = {"below": "nothing", "per": "1", "steps_of": "part", **(rule or {})}
     choices = {name: dict(options) for name, options in RULE_CHOICES.items()}
     choices["counted"][IN_PER_CENT] = _("Điểm phần trăm nếu là tỷ lệ; phần trăm của chỉ tiêu nếu không")
@@ -27,7 +28,7 @@ def rule_fields(rule: Mapping[str, str] | None) -> dict[str, forms.Field]:
         stated["below"] = ""
         choices["below"] = {"": _("Chưa quy định"), **choices["below"]}
     if "each" not in stated:
-        stated |= FIRST_STEP
+        stated |= FIRST_STEP_OF_A_SLOT if is_slot else FIRST_STEP
     if "counted" not in stated:
         stated["counted"] = IN_PER_CENT if stated["per"].endswith("%") else "points"
         stated["per"] = stated["per"].rstrip("% ")
