@@ -59,7 +59,7 @@ def test_a_step_of_one_per_cent_is_no_point_for_each_dong(database):
 @pytest.mark.slow
 def test_billions_are_typed_with_three_decimals(database):
     head, clerk, end = year_with_slots()
-    head.change("setup/criteria/2.1", {"below": "proportion"})
+    head.change("setup/criteria/2.1", {"below": "proportion", "each": "1", "per": "1%", "counted": "points"})
     register(head, clerk, title="Thu", unit="tỷ đồng", way="higher", target="190,250")
     page = clerk.at(end).fill("a", {"ket-qua-2.1": "95,125"})
     assert " 4 / 8" in page.text

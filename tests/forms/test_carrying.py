@@ -12,6 +12,8 @@ from covenant_rules.cli import run
 
 from . import person
 
+pytestmark = pytest.mark.slow
+
 TITLES = ["Chế độ báo cáo", "Dự họp cụm", "Khiếu nại", "Tai nạn lao động", "Hồ sơ trễ hạn"]
 
 
@@ -89,6 +91,18 @@ def test_a_form_is_read_when_only_the_ids_of_its_questions_changed(tmp_path):
         cr.load(tmp_path)
 
 
+@pytest.mark.parametrize(("first", "codes"), [("1-2", []), ("2-1", ["W621"])])
+def test_an_id_that_passes_to_another_criterion_takes_no_figure_along(tmp_path, first, codes):
+    write(tmp_path, TITLES[:2], ids="m{}-{}")
+    fill(tmp_path, {"m1-1": 1, "m2-1": 2})
+    path = tmp_path / "covenant.yaml"
+    ids = {"m1-1": f"m{first}", "m2-1": "m1-1"}
+    path.write_text(re.sub("m.-1", lambda old: ids[old[0]], path.read_text("utf-8")), "utf-8")
+    bloc = cr.load(tmp_path)
+    assert bloc.reports[0].values == {f"m{first}": 1, "m1-1": 2}
+    assert [warning.code for warning in bloc.warnings if warning.affects_results] == codes
+
+
 def test_an_answer_that_no_longer_fits_is_named(tmp_path, capsys):
     write(tmp_path, TITLES[:3])
     fill(tmp_path, {"1-1": 1, "2-1": 50, "points:3": 19})
@@ -125,11 +139,22 @@ def test_a_waiver_follows_what_its_line_counts_in_each_period(tmp_path, capsys):
     assert "W94" not in told
 
 
-def test_a_waiver_whose_line_now_counts_something_else_is_told(tmp_path):
+def test_a_form_is_still_read_when_a_criterion_takes_a_free_number(tmp_path):
+    write(tmp_path, TITLES[:2])
+    fill(tmp_path, {"1-1": 1, "2-1": 2, "waiver:2/2": "Chủ tịch"})
+    path = tmp_path / "covenant.yaml"
+    path.write_text(path.read_text("utf-8").replace("id: '2'", "id: '5'"), "utf-8")
+    (report,) = cr.load(tmp_path).reports
+    assert (report.values, list(report.waivers)) == ({"1-1": 1, "2-1": 2}, ["5/2"])
+
+
+def test_a_waiver_on_an_old_form_follows_its_line(tmp_path):
     write(tmp_path, TITLES[:1], questions=["Số lần trễ", "Số lần thiếu"])
     fill(tmp_path, {"1-1": 1, "1-2": 2, "waiver:1/2": "Chủ tịch"})
     covenant = yaml.safe_load((tmp_path / "covenant.yaml").read_bytes())
     lines = covenant["contents"][0]["criteria"][0]["lines"]
     lines.append(lines.pop(1))
     (tmp_path / "covenant.yaml").write_text(yaml.safe_dump(covenant), "utf-8")
-    assert "W621" in [warning.code for warning in cr.load(tmp_path).warnings]
+    bloc = cr.load(tmp_path)
+    assert list(bloc.reports[0].waivers) == ["1/3"]
+    assert "W621" in [warning.code for warning in bloc.warnings]

@@ -11,8 +11,8 @@ import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.amounts import decimals_of
+from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES, fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules, as_compared

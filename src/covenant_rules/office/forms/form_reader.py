@@ -32,6 +32,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.office.forms import form_v1
 from covenant_rules.office.forms.filled_forms import (
+    KEY,
     TARGET,
     TITLE,
     VALUE,
@@ -100,24 +101,37 @@ def _printed_rows(form: FilledForm) -> Printed:
 
 
 def _follow_new_ids(form: FilledForm, printed: Printed) -> None:
-    """Give a row whose id is gone that of the same question under the same criterion.
+    """Give each row the id that the same question under the same criterion has now.
 
-    A rule that is typed anew in the covenant's workbook gives its questions new ids.
+    A rule that is typed anew in the covenant's workbook gives its questions new ids, which another
+    criterion may just have given up.
     """
     now = {key: row for key, (_, row) in printed.items() if not row.extra}
-    lost = [key for key in form.rows if key not in now]
-    if not lost or now.keys() <= form.rows.keys():
+    if [key for key in form.rows if key in now] == list(now):
         return
-    old = Outline.by_unit(form.rows, form.passport.language)
-    new = Outline.by_unit(now, form.passport.language)
-    pairs = {unit: pair_rows(old[unit], new[unit]) for unit in new}
-    new_ids = {}
-    for unit, key in lost:
-        if unit in pairs and not key.startswith(SAYS):
-            partner = (unit, pairs[unit].get(key, key))
-            if partner in now and partner not in form.rows:
-                new_ids[unit, key] = partner
+    new_ids = _new_ids(form, now)
+    answered = [key for key in new_ids if form.rows[key].text(VALUE)]
+    if answered and new_ids.keys() <= now.keys():
+        # Earlier releases read such a form by its ids, so its results change.
+        box = form.rows[answered[0]][KEY]
+        _, new_id = new_ids[answered[0]]
+        form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_id)
     form.rows = {new_ids.get(key, key): row for key, row in form.rows.items()}
+
+
+def _new_ids(form: FilledForm, now: Mapping[Key, Row]) -> dict[Key, Key]:
+    """Return the rows that ask for something under another id now; none takes the id of a row that stays."""
+    old = Outline.by_unit(form.rows, form.passport.language)
+    new_ids = {}
+    for unit, new in Outline.by_unit(now, form.passport.language).items():
+        for key, partner in pair_rows(old[unit], new).items():
+            if key != partner and not key.startswith(SAYS) and (unit, partner) in now:
+                new_ids[unit, key] = (unit, partner)
+    while True:
+        staying = form.rows.keys() - new_ids.keys()
+        if staying.isdisjoint(new_ids.values()):
+            return new_ids
+        new_ids = {key: partner for key, partner in new_ids.items() if partner not in staying}
 
 
 @define
@@ -181,6 +195,10 @@ class _Reader:
 
     def _compare_texts(self, row: Row, filled: FilledRow) -> Iterator[tuple[Diagnostic, Text]]:
         texts = filled.texts
+        if filled.text(KEY) != row.key:  # it has followed its question to a new number
+            if filled.is_blank(VALUE):
+                return
+            texts = (row.number, *texts[1:])
         for index in _changed(row, texts, self.language):
             box = filled[COLUMNS[index]]
             expected = row.texts[index]
