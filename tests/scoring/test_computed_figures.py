@@ -370,7 +370,7 @@ def test_a_form_says_how_a_figure_is_computed() -> None:
     rows = {row.key: row for page in cr.questions(bloc, "a", language="en") for row in page.rows}
 
     assert rows["#1.3"].how.splitlines() == [
-        "Size: small: 3 points; large: 10 points",
+        "Size: large: 10 points; small: 3 points",
         "“Size” follows from “Pupils”: less than 100: small; 100 or more: large",
     ]
     assert {"size", "met", "school.reached"}.isdisjoint(rows)

@@ -158,10 +158,15 @@ class Equations:
     def _whole_steps(self, node: Apply) -> str:
         figure, start, step = node.args
         count = figure if start == ZERO else Apply(Op.SUBTRACT, (figure, start))
-        if step != ONE or not is_arithmetic(count, self.divides):
+        if step != ONE:
             count = quotient(count, step)
         whole = value_of(node, self.known)
-        text = self.equation(count, lambda value: shortened(value, whole, whole + 1))
+        if is_arithmetic(count, self.divides):
+            text = self.equation(count, lambda value: shortened(value, whole, whole + 1))
+        else:
+            self.work(count)
+            shown = shortened(value_of(count, self.known), whole, whole + 1)
+            text = format_number(shown, self.language, exactly=True)
         if value_of(count, self.known) == whole:
             return text
         key = key_for_count("whole_count", whole) if whole else "no_whole_step"
