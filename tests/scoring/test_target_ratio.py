@@ -50,7 +50,7 @@ def test_one_slot_serves_both_directions_also_in_a_workbook():
     units = [{"unit": unit, "title": unit, "slots": {"1.1": one}} for unit, one in fillings.items()]
     bloc = cr.load(covenant_of(slot, measures=MEASURES), registrations={"covenant": "khoi", "units": units})
 
-    parts = {name: cr.definition(bloc)[name] for name in ("covenant", "registrations")}
+    parts = {f"{name}.yaml": cr.definition(bloc)[name] for name in ("covenant", "registrations")}
     workbook = bloc_workbook(parts, cr.Registry.of(), "vi")
     standings = scored(workbook, {"a": {"fires": 5}, "b": {"fires": 5}})
 
