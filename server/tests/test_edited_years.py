@@ -289,7 +289,7 @@ class EditedYear(RuleBasedStateMachine):
     def tidy_words(self, n):
         criterion = pick(self.model.of_kind("assigned"), n)
         criterion.full_stop = "" if criterion.full_stop else "."
-        if not self.edit(criterion.title, {"wording": criterion.words}, excuse="Lời quy định đã đổi"):
+        if not self.edit(criterion.title, {"wording": criterion.words}, excuse="Sửa các ô bên dưới hoặc lời ấy"):
             self.edit(criterion.title, {"wording": criterion.words, "words_only": "on"})
 
     @step

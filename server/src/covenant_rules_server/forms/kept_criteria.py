@@ -11,6 +11,7 @@ from typing import Any
 import covenant_rules as cr
 from attrs import field, frozen
 
+from covenant_rules_server.forms.assigned_target import Assigned, in_force, proposed
 from covenant_rules_server.forms.drafts import outline
 from covenant_rules_server.state.references import without_references
 from covenant_rules_server.state.rules import Rules
@@ -21,9 +22,16 @@ SOURCE_KEYS = ("from", "figure")  # under these, a text may be the id of a measu
 
 @frozen
 class Kept:
-    """The new id of each kept criterion, and the titles of those whose words changed while their rule did not."""
+    """What became of the criteria with targets.
 
-    new_ids: dict[str, str] = field(factory=dict)
+    Attributes:
+        new_ids: the new id of each that stays.
+        lost: the titles of those that the table lacks.
+        reworded: by new id, the titles of those for which the table says something else, while their rules stay.
+    """
+
+    new_ids: dict[str, str]
+    lost: list[str]
     reworded: dict[str, str] = field(factory=dict)
 
 
@@ -34,7 +42,11 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
     new_nodes = {node["id"]: node for node, _siblings in outline(imported["contents"])}
     table = without_references(imported).bloc.covenant
     pairs = cr.pair_by_title(_descriptions(rules.bloc.covenant, of_table=False), _descriptions(table, of_table=True))
-    kept = Kept({one.id: pairs[one.id] for one in rules.bloc.covenant.criteria if one.id in pairs and _has_target(one)})
+    targeted = [criterion for criterion in rules.bloc.covenant.criteria if _has_target(criterion)]
+    kept = Kept(
+        new_ids={criterion.id: pairs[criterion.id] for criterion in targeted if criterion.id in pairs},
+        lost=[criterion.title.vi for criterion in targeted if criterion.id not in pairs],
+    )
 
     measures = imported.setdefault("measures", {})
     others = [criterion for criterion in table.criteria if criterion.id not in kept.new_ids.values()]
@@ -57,7 +69,7 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
         if has_new_words or Fraction(node["points"]) != rules.bloc.covenant.nodes[old_id].points:
             before.pop("review", None)  # it vouched for other words or points
         has_rule = "registered" not in before or "with" in (before["registered"] or {})
-        if has_new_words and has_rule:
+        if (has_new_words and has_rule) or _has_new_unit(in_force(old, old_nodes[old_id]), proposed(node)):
             kept.reworded[new_id] = node["title"]
         node.clear()
         node.update(before | printed)
@@ -66,6 +78,10 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
 
 def _has_target(criterion: Any) -> bool:
     return bool(criterion.slot) or any(role == "target" for line in criterion.lines for role, _key in line.roles)
+
+
+def _has_new_unit(old: Assigned | None, new: Assigned | None) -> bool:
+    return bool(old and new and new.unit and new.unit.casefold() != old.unit.casefold())
 
 
 def _words(node: Mapping[str, Any]) -> list[str]:

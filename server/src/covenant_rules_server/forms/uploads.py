@@ -23,9 +23,14 @@ SELDOM = ("tables", "text_column", "points_column", "registrations", "awards")
 HAVE_OWN_ROWS = ("W951", "W952", "W974")  # rows of the table, and words that became criteria
 # No table says these, so they stay when another one is uploaded.
 KEPT_KEYS = ("covenant", "edition", "title", "year", "themed", "periods", "rounding", "ranking", "when_missing")
+# Open rows are stored in both languages.
 NEW_WORDS = {
-    "vi": "lời quy định đã đổi, còn cách tính điểm vẫn như cũ; nếu cần, hãy sửa cách tính ở trang của tiêu chí",
-    "en": "the words have changed, but the way of scoring has not; if it should, change it on the criterion's page",
+    "vi": "bảng ghi lời quy định hoặc đơn vị tính khác, còn cách tính vẫn như cũ; nếu cần, sửa ở trang của tiêu chí",
+    "en": "the table has other words or another unit, but the rule stays; if needed, edit it on the criterion's page",
+}
+NOT_IN_TABLE = {
+    "vi": "không nhận ra tiêu chí này trong bảng, nên cách tính và các chỉ tiêu của nó bị bỏ",
+    "en": "this criterion was not recognised in the table, so its rule and its targets are dropped",
 }
 
 
@@ -126,6 +131,7 @@ class UploadForm(TableFields, DraftForm):
         kept = keep_criteria(self.draft.rules, parts["covenant"])
         edited = self.with_covenant(moved=kept.new_ids, **parts)
         open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
+        self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]
         for criterion, title in kept.reworded.items():
             open_rows.append({"row": "", "title": title, "questions": [NEW_WORDS], "criterion": criterion})
             self.notices.append(f"{title}: {open_question(NEW_WORDS)}")
