@@ -36,8 +36,8 @@ def store(case):
     (case / routes.RECORDS).mkdir()
     # The two dearest routes take turns.
     skipped = dice.choice(["workbook", "next-year"])
-    if corrected_years.NEW_NUMBERS.get(case.name):
-        skipped = "form"  # it would ask the questions of the misplaced rule, and is rightly refused
+    if case.name in corrected_years.WITHOUT_FORM:
+        skipped = "form"
     for route, read in routes.ROUTES.items():
         if route == skipped:
             continue
@@ -81,10 +81,10 @@ def _write_workbook(case, _bloc):
     _command("sheet", case / routes.YEAR, "--out", folder / "covenant.xlsx")
 
 
-def _edit_in_excel(case, numbers):
+def _edit_in_excel(case, rule, numbers):
     """Replace the year by its workbook, edited as an office would."""
     _write_workbook(case, None)
-    corrected_years.correct_and_renumber(case / routes.WORKBOOK / "covenant.xlsx", numbers)
+    corrected_years.correct_and_renumber(case / routes.WORKBOOK / "covenant.xlsx", rule, numbers)
     shutil.rmtree(case / routes.YEAR)
     (case / routes.WORKBOOK).rename(case / routes.YEAR)
 
@@ -126,8 +126,8 @@ def main():
         try:
             if name in years:
                 years[name][way](case)
-            if name in corrected_years.NEW_NUMBERS:
-                _edit_in_excel(case, corrected_years.NEW_NUMBERS[name])
+            if name in corrected_years.EDITS:
+                _edit_in_excel(case, *corrected_years.EDITS[name])
             store(case)
         except cr.CovenantError as error:
             refusal = error.diagnostics[0].code

@@ -108,10 +108,20 @@ def banded_year(points):
 
 
 def reviewed_year():
-    """A year whose workbook has a row on Review for each criterion; `NEW_NUMBERS` says how it is edited."""
+    """A year whose workbook has a row on Review for each criterion; `EDITS` says how it is edited."""
     words = "Tính theo tỷ lệ"
     criteria = [share("a", 50, wording=words), share("b", 50, wording=words)]
-    return {"covenant": covenant(criteria)}, [["unit", "points:a"], ["an", 47]]
+    return {"covenant": covenant(criteria)}, [["unit", "points:b"], ["an", 47]]
+
+
+def year_with_targets():
+    """Each result just meets its own target, which a workbook holds on Units."""
+    settings = {"target": "registered", "better": "higher"}
+    rule = {"rule": "core.target_met", "with": settings}
+    criteria = [share(name, 50) | rule | {"from": {"actual": name}} for name in "ab"]
+    unit = {"unit": "an", "title": "An", "targets": {"a": {"target": 80}, "b": {"target": 60}}}
+    parts = {"covenant": covenant(criteria), "registrations": {"covenant": "cum", "units": [unit]}}
+    return parts, [["unit", "a", "b"], ["an", 80, 60]]
 
 
 # Each year with the correction that changes it, if any.
@@ -154,16 +164,30 @@ STORED_BY_0_10 = {
     ),
     "yellow-cell-exchanged": (RENUMBERING, reviewed_year()),
     "yellow-cell-in-place": (None, reviewed_year()),
+    "yellow-cell-new-number": (None, reviewed_year()),
+    "targets-exchanged": (RENUMBERING, year_with_targets()),
+    "targets-in-place": (None, year_with_targets()),
 }
 YEARS = {"57331fa9": STORED_BY_0_9, "58098b31": STORED_BY_0_10}
-NEW_NUMBERS = {"yellow-cell-exchanged": {"a": "b", "b": "a"}, "yellow-cell-in-place": {}}
+DEDUCTION = "Mỗi lỗi trừ 1 điểm, trừ tối đa 5 điểm"
+EXCHANGE = {"a": "b", "b": "a"}
+# The years that are kept as workbooks, with the arguments of `correct_and_renumber`.
+EDITS = {
+    "yellow-cell-exchanged": (DEDUCTION, EXCHANGE),
+    "yellow-cell-in-place": (DEDUCTION, {}),
+    "yellow-cell-new-number": (DEDUCTION, {"a": "c"}),
+    "targets-exchanged": (None, EXCHANGE),
+    "targets-in-place": (None, {}),
+}
+# The release's form asks the questions of the misplaced rule, and is rightly refused (E907).
+WITHOUT_FORM = {"yellow-cell-exchanged"}
 
 
-def correct_and_renumber(path, numbers):
-    """Type a rule into the first yellow cell of a workbook, and give its criteria new *numbers*."""
+def correct_and_renumber(path, rule, numbers):
+    """Type a *rule* into the first yellow cell of a workbook, and give its criteria new *numbers*."""
     book = openpyxl.load_workbook(path)
     columns = {cell.value: cell.column for name in ("Review", "Criteria") for cell in book[name][1]}
-    book["Review"].cell(4, columns["review.correction"], "Mỗi lỗi trừ 1 điểm, trừ tối đa 5 điểm")
+    book["Review"].cell(4, columns["review.correction"], rule)
     for row in book["Criteria"].iter_rows(min_row=3):
         cell = row[columns["id"] - 1]
         cell.value = numbers.get(cell.value, cell.value)
