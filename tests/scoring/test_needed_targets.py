@@ -92,3 +92,10 @@ def test_a_target_between_two_results_counts_and_is_named(
 
     assert cr.score(bloc)["an"].total == points
     assert [one.message("en").partition(" are ")[2] for one in warnings(bloc, "W425")] == nearest
+
+
+def test_a_computed_target_is_named_at_its_own_place():
+    (warning,) = warnings(load([RESULT], 9800 / 103, decimals=2), "W425")
+
+    assert warning.span.path == 'units[0].targets["1"].target'
+    assert "is 95.146," in warning.message("en")
