@@ -34,7 +34,11 @@ WORK_IT_OUT = _(
 # Remedies for the browser, where those of the library name its command line or the keys of its files.
 REMEDIES = {
     **dict.fromkeys(("E941", "E950"), CHOOSE_COLUMNS),
-    **dict.fromkeys(("W953", "W960"), _("ở “Tải bảng điểm khác”, mở “Chọn bảng, cột và tệp khác”")),
+    "W953": _("ở “Tải bảng điểm khác”, mở “Chọn bảng, cột và tệp khác”"),
+    "W960": _(
+        "cột ghi quy tắc thì đặt tên là “Cách chấm”, để bên phải cột tiêu chí rồi tải lên lại; "
+        "cột ghi điểm thì chọn ở “Tải bảng điểm khác”"
+    ),
     **dict.fromkeys(("E622", "E905", "E907", "E909"), USE_OWN_FORM),
     "E522": _("sửa hoặc xóa điểm của tiêu chí ấy ở phần “Điểm ghi sẵn”, cuối phiếu"),
 }
@@ -49,6 +53,7 @@ FORM_REMEDIES = {
     "W309": _("ở “Thiết lập”, bấm tên tiêu chí rồi ghi “Điểm trần”"),
     "W410": _("đơn vị ghi chỉ tiêu ở đợt “Đăng ký chỉ tiêu”, rồi Trưởng khối phê duyệt"),
     "W423": _("nếu bước vượt tính theo phần trăm, Trưởng khối chọn “Phần trăm của chỉ tiêu” ở “Thiết lập”"),
+    "W425": _("làm tròn chỉ tiêu; nếu số đã đúng thì để nguyên"),
     "W503": _("chín mươi phần trăm thì ghi 90, không ghi 0,9; nếu số đã đúng thì để nguyên"),
     "W505": _("ở “Thiết lập”, bấm “Sáp nhập” cạnh tên đơn vị rồi chọn cách gộp số liệu ấy"),
     "W585": _("ở “Thiết lập”, bấm tên tiêu chí rồi chọn ở “Cộng được”; số bình quân đã đúng thì cứ tải văn bản"),
