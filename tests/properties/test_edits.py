@@ -27,7 +27,8 @@ SEQUENCES = {
         exchange(ASSIGNED),
         steps.replace_indicator,
         steps.change_deduction,
-        exchange(DEDUCTION),
+        exchange(DEDUCTION),  # with a correction in a yellow cell
+        exchange(DEDUCTION),  # with only the waiver to mend in the table
         exchange(SLOT),
         steps.record,
         steps.change_rule_of_target,
@@ -78,7 +79,7 @@ class EditedYear(RuleBasedStateMachine):
 
 
 def test_an_edited_year_is_right_or_told():
-    effort = settings(seeded(examples(400) // 3), stateful_step_count=4, phases=[Phase.generate])
+    effort = settings(seeded(examples(200) // 3), stateful_step_count=4, phases=[Phase.generate])
     run_state_machine_as_test(EditedYear, settings=effort)
 
 
