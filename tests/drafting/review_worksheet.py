@@ -17,7 +17,7 @@ from covenant_rules.office.xlsx.covenant import bloc_workbook
 class Workbook:
     path: Path
 
-    SHARED = ""  # in place of a number: the first row of a shared rule
+    SHARED = ""  # in place of a number: the row of a shared rule
 
     @classmethod
     def imported(cls, folder, criteria):

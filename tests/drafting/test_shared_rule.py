@@ -202,6 +202,6 @@ def test_an_unreadable_rule_is_one_error_and_a_deleted_row_changes_nothing(book)
     assert [one.code for one in refusal.value.diagnostics] == ["E989"]
 
     workbook = openpyxl.load_workbook(book.path)
-    workbook.worksheets[-1].delete_rows(4)
+    workbook.worksheets[-1].delete_rows(8)
     workbook.save(book.path)
     assert total(book) == 50 + 24 + 15

@@ -97,8 +97,9 @@ class _Spreader:
         above = next(iter(self.shared.values()), None)
         for row, name in rows:
             if RULE in row.key and self.shared[row.key["id"]].row is row:
-                above = self.shared[row.key["id"]]
-            elif name in criteria and (FOLLOWS in row.key or above is not None):
+                continue
+            above = self.shared.get(str(row.key.get(FOLLOWS)), above)
+            if name in criteria and (FOLLOWS in row.key or above is not None):
                 yield self._completed(row, criteria[name], above), name
             else:
                 yield row, name
@@ -121,7 +122,7 @@ class _Spreader:
         return _Shared(row, typed, is_unreadable=False)
 
     def _completed(self, row: ReviewRow, criterion: Body, above: _Shared | None) -> ReviewRow:
-        """Return *row* with its whole sentence. One that joins a shared rule takes that *above* it."""
+        """Return *row* with its whole sentence. One that joins a shared rule takes that of the rows *above*."""
         row = _with_whole_words(row, criterion)
         typed = _typed(row)
         measures = self.covenant.get("measures") or {}

@@ -91,7 +91,7 @@ def _rows(
     measures: Mapping[str, Any],
     language: Language,
 ) -> Iterator[ShownRow]:
-    """Yield the row of each criterion, and that of each shared rule above its first one."""
+    """Yield the row of each criterion, then those of shared rules, which so move no cell as they come and go."""
     readings = [target_reading(values, measures, _proposal(values)) for values in criteria]
     rules = find_shared_rules(criteria, readings, language)
     rule_at = {position: rule for rule in rules for position in rule.members}
@@ -110,12 +110,12 @@ def _rows(
                 name = f"shared rule {rule.members[0]}"
                 if name not in shared:
                     shared[name] = _shared_row(name, rule, rows, language)
-                    yield shared[name]
                 row = _as_member(row, reading, shared[name], language)
                 more[shared_rules.FOLLOWS] = name
         above = _titles_above(criterion, covenant)
         key = layout.row_key(criteria[position], row.cells, above, **more)
         yield evolve(row, cells={**row.cells, layout.ROW_KEY: key})
+    yield from shared.values()
 
 
 def _proposal(values: Mapping[str, Any]) -> str:
@@ -259,7 +259,7 @@ def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> No
         head = layout.column_head(key).in_(language)
         worksheet.write_string(_HEAD_ROW, column, head, styles.of("head", _FONT_SIZES[0]))
     worksheet.set_row(0, None, None, {"hidden": True})
-    book.merged(worksheet, 1, list(widths.values()), say("rule_review.hint", language), "hint")
+    book.merged(worksheet, 1, list(widths.values()), _hint(rows, language), "hint")
     worksheet.set_row(_HEAD_ROW, 2 * _line_height(_FONT_SIZES[0]) + 4)
     for number, row in enumerate(rows, _HEAD_ROW + 1):
         size, height = _size_and_height(row, widths)
@@ -280,6 +280,14 @@ def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> No
     worksheet.data_validation(_HEAD_ROW + 1, column, _HEAD_ROW + len(rows), column, prompt)
     worksheet.set_tab_color(_TAB_COLOUR)
     page(worksheet, footer=name, head_row=_HEAD_ROW)
+
+
+def _hint(rows: Sequence[ShownRow], language: Language) -> str:
+    hint = say("rule_review.hint", language)
+    for number, row in enumerate(rows, _HEAD_ROW + 2):
+        if layout.NUMBER not in row.cells:
+            return f"{say('rule_review.shared_hint', language, str(number))} {hint}"
+    return hint
 
 
 def _widths(rows: Sequence[ShownRow]) -> dict[str, int]:
