@@ -291,7 +291,7 @@ def _row_filling(
     if not _is_shared(rules, measure):
         unit = "percent" if parts["unit"] == "%" else "number"
         stored = measures.get(measure) or {}
-        is_same = stored.get("title") == name and "decimals" in stored
+        is_same = as_compared(stored.get("title")) == name and "decimals" in stored
         decimals = stored["decimals"] if is_same else decimals_of(parts["unit"])
         measures[measure] = {"title": name, **AMOUNT_FIELDS, "unit": unit, "decimals": decimals}
         if parts["merge"]:
