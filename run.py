@@ -24,7 +24,7 @@ PIP_INSTALL = ("pip", "install", "--quiet", "--disable-pip-version-check")
 PINNED = ("--constraint", "constraints.txt")
 QUICK = ("-m", "not bulk and not slow and not external")
 PARALLEL = ("--numprocesses=auto", "--dist=worksteal")
-# Were pytest to find its plugins itself, it would rewrite the asserts of every module of their packages, and so of the library.
+# If pytest finds its plugins itself, it rewrites the asserts in their whole packages, our library included.
 PLUGINS = (
     "--disable-plugin-autoload",
     "-pxdist",
@@ -52,6 +52,7 @@ PROPERTIES = (
     "equal_targets",
     "combined_figures",
     "sentences_of_two_years",
+    "edits",
 )
 PACKAGES = {
     "demo": ["--editable=./server"],

@@ -31,7 +31,8 @@ class RateFacts(Facts):
         multiplied_out = self.multiplied_out.given(condition, holds=holds)
         if multiplied_out is None:
             return None
-        divisors = self.divisors.union(filter(None, map(_divisor_of, arrange([condition]))))
+        found = [_divisor_of(node) for node in arrange([condition])]
+        divisors = self.divisors | {divisor for divisor in found if divisor is not None}
         facts = evolve(self, divisors=divisors, multiplied_out=multiplied_out)
         return Facts.given(facts, condition, holds=holds)
 

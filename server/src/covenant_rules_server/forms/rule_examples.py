@@ -37,4 +37,5 @@ def worked_examples(rule: Mapping[str, str], points: Fraction) -> Iterator[Examp
         criterion = cr.Criterion("1", "x", points, indicator=indicator, with_={**rule, "target": target})
         for result in results:
             earned = cr.evaluate(criterion, {"x": result}, measures={"x": measure}).points
+            assert earned is not None  # its one figure is given
             yield Example(BOUNDS[better].format(target + unit), result + unit, earned)
