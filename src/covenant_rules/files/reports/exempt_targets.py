@@ -9,6 +9,7 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiler.covenant.registrations import MISSING_TARGET, missing_targets
 from covenant_rules.scoring.participation import is_marked
 from covenant_rules.text.diagnostics import Diagnostic
+from covenant_rules.text.memo import once_per_value
 
 Exemptions = dict[str, set[str]]  # criteria by unit
 
@@ -21,7 +22,8 @@ def without_needless_targets(found: Sequence[Diagnostic], bloc: Bloc) -> list[Di
     return [problem for problem in found if not _is_needless(problem, exemptions)]
 
 
-def needless_targets(bloc: Bloc) -> list[Diagnostic]:
+@once_per_value  # a service asks with each request, and its bloc may have thousands of units
+def needless_targets(bloc: Bloc) -> Sequence[Diagnostic]:
     """Return the warnings that were dropped from *bloc*; under other reports they may hold again."""
     exemptions = _exemptions(bloc)
     units = [unit for unit in bloc.registrations if exemptions.get(unit.unit)]

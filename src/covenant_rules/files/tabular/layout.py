@@ -54,9 +54,8 @@ class Figures:
     period: str = ""
     stage: str = ""
     unit_of_measure: str = ""
-    is_unit_stated: bool = (
-        False  # in a caption: by a line `Đơn vị: …`, and not just by a file's name
-    )
+    # In a caption: by a line `Đơn vị: …`, and not just by a file's name.
+    is_unit_stated: bool = False
 
 
 @frozen

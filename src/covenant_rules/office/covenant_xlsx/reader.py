@@ -404,9 +404,8 @@ class _Reader:
         declared = dict(self.values.get("measures") or {})
         self._apply_rules()
         limit_new_indicators(self.values, declared, decimals)
-        self.warnings += self._moved_numbers(
-            policy
-        )  # the headers of targets are judged by their words
+        # Before the targets are put in, since their headers are judged by their words.
+        self.warnings += self._moved_numbers(policy)
         self._put_targets()
         self._put_links(id_for, policy)
         if self.found:
