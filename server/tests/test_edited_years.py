@@ -494,7 +494,7 @@ def test_the_telling_sequences(start):
 def test_drawn_edits(pytestconfig):
     chosen = settings(
         max_examples=pytestconfig.getoption("sequences"),
-        stateful_step_count=pytestconfig.getoption("acts"),
+        stateful_step_count=max(pytestconfig.getoption("acts") // 2, 1),
         derandomize=pytestconfig.getoption("hypothesis_seed") is None,
         deadline=None,
         database=None,

@@ -12,7 +12,7 @@ from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import subjects
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.targets import open_targets, typed_measure
+from covenant_rules_server.state.targets import Target, open_targets, typed_measure
 
 SCALED_UNITS = ("money", "count", "number")
 TARGET_OF = cr.Text(vi="Chỉ tiêu về {}", en="Target for {}")
@@ -51,6 +51,7 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
     of_measures = defaultdict(list)
     of_lines = defaultdict(list)
     places: dict[str, tuple[str, ...]] = {}
+    line_places: dict[str, tuple[str, ...]] = {}
     measure_places: dict[str, tuple[str, ...]] = {}
     for content in covenant.contents:
         for criterion in content.criteria:
@@ -58,7 +59,7 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
             places[criterion.id] = place
             for line in criterion.lines:
                 of_lines[line.id].append(criterion.title)
-                places[line.id] = (line.effect, line.title.vi, *place)
+                line_places[line.id] = (line.effect, line.title.vi, *place)
                 for name in line.measures:
                     of_measures[name].append(criterion.title)
                     measure_places[name] = place
@@ -68,16 +69,24 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
         if key.mark in (Mark.MEASURE, Mark.INVALID):
             counted_in = _counted_in(covenant.measures[key.name].quantity, title)
             by_key[subject] = Meaning(title, tuple(of_measures[key.name]), counted_in, measure_places.get(key.name, ()))
+        elif key.mark in (Mark.TARGET, Mark.WAIVER):
+            by_key[subject] = Meaning(title, tuple(of_lines[key.name]), place=line_places.get(key.name, ()))
         else:
-            by_key[subject] = Meaning(title, tuple(of_lines[key.name]), place=places.get(key.name, ()))
+            by_key[subject] = Meaning(title, place=places.get(key.name, ()))
     # A target of the covenant is a level of its indicator, which may be replaced under the same criterion.
-    for registration in rules.bloc.registrations[:1]:
-        for target in open_targets(covenant, registration):
-            if of_lines[target.line]:
-                title = TARGET_OF.filled(target.unit_hint)
-                counted_in = _counted_in(target.quantity, title)
-                by_key[target.key] = evolve(by_key[target.key], title=title, counted_in=counted_in)
+    for target in _shared_targets(rules):
+        title = TARGET_OF.filled(target.unit_hint)
+        by_key[target.key] = evolve(by_key[target.key], title=title, counted_in=_counted_in(target.quantity, title))
     return by_key
+
+
+def _shared_targets(rules: Rules) -> list[Target]:
+    """Return the targets that every unit registers, whatever it puts into its slots."""
+    if not rules.bloc.registrations:
+        return []
+    covenant = rules.bloc.covenant
+    lines = {line.id for line in covenant.lines}
+    return [target for target in open_targets(covenant, rules.bloc.registrations[0]) if target.line in lines]
 
 
 def partners(old: Mapping[str, Meaning], new: Mapping[str, Meaning]) -> dict[str, str]:
