@@ -1,6 +1,7 @@
 """The scorecard of each unit: its total, tie-breakers, vetoes and status.
 
 The covenant that a unit signed is one formula, which `whole.py` builds. Each line's rule turns figures into points.
+A rule is a Python function, such as those of `rules/core.py`, which loading has already turned into `line.formula`.
 Lines add up to criteria, criteria to contents (the covenant's sections), and contents to the total, unless the
 covenant asks for a mean or the best. Penalties are subtracted, and the covenant's caps and rounding apply.
 A card holds the value of that formula for the unit's evidence: its figures, targets and exemptions.
@@ -58,7 +59,8 @@ def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Sco
 def _card(evidence: UnitEvidence) -> Scorecard:
     """Return the unit's card. The fields for its contents and criteria are filled in when first read."""
     registration = evidence.registration
-    totals = quick_totals(evidence, otherwise=unit_totals)  # a shortcut gives the same numbers
+    # Shortcuts give the same numbers. They serve blocs of hundreds of units, and units with own indicators.
+    totals = quick_totals(evidence, otherwise=unit_totals)
     vetoes, open_vetoes = _split_vetoes(totals.vetoes)
 
     gaps: tuple[str, ...] = ()
