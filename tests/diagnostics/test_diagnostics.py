@@ -245,6 +245,7 @@ ELSEWHERE = {
             "W966",
             "W973",
             "W974",
+            "W988",
             "W980",
         ),
         "made in the tests of drafting",

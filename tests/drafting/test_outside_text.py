@@ -48,3 +48,27 @@ def test_a_rule_above_the_header_of_a_worksheet_is_quoted():
     lines = [f"{RULES[0]};;", *(";".join(row) for row in ROWS)]
 
     assert named(cr.import_table("\n".join(lines).encode())) == RULES[:1]
+
+
+@pytest.mark.parametrize("place", ["above", "below"])
+@pytest.mark.parametrize(
+    "paragraph",
+    [
+        "Chỉ tiêu nào không được giao thì số điểm đó chia đều cho các chỉ tiêu còn lại.",
+        "Điểm của từng chỉ tiêu xác định theo mức độ hoàn thành kế hoạch năm.",
+        "Đơn vị dẫn đầu nhận 50 điểm, các đơn vị sau giảm dần 2 điểm.",
+        "Thiếu hồ sơ minh chứng sẽ mất điểm của tiêu chí ấy.",
+        "Điểm được làm tròn đến một chữ số thập phân.",
+        "Các xã miền núi được ưu tiên 15 điểm.",
+        "Xuất sắc 10 điểm; trung bình 5 điểm.",
+        "Kết quả thấp hơn kế hoạch bao nhiêu thì điểm giảm bấy nhiêu.",
+        "Báo cáo sai sự thật thì hủy điểm của nội dung đó.",
+        "Từ 900 điểm trở lên: Hoàn thành xuất sắc.",
+    ],
+)
+def test_a_rule_in_unknown_words_is_quoted_and_makes_no_criterion(paragraph, place):
+    others = [*NO_RULES, "Các đơn vị tự chấm điểm và gửi về Cụm trưởng.", "Tổng số điểm: 10 điểm", "Bảng chấm điểm thi đua năm 2026"]
+    draft = imported(**{place: [*others, paragraph]})
+
+    assert [warning.values["text"].vi for warning in draft.diagnostics if warning.code == "W988"] == [paragraph]
+    assert [len(content["criteria"]) for content in draft.definition()["contents"]] == [2]

@@ -23,7 +23,11 @@ from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
 from covenant_rules.office.drafting.heading import document_title, lists_results, year_of
 from covenant_rules.office.drafting.items import unread_rules
-from covenant_rules.office.drafting.outside_text import OutsideRule, rules_outside
+from covenant_rules.office.drafting.outside_text import (
+    OutsideRule,
+    mentions_of_points,
+    rules_outside,
+)
 from covenant_rules.office.drafting.rule_text import printed_words
 from covenant_rules.office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
 from covenant_rules.office.drafting.stated_once import carry_rules
@@ -63,6 +67,7 @@ COLUMN_NOT_APPLIED = "W960"
 LIST_OF_RESULTS = "E962"
 PAGES_SKIPPED = "W973"
 RULE_OUTSIDE = "W974"
+POINTS_MENTIONED = "W988"
 
 KINDS = (".docx", ".doc", ".pdf", ".xlsx", ".xls", ".ods", ".csv")
 # What no table says, so that the bloc has to decide it.
@@ -196,10 +201,15 @@ def draft(
         result = _draft(candidate, outside, skipped, name, rules=rules)
     except SpecError:  # some rule does not load: find it, and leave it to a person
         result = _draft(candidate, outside, skipped, name, rules=rules, checks_each=True)
-    if not pictures:
-        return result
-    unread_pages = diagnostic(PAGES_SKIPPED, Span(name, 1, 1), pages=", ".join(map(str, pictures)))
-    return evolve(result, diagnostics=(*result.diagnostics, unread_pages))
+    diagnostics = list(result.diagnostics)
+    known = carried | {rule.text for rule in outside}
+    for text, location in mentions_of_points(candidate.tables).items():
+        if text not in known:
+            diagnostics.append(diagnostic(POINTS_MENTIONED, location, text=text))
+    if pictures:
+        pages = ", ".join(map(str, pictures))
+        diagnostics.append(diagnostic(PAGES_SKIPPED, Span(name, 1, 1), pages=pages))
+    return evolve(result, diagnostics=tuple(diagnostics))
 
 
 def _read(data: bytes, name: str) -> tuple[Sequence[Grid], list[int]]:

@@ -14,6 +14,7 @@ from covenant_rules.office.rule_text.vocabulary import find
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.diagnostics import Span
 
+MIN_SENTENCE_WORDS = 5
 # "Tổng cộng 100 điểm" and "Điểm thưởng 5 điểm" are headings.
 _CHANGES_POINTS = (
     r"(?<!tổng )(?<!điểm )\b(trừ|cộng|thưởng)(?: [^\W\d]+){0,3}:? \d[\d.,]* ?(?:điểm|đ\b|%)"
@@ -27,6 +28,12 @@ _GIVES_POINTS = (
     r"|\bkhông (?:được |tính |cho |chấm |có )+điểm\b|\bđiểm(?: \w+){0,3} ?="
 )
 _POINTS = r"(?<!thời )(?<!địa )(?<!trọng )(?<!thí )(?<!kiểm )(?<!bảng )\bđiểm\b"
+# Here the word names the table, the work of scoring, a total, a heading's points or a blank, or means something else.
+_NO_RULE = (
+    r"\b(?:chấm|thang|khung|biểu|phiếu|đặc|quan|ưu|khuyết) điểm\b|\([^()\d]*[\d.,]+ điểm\)"
+    r"|\btổng(?: số| cộng)?(?: điểm)?(?: chuẩn| tối đa)?(?: là)?:? [\d.,]+(?: điểm)?\W*$"
+    r"|^[\dIVX]+[.)] [^\d,;.]*[\d.,]+ điểm$|^[^:]*: ?[.…]{4}"
+)
 _FORMULA = r"\b(?:nhân với|chia cho|bằng t[ỷỉ] lệ|x)\b|[×*=]"
 _COMPUTES = r"\b(?:nhân với|chia cho|t[ỷỉ] lệ|phần trăm|hệ số|bị trừ|được cộng|được thưởng)\b"
 _MET_OR_MISSED = r"\b(?:đạt|hoàn thành|vượt)\b"
@@ -61,6 +68,21 @@ def rules_outside(tables: Sequence[ScoringTable]) -> Iterator[OutsideRule]:
                 is_cap = False  # the outline reads the limit in the heading of a table
             if effects or is_cap or _is_about_points(text):
                 yield OutsideRule(text, effects, table.grid.span(1, 1))
+
+
+def mentions_of_points(tables: Sequence[ScoringTable]) -> dict[str, Span]:
+    """Return every sentence around *tables* that speaks of points, since no list of words finds all rules."""
+    headings = tuple(heading.text for heading in captions(tables) if heading is not None)
+    mentions: dict[str, Span] = {}
+    for table in tables:
+        for text in paragraphs_around(table):
+            is_short = len(text.split()) < MIN_SENTENCE_WORDS
+            is_heading = text.endswith(headings) and not text.endswith(".")
+            if text.isupper() or is_short or is_heading:
+                continue
+            if find(_POINTS, re.sub(_NO_RULE, "", text, flags=re.IGNORECASE)):
+                mentions.setdefault(text, table.grid.span(1, 1))
+    return mentions
 
 
 def paragraphs_around(table: ScoringTable) -> list[str]:
