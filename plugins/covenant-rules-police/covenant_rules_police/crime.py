@@ -140,8 +140,10 @@ def crime(now: Count, before: Count, /, *, drop: Share, points: Points) -> Point
     vi="Mức giảm so với năm trước",
     en="Fall against the year before",
     terms={
-        "vi": "số vụ giảm so với năm trước, tính bằng % số vụ năm trước; số vụ tăng thì mức giảm là số âm",
-        "en": "the fall in cases, in per cent of the year before; a rise is a fall below zero",
+        "vi": "số vụ giảm so với năm trước, tính bằng % số vụ năm trước; số vụ tăng thì mức giảm là số âm. "
+        "Nếu năm trước không có vụ nào: năm nay cũng không có thì tính là giảm 100%, có vụ thì tính là tăng 100%",
+        "en": "the fall in cases, in per cent of the year before; a rise is a fall below zero. "
+        "After a year without cases, none again counts as a fall of 100 %, and any case as a rise of 100 %",
     },
 )
 def fall(now: Count, before: Count, /) -> Annotated[Number, CHANGE]:

@@ -340,15 +340,10 @@ class ClauseWords:
     def _met_or_missed(self, cases: Sequence[Case], gives: Quantity | None) -> str:
         """Return the two sides of a named target as two sentences that name it once; "" for other cases."""
         met = cases[0].condition
-        if (
-            not isinstance(met, Compared)
-            or met.side not in (Side.FROM, Side.TO)
-            or is_day(met.figure)
-        ):
+        if not isinstance(met, Compared) or not isinstance(met.other, Symbol) or is_day(met.figure):
             return ""
-        if not isinstance(met.other, Symbol) or [case.condition for case in cases[1:]] != [
-            negated(met)
-        ]:
+        others = [case.condition for case in cases[1:]]
+        if met.side not in (Side.FROM, Side.TO) or others != [negated(met)]:
             return ""
         first = self._say(
             f"met_{met.side}", self.operand(met.other), self._outcome(cases[0], gives)
