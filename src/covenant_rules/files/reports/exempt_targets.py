@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.bloc import Bloc, Report, shared_covenant
+from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.covenant.registrations import MISSING_TARGET, missing_targets
 from covenant_rules.scoring.participation import is_marked
 from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.memo import once_per_value
 
-Exemptions = dict[str, set[str]]  # criteria by unit
+Exemptions = dict[str, set[str]]  # the ids of criteria and of their lines, by unit
 
 
 def without_needless_targets(found: Sequence[Diagnostic], bloc: Bloc) -> list[Diagnostic]:
@@ -32,27 +32,30 @@ def needless_targets(bloc: Bloc) -> Sequence[Diagnostic]:
 
 
 def _is_needless(problem: Diagnostic, exemptions: Exemptions) -> bool:
-    # The warning in an old pickle names no criterion.
-    if problem.code != MISSING_TARGET or "node" not in problem.values:
+    if problem.code != MISSING_TARGET:
         return False
-    return problem.values["node"].en in exemptions.get(problem.values["unit"].en, ())
+    return problem.values["line"].en in exemptions.get(problem.values["unit"].en, ())
 
 
 def _exemptions(bloc: Bloc) -> Exemptions:
     exemptions: Exemptions = {}
     for report in bloc.reports:
-        criteria = _exempt_criteria(report, bloc.covenant) if report.not_applicable else set()
-        exemptions[report.unit] = criteria & exemptions.get(report.unit, criteria)
+        ids = set(_exempt_ids(report, bloc))
+        exemptions[report.unit] = ids & exemptions.get(report.unit, ids)
     return exemptions
 
 
-def _exempt_criteria(report: Report, covenant: Covenant) -> set[str]:
+def _exempt_ids(report: Report, bloc: Bloc) -> Iterator[str]:
+    registration = roster_of(bloc).registrations.get(report.unit)
+    if registration is None or not report.not_applicable:
+        return
+    covenant = shared_covenant(bloc.covenant, registration)
+
     def is_exempt(node: str) -> bool:
         return all(is_marked(report.not_applicable, node, period) for period in covenant.period_ids)
 
-    return {
-        criterion.id
-        for content in covenant.contents
-        for criterion in content.criteria
-        if is_exempt(content.id) or is_exempt(criterion.id)
-    }
+    for content in covenant.contents:
+        for criterion in content.criteria:
+            if is_exempt(content.id) or is_exempt(criterion.id):
+                yield criterion.id
+                yield from (line.id for line in criterion.lines)
