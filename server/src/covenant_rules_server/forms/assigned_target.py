@@ -16,17 +16,14 @@ from covenant_rules_server.forms.drafts import outline, put, vietnamese
 from covenant_rules_server.forms.fields import ValueField, stored_number
 from covenant_rules_server.forms.open_rows import proposal_of
 from covenant_rules_server.forms.slot_rule import step_settings
+from covenant_rules_server.state.amounts import ALL_OR_NOTHING, apply_target, bare_unit
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS
 from covenant_rules_server.state.ready_indicators import DIRECTIONS
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.targets import ADDS_UP, own_title
 from covenant_rules_server.wording import labels
 
-# The library reads this sentence as it does in a workbook, so a unit of measure means the same in both.
-# A typed name is never put into it, since it may hold any sign.
-SENTENCE = "Hỏi “x ({unit})”, càng cao càng tốt: {rule}"
 BETTER = {"higher": "càng cao càng tốt", "lower": "càng thấp càng tốt"}
-ALL_OR_NOTHING = "đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm."
 UNSTATED = "theo quy tắc chung."  # in a proposal, for words that a person must read
 PROPOSAL = re.compile(r"Hỏi “(?P<title>[^”]*)”, (?P<traits>càng [^:]*): (?P<rule>[^\n]*)\n?(?P<more>.*)", re.DOTALL)
 UNIT = re.compile(r"(?:[^()]|\([^()]*\))*")
@@ -71,7 +68,7 @@ def in_force(covenant: Mapping[str, Any], node: Mapping[str, Any]) -> Assigned |
     title = vietnamese(measure["title"])
     name, unit = name_and_unit(title)
     # A per cent is stored without its sign, so its last brackets mostly belong to its name.
-    if measure.get("unit") == "percent" and (unit == "%" or _bare(unit).casefold() not in PER_CENT):
+    if measure.get("unit") == "percent" and (unit == "%" or bare_unit(unit).casefold() not in PER_CENT):
         name = title
         unit = "%"
     return Assigned(name, unit, node["indicator"]["better"], measure.get("merge", ""), node["with"], figure)
@@ -86,7 +83,7 @@ def proposed(node: Mapping[str, Any]) -> Assigned | None:
     if parts["rule"] != UNSTATED:
         alone = {"contents": [{"id": "1", "points": node["points"]}]}
         try:
-            settings = find_node(_apply(alone, "1", "%", parts["rule"]), "1")["with"]
+            settings = find_node(apply_target(alone, "1", "%", parts["rule"]), "1")["with"]
         except cr.CovenantError:
             return None
         rule = {setting: _as_written(value) for setting, value in settings.items()}
@@ -129,7 +126,7 @@ def indicator_fields(known: Assigned) -> dict[str, forms.Field]:
 def check_answers(typed: Mapping[str, Any], known: Assigned) -> None:
     """Refuse what the head left open, since a guess could let the worst result win."""
     needed = ["indicator", "better", "below"]
-    is_rate = _bare(typed["counted_in"]).casefold() in RATES
+    is_rate = bare_unit(typed["counted_in"]).casefold() in RATES
     if not known.measure or typed["counted_in"] != known.unit:  # a criterion from a file may do without these
         needed += ["counted_in"] if is_rate else ["counted_in", "adds_up"]
     if typed["at_most"]:
@@ -208,7 +205,7 @@ def find_node(covenant: Mapping[str, Any], criterion: str) -> dict[str, Any]:
 
 def _replace_rule(covenant: dict[str, Any], node: dict[str, Any], unit: str, more: str) -> None:
     """Score *node* by an indicator and by *more* sentences. It keeps the office's words."""
-    applied = _apply(covenant, node["id"], unit, f"{ALL_OR_NOTHING}\n{more}")
+    applied = apply_target(covenant, node["id"], unit, f"{ALL_OR_NOTHING}\n{more}")
     scored = find_node(applied, node["id"])
     for key in ("wording", "review"):
         put(scored, key, node.get(key))
@@ -221,23 +218,13 @@ def _replace_rule(covenant: dict[str, Any], node: dict[str, Any], unit: str, mor
 
 def _replace_measure(covenant: dict[str, Any], node: dict[str, Any], unit: str) -> None:
     """Give the indicator of *node* a new measure, and leave its other lines as they are."""
-    applied = _apply(covenant, node["id"], unit, ALL_OR_NOTHING)
+    applied = apply_target(covenant, node["id"], unit, ALL_OR_NOTHING)
     old = node["indicator"]["figure"]
     new = find_node(applied, node["id"])["indicator"]["figure"]
     if old not in applied["measures"]:  # no other criterion uses it
         del covenant["measures"][old]
     covenant["measures"][new] = applied["measures"][new]
     node["indicator"]["figure"] = new
-
-
-def _apply(covenant: Mapping[str, Any], criterion: str, unit: str, rule: str) -> dict[str, Any]:
-    return cr.apply_wording(covenant, criterion, SENTENCE.format(unit=_bare(unit), rule=rule))
-
-
-def _bare(unit: str) -> str:
-    """Return a unit without its remark in brackets, and without the signs that a sentence reserves."""
-    first, *_remarks = re.split(r"[(\[]", unit)
-    return " ".join(re.sub(r'[“”"?)\]]', " ", first).split()) or "số"
 
 
 def name_and_unit(title: str) -> tuple[str, str]:

@@ -1,22 +1,36 @@
-"""The decimals of an indicator that a unit types, which its unit of measure decides."""
+"""What a typed unit of measure means for an indicator: the kind of its figure, and its decimals."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
+from typing import Any
 
 import covenant_rules as cr
 
 USUAL_DECIMALS = 2
 # The library reads this sentence as it does in a workbook, so a unit of measure means the same in both.
-SENTENCE = "Hỏi “x ({unit})”, càng cao càng tốt: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm."
+# A typed name is never put into it, since it may hold any sign.
+SENTENCE = "Hỏi “x ({unit})”, càng cao càng tốt: {rule}"
+ALL_OR_NOTHING = "đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm."
+
+
+def apply_target(covenant: Mapping[str, Any], criterion: str, unit: str, rule: str) -> dict[str, Any]:
+    """Return *covenant* with a criterion that scores a target in this *unit* of measure by this *rule*."""
+    return cr.apply_wording(covenant, criterion, SENTENCE.format(unit=bare_unit(unit), rule=rule))
+
+
+def bare_unit(unit: str) -> str:
+    """Return a unit without its remark in brackets, and without the signs that a sentence reserves."""
+    first, *_remarks = re.split(r"[(\[]", unit)
+    return " ".join(re.sub(r'[“”"?)\]]', " ", first).split()) or "số"
 
 
 def decimals_of(unit: str) -> int:
     """Return three for tỷ đồng, ha and km, and two for any other unit of measure."""
-    first_words = re.split(r"[^\w -]", unit)[0].strip()
     alone = {"contents": [{"id": "1", "points": 1}]}
     try:
-        (measure,) = cr.apply_wording(alone, "1", SENTENCE.format(unit=first_words))["measures"].values()
+        (measure,) = apply_target(alone, "1", unit, ALL_OR_NOTHING)["measures"].values()
     except cr.CovenantError:
         return USUAL_DECIMALS
     return int(measure.get("decimals", USUAL_DECIMALS))
