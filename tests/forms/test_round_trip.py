@@ -23,7 +23,7 @@ from . import person
 
 SOME = settings(max_examples=30, deadline=None)
 # What the values say of each other is judged after reading, and by the same code as for CSV.
-JUDGED = {"E521", "E522", "W503", "W504", "W529", *(f"W{number}" for number in range(640, 670))}
+JUDGED = {"E521", "E522", "W424", "W503", "W504", "W529", *(f"W{number}" for number in range(640, 670))}
 
 words = st.text(st.sampled_from("abc ĐđẫờÊ=+-@'\"<&>;,|{}\n_x0041#!0123"), max_size=30).map(
     lambda text: normalise(text.strip())

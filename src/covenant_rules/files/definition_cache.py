@@ -87,12 +87,20 @@ class DefinitionCache(Generic[Definition]):
             recurs = (key, registry) in entries
             entries[key, registry] = _Entry(definition, registry, characters, recurs)
             if len(entries) > MAX_DEFINITIONS:
-                newcomers = [entry for entry in entries.values() if not entry.recurs]
-                for entry in newcomers[:-MAX_NEWCOMERS]:
-                    entry.definition = None
+                self._drop_newcomers()
             total = sum(entry.characters for entry in entries.values())
             while len(entries) > MAX_DEFINITIONS or total > MAX_CHARACTERS:
                 total -= entries.pop(next(iter(entries))).characters
+
+    def drop_newcomers(self) -> None:
+        """Keep only what a full cache keeps, for a caller who knows that it loads each covenant once."""
+        with self._lock:
+            self._drop_newcomers()
+
+    def _drop_newcomers(self) -> None:
+        newcomers = [entry for entry in self._entries.values() if not entry.recurs]
+        for entry in newcomers[:-MAX_NEWCOMERS]:
+            entry.definition = None
 
     def clear(self) -> None:
         """Forget all definitions."""
