@@ -4,6 +4,7 @@ from fractions import Fraction
 from typing import Annotated
 
 import pytest
+from attrs import evolve
 from tests.output.reading import word_text
 from tests.support.small_covenants import covenant, criterion
 
@@ -157,3 +158,46 @@ def test_the_report_does_not_count_a_section_of_bonuses_as_a_content():
     report = write_report(Year(cr.score(cr.load(written, reports=[{"unit": "a", "x": 1}])), "vi"))
 
     assert "chấm theo 1 nội dung" in word_text(report)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("title", "figure", "unit", "lead"),
+    [
+        ("Hàng OCOP", "Hàng OCOP (sản phẩm)", "number", "Đơn vị tính: sản phẩm. "),
+        ("Hàng “OCOP”", 'Hàng "OCOP" (tấn)', "number", "Đơn vị tính: tấn. "),
+        ("Tỷ lệ đạt “OCOP”", 'Tỷ lệ đạt "OCOP"', "percent", ""),
+        ("Tỷ lệ OCOP", "Tỷ lệ OCOP (chuẩn mới)", "percent", "Chuẩn mới. "),
+    ],
+)
+def test_a_row_does_not_repeat_its_title(title, figure, unit, lead):
+    rows = [evolve(target(number=number), title=title) for number in "12"]
+    measures = {"x": cr.Measure(figure, unit, low=0, high=100, decimals=1)}
+    standings = cr.score(bloc(*rows, result=9, measures=measures, targets={row.id: {"target": 8} for row in rows}))
+
+    text = word_text(write_covenant(Year(standings, "vi")))
+
+    assert f"{lead}Chấm như mục 1." in text
+    assert text.count("OCOP") == 2 * len(rows)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("figures", "best"),
+    [
+        ([(13, 14), (12, 10)], "A (13 vụ, so với giới hạn riêng là 14)"),
+        ([(11, 14), (12, 10)], "A (11 vụ)"),
+        ([(13, 14), (13, 15), (12, 10), (12, 10)], "A, B (30 điểm)"),
+    ],
+)
+def test_a_leader_with_a_worse_result_is_shown_with_its_own_target(figures, best):
+    measures = {"x": cr.Measure("Tai nạn (vụ)", "count", low=0, high=100)}
+    written = cr.covenant_of("Giao ước", [target("lower")], measures=measures)
+    units = []
+    reports = []
+    for unit, (result, limit) in zip("abcd", figures, strict=False):
+        units.append(model.Registration(unit, unit.upper(), targets={"1": {"target": limit}}))
+        reports.append({"unit": unit, "x": result})
+    year = cr.load(written, registrations=model.Registrations(written.covenant, units), reports=reports)
+
+    assert f"Dẫn đầu: {best}." in word_text(write_report(Year(cr.score(year), "vi")))

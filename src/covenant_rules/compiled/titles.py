@@ -49,14 +49,19 @@ def upper_first(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
+def straight_quotes(title: str) -> str:
+    """Return *title* without Word's quotation marks, as the title of its figure is stored."""
+    return re.sub("[“”]", '"', title)
+
+
 def bracketed_addition(longer: str, title: str) -> str:
     """Return what *longer* adds to *title* in brackets, such as a unit; "" if they differ in another way.
 
     >>> bracketed_addition("đàn bò (con)", "Đàn bò")
     'con'
     """
-    start = f"{bare_title(title)} ("
-    if not longer.lower().startswith(start.lower()) or not longer.endswith(")"):
+    start = f"{straight_quotes(bare_title(title))} ("
+    if not straight_quotes(longer).lower().startswith(start.lower()) or not longer.endswith(")"):
         return ""
     addition = longer[len(start) : -1]
     return "" if ")" in addition else addition

@@ -10,7 +10,7 @@ from attrs import evolve, field, frozen
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Item, Line, lines_of
 from covenant_rules.compiled.printed_numbers import format_band, format_figure, format_number
 from covenant_rules.compiled.targets import TARGET_NAMES
-from covenant_rules.compiled.titles import bare_title, line_title
+from covenant_rules.compiled.titles import bare_title, line_title, straight_quotes
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
@@ -226,7 +226,8 @@ class Method:
             return ""
         names = evolve(self._names, in_full=in_full)
         subject = names.title(source) or names.name(source)
-        is_title = subject == bare_title(self.criterion.title.in_(self.language))
+        title = bare_title(self.criterion.title.in_(self.language))
+        is_title = straight_quotes(subject) == straight_quotes(title)
         return "" if is_title and not self.told_subject else subject
 
     def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:

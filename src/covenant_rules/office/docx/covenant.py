@@ -30,6 +30,7 @@ from covenant_rules.office.docx.shared_rules import SharedRule, shared_rules
 from covenant_rules.office.docx.tables import Row, number_width, table
 from covenant_rules.office.docx.terms import agreed_terms
 from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.sum_words import title_and_unit
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.text.language import key_for_count, say
 from covenant_rules.wording.line_clauses import NO_TARGETS
@@ -232,15 +233,29 @@ def _own_text(year: Year, criterion: Criterion, common: Container[str]) -> str:
     return f"{rule}\n{_terms(year, criterion)}".strip()
 
 
+def _is_unit(year: Year, criterion: Criterion, text: str) -> bool:
+    """Say whether *text* is a unit of measure: one word, a known one, or what the report prints after the figure."""
+    if text.isalpha() or is_unit_of_measure(text):
+        return True
+    measures = year.standings.covenant.measures
+    for name in measures.keys() & {name for line in criterion.lines for name in line.measures}:
+        title = measures[name].title
+        kind = measures[name].quantity.unit
+        _, unit = title_and_unit(title.in_(year.language), kind, title.vi, year.language)
+        if unit == text:
+            return True
+    return False
+
+
 def _shared_text(year: Year, criterion: Criterion, rule: SharedRule) -> str:
     """Return the figure and the fixed target of a row, and then its shared *rule* or a reference to it."""
     language = year.language
     method = _method(year, criterion, year.standings.covenant, NO_TARGETS)
     subject, _ = method.without_subject()
-    unit = bracketed_addition(subject, criterion.title.in_(language))
-    if unit and (unit.isalpha() or is_unit_of_measure(unit)):
-        subject = say("terms.counted_in", language, unit)
-    own = [subject]
+    addition = bracketed_addition(subject, criterion.title.in_(language))
+    own = [addition or subject]
+    if addition and _is_unit(year, criterion, addition):
+        own = [say("terms.counted_in", language, addition)]
     if target := _fixed_target(year, criterion):
         own.append(say("terms.fixed_target", language, target))
     is_first = rule.first == criterion.id

@@ -66,7 +66,7 @@ class Highlights:
             return ""
         language = self.overview.language
         names = ", ".join(card.title.in_(language) for card in scored[:count])
-        return self._say("leaders", names, self._figure(scored[0], criterion))
+        return self._say("leaders", names, self._figure(scored[:count], scored[count:], criterion))
 
     def targets_met(self) -> str:
         """Return the sentence that counts the met targets of each unit in a small bloc, at the year's end."""
@@ -147,14 +147,26 @@ class Highlights:
             return points, True, _excess(goal)
         return points, True, goal.result * goal.indicator.direction
 
-    def _figure(self, card: Scorecard, criterion: Criterion) -> str:
-        """Return the number by which a unit leads: the share of a plan, a rate, or else the points."""
+    def _figure(
+        self, best: Sequence[Scorecard], rest: Sequence[Scorecard], criterion: Criterion
+    ) -> str:
+        """Return the number by which the *best* units lead: the share of a plan, a rate, or else the points."""
+        card = best[0]
         goal = self._goal(card, criterion)
         if goal is None or criterion.slot is not None:
             return self._points(card, criterion)
         if _is_planned_amount(goal) or self._phrases(card).completion(goal):
             return self._done(goal)
-        return self._result(card, goal)
+        result = self._result(card, goal)
+        others = (self._goal(other, criterion) for other in rest)
+        if goal.reference is None or not any(_leads_by_target(goal, other) for other in others):
+            return result
+        tied = filter(None, (self._goal(other, criterion) for other in best))
+        if any(other.reference != goal.reference for other in tied):
+            return self._points(card, criterion)
+        target = format_figure(goal.reference, goal.indicator.quantity, self.overview.language)
+        key = "against_own_target" if goal.indicator.direction > 0 else "against_own_ceiling"
+        return self._say(key, result, target)
 
     def _phrases(self, card: Scorecard) -> Phrases:
         return Phrases(self.overview.evidence(card.unit), None, self.overview.language)
@@ -245,6 +257,14 @@ def _is_planned_amount(goal: Outcome) -> bool:
     """Say whether a result means little without its plan, as the revenue of a large district does."""
     is_amount = goal.indicator.quantity.unit in AMOUNTS
     return is_amount and goal.indicator.direction > 0 and (goal.reference or 0) > 0
+
+
+def _leads_by_target(goal: Outcome, other: Outcome | None) -> bool:
+    """Say whether an *other* unit has a result that is at least as good, but another target."""
+    if other is None or other.result is None or goal.result is None:
+        return False
+    is_as_good = (other.result - goal.result) * goal.indicator.direction >= 0
+    return is_as_good and other.reference != goal.reference
 
 
 def _excess(goal: Outcome | None) -> Fraction:
