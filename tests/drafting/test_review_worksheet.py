@@ -448,3 +448,15 @@ def test_a_ready_criterion_in_the_row_of_a_line_is_sent_to_its_criterion(tmp_pat
     mended.worksheets[0].delete_rows(error.span.line)
     mended.save(book.path)
     assert "communes.petitions_settled" in cr.load(book.path).covenant.measures
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("page", ["one-year.md", "vi/mot-nam-thi-dua.md"])
+def test_a_judged_row_is_added_as_the_manual_says(tmp_path, page):
+    kind, rule = re.search(r"\(“(.*?)”\) \w+ 10 .*“(.*)”", (DOCS / page).read_text("utf-8")).groups()
+    book = Workbook.imported(tmp_path, [LATE])
+    book.criterion("I", points=20)
+    book.criterion("1", below=4, id="2", kind=kind, points=10, rule=rule, **{"title.vi": "Dân vận"})
+
+    assert points(book, "2", 7) == 7
+    assert not book.warnings()

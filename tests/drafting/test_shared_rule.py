@@ -13,6 +13,7 @@ from tests.drafting.drawn_rules import CORE
 from tests.drafting.review_worksheet import Workbook
 
 import covenant_rules as cr
+from covenant_rules.cli import run
 from covenant_rules.office.rule_text.typed import scored_criteria
 
 WORDS = "Hoàn thành chỉ tiêu được giao thì được điểm tối đa; chưa hoàn thành thì tính theo tỷ lệ"
@@ -155,6 +156,7 @@ def test_the_rule_and_the_directions_may_come_in_any_order(tmp_path, first):
         choose_directions(book)
 
     assert [warning.code for warning in book.load().warnings].count("W907") == 1
+    assert book.warnings()["W907"].message("en").endswith("Also changed under the shared rule: 2, 3")
     book.refresh()
     assert not book.warnings()
     assert total(book) == 52 + 24 + 16
@@ -205,3 +207,20 @@ def test_an_unreadable_rule_is_one_error_and_a_deleted_row_changes_nothing(book)
     workbook.worksheets[-1].delete_rows(8)
     workbook.save(book.path)
     assert total(book) == 50 + 24 + 15
+
+
+@pytest.mark.slow
+def test_the_help_confirms_a_row_again_after_its_points_changed(tmp_path):
+    book = Workbook.of_table(tmp_path, word_table(below=WITH_EXCEPTION))
+    book.review(book.SHARED, correction=WITH_BONUS, state="Đã xác nhận")
+    choose_directions(book)
+    book.refresh()
+    book.criterion("1", points=40)
+    book.criterion("I", points=100)
+    assert book.shown("1")["state"] == "Đã xác nhận"
+
+    _, *command = book.warnings()["W906"].help("en").split("`")[1].split()
+    assert run([part.replace("FOLDER", str(tmp_path)) for part in command]) == 0
+    book.review("1", state="Đã xác nhận")
+
+    assert not book.warnings()

@@ -158,3 +158,33 @@ def test_a_waiver_on_an_old_form_follows_its_line(tmp_path):
     bloc = cr.load(tmp_path)
     assert list(bloc.reports[0].waivers) == ["1/3"]
     assert "W621" in [warning.code for warning in bloc.warnings]
+
+
+@pytest.mark.parametrize("language", ["vi", "en"])
+def test_a_refusal_names_whole_differences_and_counts_the_rest(tmp_path, language):
+    titles = [f"{title} của các xã, phường và thị trấn trong năm thi đua" for title in TITLES]
+    write(tmp_path, titles)
+    fill(tmp_path, {"1-1": 1})
+    write(tmp_path, titles, points=25)
+
+    with pytest.raises(cr.CovenantError, match="E907") as refusal:
+        cr.load(tmp_path)
+
+    *named, rest = refusal.value.diagnostics[0].message(language).split("; ")
+    assert all(difference.endswith("25”") for difference in named)
+    assert len(named) + int(rest.split()[1]) == len(titles) + 1  # and their content
+
+
+def test_replaced_forms_are_named_until_they_are_moved_as_advised(tmp_path, capsys):
+    write(tmp_path, TITLES[:2])
+    fill(tmp_path, {"1-1": 1, "2-1": 2})
+    write(tmp_path, TITLES[:1])
+
+    assert run(["form", str(tmp_path), "--prefill", "final", "--out", str(tmp_path / "reports"), "--lang", "en"]) == 0
+
+    told = " ".join(capsys.readouterr().err.split())
+    assert "move `ban-cu` out" in told
+    assert "blank" not in told
+    assert "W903" in {warning.code for warning in cr.load(tmp_path).warnings}
+    (tmp_path / "reports/ban-cu").rename(tmp_path / "ban-cu")
+    assert not [warning for warning in cr.load(tmp_path).warnings if warning.affects_results]

@@ -19,7 +19,7 @@ from covenant_rules.office.forms.stored_forms import stored_form
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.text.diagnostics import MOST_LINES, ReportError, diagnostic
-from covenant_rules.text.language import Language
+from covenant_rules.text.language import Language, word
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import (
     FINAL,
@@ -100,7 +100,8 @@ def form_command(
     from covenant_rules.office.xlsx.form import forms  # noqa: PLC0415  (Excel is heavy)
 
     workbooks = forms(bloc, wanted.values(), stage, document_language(lang), prefill)
-    with backing_up(language_of(lang), FORMS_MOVED_ASIDE) as backups:
+    advice = None if prefill is None else word("commands.after_prefill").filled(prefill)
+    with backing_up(language_of(lang), FORMS_MOVED_ASIDE, advice) as backups:
         for file, data in zip(tracked(wanted, "writing"), workbooks, strict=True):
             write_over_form(file, data, backups)
             write(f"{file}\n")

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Literal
 
 from covenant_rules.files.disk import MOVED_ASIDE, Backups
 from covenant_rules.text.diagnostics import Diagnostic, Severity, told
-from covenant_rules.text.language import Language, environment_language, harmless, say
+from covenant_rules.text.language import Language, Text, environment_language, harmless, say
 
 if TYPE_CHECKING:
     from rich.console import Console, ConsoleOptions, RenderableType
@@ -108,13 +108,15 @@ def show(found: Iterable[Diagnostic], language: Language, *, is_scoring: bool = 
 
 
 @contextmanager
-def backing_up(language: Language, code: str = MOVED_ASIDE) -> Iterator[Backups]:
+def backing_up(
+    language: Language, code: str = MOVED_ASIDE, advice: Text | None = None
+) -> Iterator[Backups]:
     """Yield the backups of a command, and say where files went, also if it fails halfway."""
     backups = Backups()
     try:
         yield backups
     finally:
-        if notices := backups.notices(code):
+        if notices := backups.notices(code, advice):
             show(notices, language)
 
 

@@ -16,6 +16,7 @@ from stat import S_IMODE, S_ISREG
 from attrs import define
 
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from covenant_rules.text.language import Text
 
 BACKUPS = "ban-cu"
 MOVED_ASIDE = "W635"
@@ -87,9 +88,13 @@ class Backups:
             self.folder = None
             kept.parent.parent.rmdir()
 
-    def notices(self, code: str = MOVED_ASIDE) -> list[Diagnostic]:
-        """Return the warning that says where files went, if any did."""
-        return [diagnostic(code, count=self.count, folder=self.folder)] if self.count else []
+    def notices(self, code: str = MOVED_ASIDE, advice: Text | None = None) -> list[Diagnostic]:
+        """Return the warning that says where files went, if any did; *advice* replaces its usual help."""
+        if not self.count:
+            return []
+        if advice is None:
+            return [diagnostic(code, count=self.count, folder=self.folder)]
+        return [diagnostic(code, count=self.count, folder=self.folder, own_help=advice)]
 
 
 def _link_or_move(file: Path, kept: Path) -> None:

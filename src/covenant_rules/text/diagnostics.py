@@ -250,6 +250,16 @@ def _short(text: str) -> str:
     return text if len(text) <= LONGEST_LIST else text[:LONGEST_LIST] + "…"
 
 
+def fitted_list(items: Sequence[Text], separator: str, more: Text, room: int) -> Text:
+    """Return as many whole *items* as fit into *room* characters, at least one; *more* counts the rest."""
+    text = Text.joined(separator, items)
+    for count in reversed(range(1, min(len(items), max(room, 2)))):
+        if max(len(text.vi), len(text.en)) <= room:
+            break
+        text = Text.joined(separator, [*items[:count], more.filled(len(items) - count)])
+    return text
+
+
 def diagnostic(
     code: str,
     span: Span | None = None,

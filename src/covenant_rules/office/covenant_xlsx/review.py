@@ -7,7 +7,7 @@ applied or named, and a row that nobody touched changes nothing.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Any
 
@@ -37,7 +37,14 @@ from covenant_rules.office.rule_text.typed import (
     measures_named,
     replace_rule,
 )
-from covenant_rules.text.diagnostics import LONGEST_LIST, Diagnostic, Span, SpecError, diagnostic
+from covenant_rules.text.diagnostics import (
+    LONGEST_LIST,
+    Diagnostic,
+    Span,
+    SpecError,
+    diagnostic,
+    fitted_list,
+)
 from covenant_rules.text.language import Text, say, word
 from covenant_rules.text.names import name_key
 
@@ -93,12 +100,12 @@ def lines_fingerprint(criterion: Mapping[str, Any]) -> str:
 class ReviewRow:
     """The cells of one row by column, and its hidden key, which is empty where it was lost.
 
-    A row *is_told* if the message about another row already shows its new rule.
+    Rows that get a new reading from the same *shared_rule* are named in one message.
     """
 
     cells: Mapping[str, Box]
     key: Mapping[str, Any]
-    is_told: bool = False
+    shared_rule: str | None = None
 
     @classmethod
     def of(cls, cells: Mapping[str, Box]) -> ReviewRow:
@@ -174,6 +181,7 @@ class Reviewer:
     covenant: Body
     cells: dict[PathKey, Span]
     problems: list[Diagnostic] = field(factory=list)
+    _changed: dict[str, list[tuple[Body, ReviewRow, Span]]] = field(factory=dict, init=False)
 
     def apply(self, rows: Iterable[tuple[ReviewRow, str | None]]) -> None:
         """Apply each row to the criterion whose id stands beside it."""
@@ -186,6 +194,8 @@ class Reviewer:
                 self._apply(row, *criteria.pop(name))
             elif row.edits:
                 self._not_used(row.edits[-1], "no_criterion")
+        for first, *others in self._changed.values():
+            self._show(*first, [str(criterion.get("id")) for criterion, _, _ in others])
 
     def _not_used(self, box: Box, reason: str) -> None:
         self.problems.append(unused_edit(box, reason))
@@ -230,8 +240,10 @@ class Reviewer:
         if review:
             criterion[REVIEW] = review
             self.cells[(*path, REVIEW)] = row.span
-        if not row.is_told and (correction or not has_same_rule(found, row.key["shown"])):
-            self._show(criterion, row, row.span if correction is None else correction.span)
+        if correction or not has_same_rule(found, row.key["shown"]):
+            span = row.span if correction is None else correction.span
+            rule = row.shared_rule or str(criterion.get("id"))
+            self._changed.setdefault(rule, []).append((criterion, row, span))
 
     def _take_words(
         self, row: ReviewRow, path: PathKey, criterion: Body, *, is_stale: bool
@@ -320,8 +332,8 @@ class Reviewer:
         measures = measures_named(criterion, self.covenant.get("measures") or {})
         return compile_alone(criterion, measures)
 
-    def _show(self, criterion: Body, row: ReviewRow, span: Span) -> None:
-        """Tell the reading and the examples that the worksheet does not show yet."""
+    def _show(self, criterion: Body, row: ReviewRow, span: Span, others: Sequence[str]) -> None:
+        """Tell the reading and the examples that the worksheet does not show yet; *others* changed with it."""
         measures = measures_named(criterion, self.covenant.get("measures") or {})
         alone = self._alone(criterion)
         scorer = None if alone is None else scorer_of(next(alone.criteria), alone)
@@ -330,11 +342,22 @@ class Reviewer:
         whole = Text.each(lambda language: reading_of(criterion, measures, language) or "…")
         reading = _new_sentences(whole, row.key.get("sentences"))
         examples = Text.each(lambda language: "; ".join(example_texts(scorer, language)))
+        if others:
+            examples = _with_others(examples, others)
         self.problems.append(
             diagnostic(
                 NEW_READING, span, criterion=criterion.get("id"), reading=reading, examples=examples
             )
         )
+
+
+def _with_others(examples: Text, others: Sequence[str]) -> Text:
+    """Return *examples* and the other criteria as one value, since stored warnings have no further one."""
+    lead = word("rule_review.also_changed").filled(examples)
+    room = LONGEST_LIST - max(len(lead.vi), len(lead.en))
+    numbers = [Text.same(number) for number in others]
+    named = fitted_list(numbers, ", ", word("rule_review.more_criteria"), room)
+    return Text.joined("", [lead, named])
 
 
 def _has_slot_rule(criterion: Body) -> bool:

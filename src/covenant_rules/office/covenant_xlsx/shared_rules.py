@@ -75,7 +75,6 @@ class _Shared:
     row: ReviewRow
     new_rule: Box | None
     is_unreadable: bool
-    is_told: bool = False
 
     @property
     def rule(self) -> str:
@@ -172,8 +171,7 @@ class _Spreader:
         if _chosen_traits(row):
             row = _edited(row, STATE, Box(say("rule_review.state_confirmed", "vi"), row.span))
         if shared is not None:
-            row = evolve(row, is_told=shared.is_told)
-            shared.is_told = True
+            row = evolve(row, shared_rule=shared.row.key["id"])
         if typed is not None and reading == split_reading(typed.text):
             return row
         is_in_reading = typed is not None and typed is row.cells.get(READING)

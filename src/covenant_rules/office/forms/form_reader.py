@@ -44,14 +44,21 @@ from covenant_rules.office.forms.filled_forms import (
     row_name,
 )
 from covenant_rules.office.forms.row_pairs import Outline, pair_rows
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, Sheet, Span, diagnostic
+from covenant_rules.text.diagnostics import (
+    LONGEST_LIST,
+    Diagnostic,
+    ReportError,
+    Sheet,
+    Span,
+    diagnostic,
+    fitted_list,
+)
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.names import name_key
 
 REWORDED = "W621"
 OTHER_TARGET = "W279"
 OTHER_EDITION = "E907"
-MOST_NAMED = 12  # differences between editions
 
 Printed = Mapping[Key, tuple[str, Row]]  # each row with the name of its page
 
@@ -75,12 +82,9 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
         changes.insert(
             0, word("papers.edition").filled(form.passport.edition, bloc.covenant.edition)
         )
-    if len(changes) > MOST_NAMED:
-        changes[MOST_NAMED:] = [word("papers.more").filled(len(changes) - MOST_NAMED)]
     if changes:
-        raise ReportError(
-            diagnostic(OTHER_EDITION, form.start, differences=Text.joined("; ", changes))
-        )
+        named = fitted_list(changes, "; ", word("papers.more"), LONGEST_LIST)
+        raise ReportError(diagnostic(OTHER_EDITION, form.start, differences=named))
     problems += form.problems
     return form.cells
 
