@@ -55,6 +55,7 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.names import name_key
+from covenant_rules.text.semantics import undone
 
 REWORDED = "W621"
 OTHER_TARGET = "W279"
@@ -71,7 +72,7 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
     """
     form = open_form(grids, bloc)
     printed = _printed_rows(form)
-    if not form.is_current:
+    if not form.is_current and not undone("renumbering-is-followed"):
         _follow_new_ids(form, printed)
     differences = _Reader(form, printed, form.passport.language).read()
     if form.is_current:
@@ -116,7 +117,7 @@ def _follow_new_ids(form: FilledForm, printed: Printed) -> None:
     new_ids = _new_ids(form, now)
     answered = [key for key in new_ids if form.rows[key].text(VALUE)]
     if answered and new_ids.keys() <= now.keys():
-        # Earlier releases read such a form by its ids, so its results change.
+        # Such a form could also be read by its ids, with other results.
         box = form.rows[answered[0]][KEY]
         _, new_id = new_ids[answered[0]]
         form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_id)
