@@ -93,6 +93,8 @@ class CellDuration(BadCell):
 
 def cell_text(value: object) -> str:
     """Return the value of a cell as clean text; empty for a blank cell."""
+    if type(value) is str:
+        return clean_text(value)
     return "" if value is None else clean_text(key_text(value))
 
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterator
-from functools import cache
 from io import BytesIO
 from typing import Any, TypeVar
 from xml.etree.ElementTree import Element, XMLPullParser
@@ -27,6 +26,7 @@ from covenant_rules.files.tabular.limits import (
     MEGABYTE,
 )
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
+from covenant_rules.text.memo import Remembered
 from covenant_rules.text.progress import tracked
 
 # A cell has up to three elements. What stands in no worksheet counts for more, since files need fewer.
@@ -70,23 +70,29 @@ class Package:
         too_much = ReportError(diagnostic("E611", self.whole, part=part))
         if self.count > MAX_ELEMENTS or text.count(b"<row") > MAX_YIELDED:
             raise too_much
-        is_wanted = cache(lambda tag: tag.rpartition("}")[2] in names)
+        name_by_tag = Remembered[str, str](lambda tag: tag.rpartition("}")[2])
         parser: Any = XMLPullParser()
+        may_hold_too_many = count > MAX_HELD
         held = 0
         yielded = 0
         for start in tracked(range(0, len(data) + _CHUNK, _CHUNK), "file"):
             chunk = data[start : start + _CHUNK]
-            held += chunk.count(b"<") - chunk.count(b"</")
+            if may_hold_too_many:
+                held += chunk.count(b"<") - chunk.count(b"</")
             if held > MAX_HELD or yielded > MAX_YIELDED:
                 raise too_much
             if chunk:
                 parser.feed(chunk)
             else:
                 parser.close()
-            for element in [ended for _, ended in parser.read_events() if is_wanted(ended.tag)]:
-                held -= len(list(element.iter()))
+            for _, element in parser.read_events():
+                name = name_by_tag[element.tag]
+                if name not in names:
+                    continue
+                if may_hold_too_many:
+                    held -= len(list(element.iter()))
                 yielded += 1
-                yield name_of(element), element
+                yield name, element
                 element.clear()
 
     def linked(self, part: str, kind: str) -> dict[str, tuple[str, str]]:

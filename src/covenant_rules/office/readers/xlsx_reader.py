@@ -33,6 +33,7 @@ from covenant_rules.office.readers.number_formats import (
 from covenant_rules.office.readers.ooxml import Package, name_of, read_package
 from covenant_rules.office.readers.xlsx_styles import Styles, look_of
 from covenant_rules.text.diagnostics import ReportError, Sheet, Span, diagnostic
+from covenant_rules.text.memo import Remembered
 
 MAX_MERGED_AREAS = 200_000
 MAX_CELL_LENGTH = 32_767  # Excel shows no more
@@ -52,6 +53,12 @@ def read_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
     return read_package(data, shown, lambda package: tuple(_Workbook(package).grids()))
 
 
+def _column_number(letters: str) -> int:
+    from openpyxl.utils import column_index_from_string  # noqa: PLC0415
+
+    return int(column_index_from_string(letters))
+
+
 @define
 class _Workbook:
     """Reads the parts of one workbook."""
@@ -60,6 +67,7 @@ class _Workbook:
     strings: list[str | _RichText] = field(factory=list)
     styles: Styles = field(factory=Styles)
     values: dict[tuple[str, str, str], object] = field(factory=dict)  # by kind, text and style
+    columns: Remembered[str, int] = field(factory=lambda: Remembered(_column_number))
     since_1904: bool = False
     awaits_calculation: bool = False
     cell_count: int = 0
@@ -136,8 +144,6 @@ class _Workbook:
         )
 
     def _row(self, element: Element, row: int, remarks: Remarks) -> list[object]:
-        from openpyxl.utils import column_index_from_string  # noqa: PLC0415
-
         namespace = element.tag.removesuffix("row")
         digits = str(row)
         values: list[object] = []
@@ -146,7 +152,7 @@ class _Workbook:
             reference = cell.get("r")
             # A reference to another row leaves digits, which are no column.
             letters = reference and reference.removesuffix(digits)
-            column = column_index_from_string(letters) if letters else column + 1
+            column = self.columns[letters] if letters else column + 1
             value = self._value(cell, namespace) if len(cell) else None
             if type(value) is Remarked:
                 value = remarks.take(value, row, column)
@@ -166,7 +172,8 @@ class _Workbook:
         if kind == "inlineStr":
             runs = [run for item in cell.findall(namespace + "is") for run in _rich_text(item)]
             return self._text(runs, style)
-        formula = cell.findtext(namespace + "f")
+        has_only_a_value = text is not None and len(cell) == 1
+        formula = None if has_only_a_value else cell.findtext(namespace + "f")
         if formula is not None:
             # Libraries that cannot calculate save nothing or 0, and ask Excel to do it on opening.
             is_placeholder = text == "0" and self.awaits_calculation and kind != "s"
@@ -267,4 +274,7 @@ def _shared_string(element: Element) -> str | _RichText:
 
 
 def _unescape(text: str) -> str:
-    return _ESCAPE.sub(lambda escape: chr(int(escape[1], 16)), text[:MAX_CELL_LENGTH])
+    shown = text[:MAX_CELL_LENGTH]
+    if "_x" not in shown:
+        return shown
+    return _ESCAPE.sub(lambda escape: chr(int(escape[1], 16)), shown)
