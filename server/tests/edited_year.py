@@ -18,6 +18,7 @@ class Criterion:
     below: str = "proportion"
     counted_in: str = "triệu đồng"
     bonus: int = 0  # at most; one point for each whole 10 % over the target
+    has_share: bool = False  # whether that most is a fifth of its points
     tenths: int = 1  # of a point, for each case
     full_stop: str = ""
 

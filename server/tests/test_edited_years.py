@@ -26,6 +26,7 @@ from hypothesis import HealthCheck, Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, rule, run_state_machine_as_test
 
+from covenant_rules_server.forms.assigned_target import find_node
 from covenant_rules_server.models import Publication
 from covenant_rules_server.services.editions import draft_of
 from covenant_rules_server.state import results
@@ -102,6 +103,7 @@ class EditedYear(RuleBasedStateMachine):
     def change(self, path, typed, became=None, excuse=None):
         """Edit and apply; *became* answers the proposal with the new title for an old one, or None for what is gone."""
         page = self.at().submit(f"setup/{path}", typed)
+        self.notices = page.text
         if page.url.endswith("/changes") and became:
             page = self.head.submit(page, self.answers(page, became))
         if page.url.endswith("/changes"):
@@ -277,6 +279,26 @@ class EditedYear(RuleBasedStateMachine):
             self.edit(criterion.title, {"points": criterion.points, "words_only": "on"})
         else:
             self.upload_table()
+        if criterion.has_share:
+            criterion.bonus = criterion.points // 5
+            if "số điểm thưởng vẫn như cũ" in self.notices:
+                self.was_told = True
+                self.state_rule(criterion)
+
+    @step
+    def cap_bonuses_in_per_cent(self, n):
+        """Give all targets one rule, whose bonus is at most a fifth of the points of each."""
+        rules = self.now().rules
+        typed = {"below": "proportion", "each": 1, "per": 10, "counted": "relative", "steps_of": "whole", "most": "20%"}
+        for criterion in self.model.of_kind("assigned"):
+            criterion.below = "proportion"
+            criterion.full_stop = ""
+            criterion.bonus = criterion.points // 5
+            criterion.has_share = True
+            typed[f"better:{compiled(rules, criterion.title).id}"] = criterion.better
+            typed["wording"] = criterion.words
+        _, previewed = self.at().submit("setup/targets", typed | {"words_hold": "on", "preview": ""}).form()
+        self.change("targets", previewed)
 
     @step
     def retitle(self, n):
@@ -306,6 +328,7 @@ class EditedYear(RuleBasedStateMachine):
         criterion = pick(self.model.of_kind("assigned"), n // 3)
         if n % 3 == 0:
             criterion.bonus = 0 if criterion.bonus else 3
+            criterion.has_share = False
         elif n % 3 == 1:
             criterion.better = "lower" if criterion.better == "higher" else "higher"
         else:
@@ -418,6 +441,8 @@ class EditedYear(RuleBasedStateMachine):
             else:
                 in_force = registration.targets.get((next(node.lines).id, "target"))
             assert in_force == self.model.targets.get((criterion, unit)), criterion
+            written_rule = find_node(now.rules.definition("covenant"), node.id).get("with", {})
+            assert int(written_rule.get("most", 0)) == criterion.bonus, criterion
             shown = now.answers(unit).shown(FINAL, keys_of(now.rules, criterion.title, unit)["target"]).value
             assert (int(shown) if shown else in_force) == self.model.typed.get((criterion, unit), in_force), criterion
 
@@ -476,6 +501,7 @@ SEQUENCES = {
     "workbook": "adjust_target_in_workbook:2 type_target adjust_target_in_workbook:3 approve_targets shuffle_rows",
     "bonus": "change_rule type_target approve_targets insert_row adjust_target_in_workbook change_rule:1",
     "indicator": "change_shared_rule replace_indicator type_target:1 change_scale:1 approve_targets",
+    "per cent": "cap_bonuses_in_per_cent change_points change_points:1 change_points:2",
     "words": "publish tidy_words retitle exchange_numbers_in_text change_units remove_on_page",
     "next year": "start_next_year exchange_numbers_in_text insert_row shuffle_rows:4 replace_indicator read_report",
 }

@@ -136,3 +136,73 @@ def test_the_page_and_the_sentence_of_a_workbook_store_the_same_rule(database):
     head.change("setup/criteria/1", {"wording": sentence})
 
     assert rule_of(cluster, "1") == from_page
+
+
+def table_of(*rows):
+    return {"covenant": upload("bang.csv", "\n".join(["TT;Nội dung;Điểm", *rows]))}
+
+
+@pytest.mark.parametrize(("each", "of_60", "of_80"), [("2,5%", "1.5", "2"), ("9", "9", "9")])
+def test_only_a_bonus_in_per_cent_follows_new_points(database, each, of_60, of_80):
+    head, cluster = open_cluster()
+    state(head, RULE | ROWS | UNITS | {"each": each, "most": "20%"})
+    report(head, cluster, ["200", "4%"], ["210", "4"])
+
+    head.change("setup/criteria/1", {"points": "60"})
+    assert cluster.total("xa-a") == 60 + Fraction(of_60) + 55
+    page = head.submit("setup/upload", table_of("1;Hộ “nghèo” (%);55", "2;Trồng rừng (ha);80"))
+    assert "2 Trồng rừng (ha): điểm thưởng được tính lại" in page.text
+    head.change(page)
+
+    assert cluster.total("xa-a") == 80 + Fraction(of_80) + 55
+    assert [rule_of(cluster, row)["most"] for row in "12"] == ["11", "16"]
+
+
+def test_rows_of_equal_points_do_not_tell_per_cent_from_points(database):
+    head, cluster = open_cluster()
+    head.change("setup/criteria/1", {"points": "55"})
+    state(head, RULE | ROWS | UNITS)
+
+    assert "số điểm thưởng vẫn như cũ" in head.change("setup/criteria/1", {"points": "60"}).text
+
+    assert rule_of(cluster, "1")["most"] == "5.5"
+    state(head, RULE)
+    assert [rule_of(cluster, row)["most"] for row in "12"] == ["6", "5.5"]
+
+
+def test_the_settings_of_a_content_follow_its_title_or_the_head_is_told(database):
+    head, cluster = open_cluster()
+    head.change("setup/upload", table_of("I;Kinh tế;60", "1;Rừng;60", "II;Xã hội;40", "2;Y tế;40"))
+    head.change("setup/criteria/I", {"bonus": "6", "not_applicable": "full", "combine": "best_of"})
+    head.change("setup/criteria/II", {"bonus": "3"})
+
+    page = head.change("setup/upload", table_of("I;Văn hóa;40", "1;Y tế;40", "II;Kinh tế;60", "2;Rừng;30", "3;Lúa;30"))
+
+    culture, economy = draft_of(cluster.year).rules.bloc.covenant.contents
+    assert culture.limits.bonus is None
+    assert (economy.limits.bonus, economy.not_applicable, economy.combine) == (6, "full", "best_of")
+    assert "Kinh tế: bảng không ghi “Thưởng tối đa”" in page.text
+    assert "Xã hội: thiết lập “Thưởng tối đa” bị bỏ" in page.text
+
+
+def test_a_moved_target_is_offered_once(database):
+    head, cluster = open_cluster()
+    state(head, RULE | ROWS | UNITS)
+    report(head, cluster, ["200", "4%"], ["224", "5"])
+
+    page = head.submit("setup/upload", table_of("1;Báo cáo;10", "2;Trồng rừng (ha);45", "3;Hộ “nghèo” (%);55"))
+
+    (field,) = page.main.xpath(".//select[@name='keys:target:1/1:target']")
+    assert field.value_options == ["", "target:2/1:target", "target:3/1:target", "~"]
+    assert "target:" not in field.text_content()
+    assert "Đã áp dụng" in head.change(head.submit(page, {field.name: "target:2/2:target"})).text
+
+
+def test_three_decimals_are_reviewed_as_typed(database):
+    head, cluster = open_cluster()
+    state(head, RULE | ROWS | UNITS)
+    clerk = clerk_of(cluster)
+
+    clerk.fill("xa-a", dict(zip(fields_of(clerk), ["181,028", "4%"], strict=True)))
+
+    assert clerk.get("units/xa-a/review").main.xpath(".//dd/b/text()") == ["181,028", "4%"]

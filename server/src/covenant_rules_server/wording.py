@@ -44,6 +44,11 @@ def written(value: str) -> str:
     return re.sub(r"^(-?\d+)\.(\d{1,2}|\d{4,})(%?)$", r"\1,\2\3", value) if language() == "vi" else value
 
 
+def unpadded(number: str) -> str:
+    """Return `181,0280` as `181,028`: only a number that is read back needs the zero, to rule out thousands."""
+    return re.sub(r"^(-?\d+[.,]\d{3})0(%?)$", r"\1\2", number)
+
+
 def grouped(number: str) -> str:
     """Return a number of a million or more with spaces between its thousands."""
     return re.sub(r"^[1-9]\d{6,39}(?=([.,]\d+)?$)", lambda digits: f"{int(digits[0]):,}".replace(",", "\u00a0"), number)

@@ -31,6 +31,7 @@ from covenant_rules_server.forms.open_rows import (
 from covenant_rules_server.forms.rule_numbers import ANY_NUMBER, number_fields, write_numbers
 from covenant_rules_server.forms.slot_rule import OF_THE_BONUS, fixed_number, rule_fields, under_rule, write_rule
 from covenant_rules_server.forms.sums import sum_fields, write_sums
+from covenant_rules_server.forms.target_groups import rescale_bonuses
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import written_lines
 from covenant_rules_server.state.questions import rule_sentences
@@ -242,6 +243,8 @@ class CriterionForm(DraftForm):
             put(self.node, key, typed[key])
         write_sums(self.covenant, {name: typed[name] for name in self.changed_data if name in self.data})
         self._take_way(way)
+        if "points" in self.changed_data and not way:  # with a way, the bonus is what its fields say
+            self.notices += rescale_bonuses(self.draft.rules.definition("covenant"), {self.node["id"]: self.node})
         if "registered" in self.node and (stays_slot or way == "registered"):
             # A new slot takes its whole rule, also the fields that a proposal had filled in.
             write_rule(self.node, typed, self.changed_data if stays_slot else typed)

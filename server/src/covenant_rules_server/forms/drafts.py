@@ -21,6 +21,7 @@ from covenant_rules_server.state.levels import renumbered_levels
 from covenant_rules_server.state.references import with_references_moved
 from covenant_rules_server.state.renames import Doubt, Renames
 from covenant_rules_server.state.rules import PARTS
+from covenant_rules_server.state.targets import repeated_keys
 from covenant_rules_server.wording import spoken
 
 MAX_ID = 50
@@ -129,8 +130,12 @@ class RenamesForm(forms.Form):
         self.draft = draft
         self.doubts = {f"{doubt.kind}:{doubt.old}": doubt for doubt in doubts}
         super().__init__(data or {name: doubt.suggestion for name, doubt in self.doubts.items()})
+        repeats = repeated_keys(draft.rules) if doubts else set()
         for name, doubt in self.doubts.items():
-            candidates = list(_told_apart(doubt.candidates).items())
+            # A page of an earlier version offered the repeats too, so one that is sent stays a valid answer.
+            hidden = repeats - {doubt.suggestion, self.data.get(name)}
+            offered = {key: title for key, title in doubt.candidates.items() if key not in hidden}
+            candidates = list(_told_apart(offered).items())
             self.fields[name] = forms.ChoiceField(
                 label=_("“{}” nay là").format(spoken(doubt.title)),
                 choices=[("", ""), *candidates, (RETIRED, _("Không còn nữa: số liệu chỉ còn trong nhật ký"))],

@@ -10,6 +10,7 @@ from itertools import product
 from typing import Any
 
 from attrs import frozen
+from django.utils.translation import gettext as _
 
 from covenant_rules_server.forms.assigned_target import Assigned, in_force, proposed
 from covenant_rules_server.forms.drafts import outline, vietnamese
@@ -104,6 +105,46 @@ def in_points(amount: str, points: Fraction) -> str:
     if not amount.endswith("%"):
         return amount
     return _exact_text(points * Fraction(amount.removesuffix("%")) / 100)
+
+
+def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]) -> list[str]:
+    """Let a bonus in per cent follow the new points of its row; return what the head is told.
+
+    Args:
+        old: the covenant before the edit.
+        edited: the written criteria after it, by their old ids.
+    """
+    rows = list(target_rows(old))
+    notices = []
+    for row in rows:
+        if row.id not in edited or row.is_waiting or len(_spellings(row)) == 1:
+            continue
+        after = TargetRow(edited[row.id], row.known)
+        if after.points == row.points or after.node["with"] != row.known.rule:
+            continue
+        rule = _sure_rule(row, rows)
+        if not rule or not after.points:
+            message = _(
+                "{}: điểm chuẩn đã đổi, còn số điểm thưởng vẫn như cũ. "
+                "Nếu thưởng theo phần trăm điểm chuẩn, hãy ghi lại mức ấy ở “Quy tắc chung của các chỉ tiêu”."
+            )
+            notices.append(message.format(after.title))
+        elif shares := [name for name in AMOUNTS if rule.get(name, "").endswith("%")]:
+            after.node["with"] = after.node["with"] | {name: in_points(rule[name], after.points) for name in shares}
+            message = _("{}: điểm thưởng được tính lại theo điểm chuẩn mới, với tỷ lệ của quy tắc chung.")
+            notices.append(message.format(after.title))
+    return notices
+
+
+def _sure_rule(row: TargetRow, rows: Sequence[TargetRow]) -> dict[str, str]:
+    """Return the rule of *row* if rows with its words and other points tell per cent from points; else nothing."""
+    of_others: set[Spelling] = set()
+    for other in rows:
+        shares_words = row.wording in other.wording or other.wording in row.wording
+        if shares_words and other.points != row.points:
+            of_others.update(_spellings(other))
+    shared = of_others.intersection(_spellings(row))
+    return dict(shared.pop()) if len(shared) == 1 else {}
 
 
 def _spellings(row: TargetRow) -> list[Spelling]:

@@ -12,7 +12,9 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.forms.drafts import DraftForm, outline
+from covenant_rules_server.forms.kept_contents import keep_content_settings
 from covenant_rules_server.forms.kept_criteria import keep_criteria
+from covenant_rules_server.forms.target_groups import rescale_bonuses
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.meanings import indicators
 from covenant_rules_server.state.rules import PARTS, Rules, load_rules
@@ -129,6 +131,10 @@ class UploadForm(TableFields, DraftForm):
     def _with_table(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
         """Return the draft with an imported table. What no table says follows its criteria to their new numbers."""
         kept = keep_criteria(self.draft.rules, parts["covenant"])
+        old = self.draft.rules.definition("covenant")
+        nodes = {node["id"]: node for node, _siblings in outline(parts["covenant"]["contents"])}
+        self.notices += rescale_bonuses(old, {old_id: nodes[new_id] for old_id, new_id in kept.new_ids.items()})
+        self.notices += keep_content_settings(old, parts["covenant"])
         edited = self.with_covenant(moved=kept.new_ids, **parts)
         open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
         self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]

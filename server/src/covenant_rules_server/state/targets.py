@@ -172,6 +172,18 @@ def row_key(covenant: cr.Covenant, registration: cr.Registration, target: Target
     return _first_key(covenant, registration, target)
 
 
+def repeated_keys(rules: Rules) -> set[str]:
+    """Return the keys of the targets that only repeat another line's, for every unit that has them."""
+    covenant = rules.bloc.covenant
+    keys = set()
+    first_keys = set()
+    for registration in rules.bloc.registrations:
+        for target in open_targets(covenant, registration):
+            keys.add(target.key)
+            first_keys.add(_first_key(covenant, registration, target))
+    return keys - first_keys
+
+
 def _first_key(covenant: cr.Covenant, registration: cr.Registration, target: Target) -> str:
     """Return the key of the first line that has this target: the bonus of an indicator repeats that of its award."""
     holders: list[Any] = [*covenant.criteria, *registration.slots.values()]

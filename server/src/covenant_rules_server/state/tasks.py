@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.targets import RULE_CHOICES, WAYS
-from covenant_rules_server.wording import grouped, label, readable_id, written
+from covenant_rules_server.wording import grouped, label, readable_id, unpadded, written
 
 COLUMNS = {
     "task": _("Nhiệm vụ"),
@@ -61,7 +61,7 @@ def value_text(key: str, value: str) -> str:
     if parsed.mark == Mark.SLOT and parsed.part in RULE_CHOICES:
         return str(RULE_CHOICES[parsed.part].get(value, value))
     if parsed.mark != Mark.TASKS:
-        return grouped(written(value if parsed.mark else readable_id(value)))
+        return grouped(unpadded(written(value if parsed.mark else readable_id(value))))
     lines = []
     for task in load_tasks(value):
         name = task.pop("task")
