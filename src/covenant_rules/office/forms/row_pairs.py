@@ -6,6 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from difflib import SequenceMatcher
+from fractions import Fraction
 
 from attrs import define, field
 
@@ -20,7 +21,7 @@ from covenant_rules.text.names import name_key
 
 PAGE_START = f"{SAYS}unit:"
 # The share of its letters that a title keeps when a slip in it is mended.
-LEAST_RESEMBLANCE = 0.9
+LEAST_RESEMBLANCE = Fraction(9, 10)
 MAX_COMPARED_LETTERS = 300
 _NUMBER = re.compile(r"\d+")
 
