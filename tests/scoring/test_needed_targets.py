@@ -99,3 +99,13 @@ def test_a_computed_target_is_named_at_its_own_place():
 
     assert warning.span.path == 'units[0].targets["1"].target'
     assert "is 95.146," in warning.message("en")
+
+
+@in_both_ways
+def test_a_target_in_another_scale_is_not_to_be_rounded(in_slot):
+    signed = load([], 0.25, in_slot=in_slot, decimals=1)
+    assert warnings(signed, "W425")
+
+    for bloc in (load([RESULT], 0.25, in_slot=in_slot, decimals=1), cr.with_frame(signed, [RESULT])):
+        assert warnings(bloc, "W424")
+        assert not warnings(bloc, "W425")

@@ -35,6 +35,7 @@ from covenant_rules.files.loading_steps import (
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.exempt_targets import needless_targets, without_needless_targets
+from covenant_rules.files.reports.far_results import without_advice_to_round
 from covenant_rules.files.reports.readers import frame_cells, read_reports
 from covenant_rules.files.year_files import REPORTS, Files, check_file_names, is_workbook
 from covenant_rules.files.year_parts import Part, given_part, scorecard_files
@@ -224,7 +225,7 @@ def _inspected(
             break
         bloc = step(bloc, loading)
 
-    ordered = in_file_order(without_needless_targets(found, bloc))
+    ordered = in_file_order(without_advice_to_round(without_needless_targets(found, bloc)))
     warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
     # Nobody else has this bloc yet, and a copy would lose the links that were settled to check it.
     for alike in (bloc, stand_in(bloc)):
@@ -328,4 +329,4 @@ def with_cells(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bl
     earlier = without_needless_targets([*earlier, *needless_targets(bloc)], taken)
     if not found and earlier == list(bloc.warnings):
         return taken
-    return evolve(taken, warnings=(*earlier, *found))
+    return evolve(taken, warnings=tuple(without_advice_to_round([*earlier, *found])))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterator, Sequence
 from fractions import Fraction
 
 from attrs import frozen
@@ -10,7 +10,7 @@ from attrs import frozen
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.switches import Role, in_period, role_of
 from covenant_rules.compiled.targets import Target, targets_of
-from covenant_rules.compiler.target_check import printed, target_name
+from covenant_rules.compiler.target_check import FINER_THAN_RESULTS, printed, target_name
 from covenant_rules.compiler.target_doubts import Doubts
 from covenant_rules.files.reports.locating import Locate, locate_any
 from covenant_rules.formula import rationals
@@ -109,3 +109,17 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
                 result=printed(Fraction(*result)),
                 meaning=Doubts(comparison.target, covenant).meaning,
             )
+
+
+def without_advice_to_round(found: Sequence[Diagnostic]) -> list[Diagnostic]:
+    """Drop the warning about the digits of a target that is far off: 2.125 may mean 2,125, and rounding hides that."""
+    far_off = {_named_target(problem) for problem in found if problem.code == FAR_RESULT}
+    return [
+        problem
+        for problem in found
+        if problem.code != FINER_THAN_RESULTS or _named_target(problem) not in far_off
+    ]
+
+
+def _named_target(warning: Diagnostic) -> tuple[str, str]:
+    return warning.values["target"].en, warning.values["value"].en
