@@ -15,6 +15,7 @@ from covenant_rules.formula.rounding import RoundingMode, round_quotient
 Pair = tuple[int, int]
 ZERO: Pair = (0, 1)
 ONE: Pair = (1, 1)
+_TWO = 2  # a value and its limit: a third of all operators, and quicker without a loop
 
 
 # The low and the high end of a range. An open end has the denominator 0. Ends of the same side are added
@@ -104,6 +105,11 @@ def ratio(pairs: Sequence[Pair], _: object = None) -> Pair:
 
 def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the least number."""
+    if len(pairs) == _TWO:
+        left, right = pairs
+        left_top, left_bottom = left
+        right_top, right_bottom = right
+        return right if right_top * left_bottom < left_top * right_bottom else left
     least_top, least_bottom = pairs[0]
     for top, bottom in pairs:
         if top * least_bottom < least_top * bottom:
@@ -114,6 +120,11 @@ def minimum(pairs: Sequence[Pair], _: object = None) -> Pair:
 
 def maximum(pairs: Sequence[Pair], _: object = None) -> Pair:
     """Return the greatest number."""
+    if len(pairs) == _TWO:
+        left, right = pairs
+        left_top, left_bottom = left
+        right_top, right_bottom = right
+        return right if right_top * left_bottom > left_top * right_bottom else left
     greatest_top, greatest_bottom = pairs[0]
     for top, bottom in pairs:
         if top * greatest_bottom > greatest_top * bottom:

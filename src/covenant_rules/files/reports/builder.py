@@ -134,6 +134,8 @@ def draft_reports(
 
 def is_illustrative(report: Report) -> bool:
     """Say whether some figure of a report is made up for a demonstration, as its note says."""
+    if not report.notes:
+        return False
     key = str.casefold if undone("made-up-in-any-spelling") else name_key
     markers = tuple(map(key, ILLUSTRATIVE))
     return any(key(note).startswith(markers) for note in report.notes.values())
