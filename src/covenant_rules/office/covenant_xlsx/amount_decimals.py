@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from covenant_rules.formula.units_of_measure import FINE_DECIMALS, USUAL_DECIMALS
+from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 
 AMOUNT_DECIMALS = "amount_decimals"  # its key on the worksheet of general terms
@@ -39,11 +40,7 @@ def limit_new_indicators(values: dict[str, Any], declared: Mapping[str, Any], mo
 
 
 def _indicator_figures(nodes: object) -> Iterator[str]:
-    if not isinstance(nodes, list):
-        return
-    for node in nodes:
-        match node:
+    for criterion in scored_criteria(nodes):
+        match criterion:
             case {"indicator": {"figure": str(name)}}:
                 yield name
-            case {"criteria": inner}:
-                yield from _indicator_figures(inner)
