@@ -222,7 +222,8 @@ def test_a_content_caps_its_bonus_and_goes_with_its_last_criterion(database):
     table = "TT;Nội dung;Điểm\nI;Kinh tế;60\n1;Trồng rừng;60\nII;Quy định khác;40\n2;Báo cáo;40"
     cluster = head.open_year("Cụm xã", covenant=upload("bang.csv", table))
     head.change("setup/units", {"names": "Xã A"})
-    forest, other = (f"setup/criteria/{one.id}" for one in draft_of(cluster.year).rules.bloc.covenant.criteria)
+    criteria = draft_of(cluster.year).rules.bloc.covenant.criteria
+    forest, other = (f"setup/criteria/{criterion.id}" for criterion in criteria)
 
     head.change(other, {"way": "removed"})
     head.change(forest, FOREST | BONUS)

@@ -110,7 +110,7 @@ class EditedYear(RuleBasedStateMachine):
             page = self.head.submit(page)
         if page.url.endswith("/setup"):
             return True
-        problems = " ".join(one.text_content() for one in page.main.xpath(".//*[contains(@class, 'problem')][not(@hidden)]"))
+        problems = " ".join(problem.text_content() for problem in page.main.xpath(".//*[contains(@class, 'problem')][not(@hidden)]"))
         if not (excuse and excuse in problems):
             raise WronglyRefusedError(f"{path}: {problems or page.text[:600]}")
         self.was_told = True
@@ -193,7 +193,8 @@ class EditedYear(RuleBasedStateMachine):
     def take_out(self, n):
         """Take a criterion out of the model, and return what the proposal is told. One of each kind stays."""
         model = self.model
-        spare = [one for one in model.criteria if one is not self.deciding and len(model.of_kind(one.kind)) > 1]
+        others = [criterion for criterion in model.criteria if criterion is not self.deciding]
+        spare = [criterion for criterion in others if len(model.of_kind(criterion.kind)) > 1]
         if not spare:
             return {}
         criterion = pick(spare, n)

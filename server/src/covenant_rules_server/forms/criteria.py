@@ -125,9 +125,11 @@ class CriterionForm(DraftForm):
             )
         limits = self.node.get("limits") or {}
         if is_content or "criteria" not in self.node:
-            for key in LIMITS if is_content else ("floor", "ceiling"):
+            for key, help_text in LIMITS.items():
+                if key == "bonus" and not is_content:
+                    continue
                 self.fields[key] = ValueField(
-                    ANY_NUMBER, label=label(f"limits.{key}"), help_text=LIMITS[key], initial=limits.get(key)
+                    ANY_NUMBER, label=label(f"limits.{key}"), help_text=help_text, initial=limits.get(key)
                 )
         rows = open_rows(self.draft)
         self.intro = "\n".join(self._present_rule(rows))

@@ -28,7 +28,10 @@ def rule_fields(rule: Mapping[str, str] | None, *, is_slot: bool = False) -> dic
         stated["below"] = ""
         choices["below"] = {"": _("Chưa quy định"), **choices["below"]}
     if "each" not in stated:
-        stated |= FIRST_STEP_OF_A_SLOT if is_slot else FIRST_STEP
+        if is_slot:
+            stated |= FIRST_STEP_OF_A_SLOT
+        else:
+            stated |= FIRST_STEP
     if "counted" not in stated:
         stated["counted"] = IN_PER_CENT if stated["per"].endswith("%") else "points"
         stated["per"] = stated["per"].rstrip("% ")

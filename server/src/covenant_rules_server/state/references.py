@@ -93,9 +93,11 @@ def strayed_references(old: Rules, new: Rules) -> Iterator[str]:
 
 def _subjects(rules: Rules) -> list[tuple[str, int, str]]:
     """Return the part, the position in it and the subject of each reference."""
+    tie_breakers = _tie_breakers(rules.definition("covenant")["ranking"])
+    conditions = _conditions(rules.definition("awards"))
     by_part = {
-        "ranking.tie_breakers": [one.subject for one in _tie_breakers(rules.definition("covenant")["ranking"])],
-        "awards": [one.subject for one in _conditions(rules.definition("awards"))],
+        "ranking.tie_breakers": [reference.subject for reference in tie_breakers],
+        "awards": [reference.subject for reference in conditions],
         "links": [split_period(key)[0] for key in rules.definition("links").get("figures") or {}],
     }
     return [(part, *numbered) for part, subjects in by_part.items() for numbered in enumerate(subjects)]

@@ -97,7 +97,9 @@ def _nodes(
     nodes: object, above: tuple[str, ...]
 ) -> Iterator[tuple[dict[str, Any], tuple[str, ...]]]:
     """Yield each content, heading and criterion, with the hashes of the titles above it."""
-    for node in nodes if isinstance(nodes, list) else ():
+    if not isinstance(nodes, list):
+        return
+    for node in nodes:
         if isinstance(node, dict):
             yield node, above
             yield from _nodes(node.get("criteria"), (*above, text_hash(title_of(node))))

@@ -60,7 +60,10 @@ def with_carried_reports(
     """
     cells: list[Cell] = []
     carriers = []
-    for file in files_in(path, problems) if path.is_dir() else [path]:
+    files: Sequence[Path | Given] = [path]
+    if path.is_dir():
+        files = files_in(path, problems)
+    for file in files:
         if form := _outdated_form(file, bloc):
             carrier = _Carrier(form)
             carrier.carry()
