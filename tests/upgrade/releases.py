@@ -23,6 +23,7 @@ RELEASES = {
     "33710616": 10,
     "57331fa9": 11,
     "58098b31": 12,
+    "bab19375": 13,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
