@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-SEMANTICS = 13
+SEMANTICS = 14
 
 _UNDONE: ContextVar[frozenset[str]] = ContextVar("undone_corrections", default=frozenset())
 
