@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
 from attrs import evolve
@@ -15,6 +15,7 @@ from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
 from covenant_rules.analysis.proofs.tidying import completed, rounded_off, without_idle_marks
+from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.tree import Constant, Node, evaluate
 from covenant_rules.scoring.whole import total_of
@@ -72,7 +73,14 @@ def _keeps(reports: Reports, asked: Answer, limit: Fraction) -> Answer:
     def passes(points: Fraction) -> bool:
         return sign * points > sign * limit
 
-    witness = _farthest(reports, node, without_idle_marks(reports, node, figures, passes), sign)
+    def still_passes(several: Sequence[Figures]) -> bool:
+        return passes(reports.space.value(reports.fixed(node), several[0]))
+
+    figures = without_idle_marks(reports, node, figures, passes)
+    if any(abs(value) >= ENDLESS_FIGURE for value in figures.values()):
+        # That limit only stands in for none, so figures that somebody might report are shown.
+        (figures,) = rounded_off(reports, [completed(reports, None, figures)], still_passes)
+    witness = _farthest(reports, node, figures, sign)
     if witness is not None and passes(witness.points):
         return evolve(asked, verdict=Verdict.REFUTED, witnesses=(witness,))
     return asked

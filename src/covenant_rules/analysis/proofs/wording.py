@@ -19,7 +19,7 @@ from covenant_rules.analysis.proofs.results import Answer, Question, Reported, V
 from covenant_rules.analysis.proofs.summary import directions, proved_claims, reports_meant
 from covenant_rules.compiled.bloc import Bloc, every_measure, fill
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.printed_numbers import format_figure
+from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE, ENDLESS_POINTS, format_figure
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.formula.tree import symbols
@@ -99,16 +99,27 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
         units = listed([registrations[unit].title for unit in answer.units])
         sentence = phrase("for_units", sentence=sentence, units=units)
     if answer.question in EXTREMES:
-        lines = [phrase("sentence", sentence=sentence)]
-        if answer.ended_by:
-            limits = [_figure_line(*limit, covenant) for limit in answer.ended_by.items()]
-            lines.append(phrase(key_for_count("ended_by", len(limits))))
-            lines += [Text.joined("", [Text.same(INDENT), limit]) for limit in limits]
+        lines = [phrase("sentence", sentence=sentence), *_ending_lines(answer, covenant)]
         return Text.joined(f"\n{INDENT}", lines)
     lines = [phrase(str(answer.verdict), sentence=sentence)]
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
         lines += _report_lines(answer.witnesses[0], covenant, answer.figure)
     return Text.joined(f"\n{INDENT}", lines)
+
+
+def _ending_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:
+    """Yield the figures on whose limits a least or greatest total rests."""
+    if endless := _endless_figures(answer):
+        yield phrase("uncapped", figures=listed([figure_title(name, covenant) for name in endless]))
+    elif answer.ended_by:
+        yield phrase(key_for_count("ended_by", len(answer.ended_by)))
+        for name, limit in answer.ended_by.items():
+            yield Text.joined("", [Text.same(INDENT), _figure_line(name, limit, covenant)])
+
+
+def _endless_figures(answer: Answer) -> list[str]:
+    """Return the figures without a declared limit that move a least or greatest total ever farther."""
+    return [name for name, limit in answer.ended_by.items() if abs(limit) >= ENDLESS_FIGURE]
 
 
 def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
@@ -128,12 +139,15 @@ def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
 
 def _extreme(answer: Answer) -> Text:
     name = phrase(str(answer.question))
+    is_endless = any(abs(witness.points) >= ENDLESS_POINTS for witness in answer.witnesses)
+    if is_endless or _endless_figures(answer):
+        return phrase(f"no_{answer.question}")
     if answer.verdict is Verdict.PROVED:
         return phrase("extreme", name=name, points=number(answer.bound))
     parts = [phrase("extreme_undecided", name=name)]
     if answer.witnesses:
         parts.append(phrase("extreme_found", points=number(answer.witnesses[0].points)))
-    if answer.bound is None:
+    if answer.bound is None or abs(answer.bound) >= ENDLESS_POINTS:
         parts.append(phrase("extreme_unlimited"))
     else:
         parts.append(phrase("extreme_bound", points=number(answer.bound)))
