@@ -22,6 +22,19 @@ def under(title, heading):
         ({1: under("a", "I"), 2: under("a", "II")}, {1: under("a", "II")}, {2: 1}),
         ({1: under("a", "I")}, {2: under("a", "II")}, {1: 2}),
         ({1: [("a", "I"), ("a", "II")]}, {1: [("a", "I")], 2: [("a", "II")]}, {}),
+        (
+            {1: under("a", "I"), 2: under("a", "II")},
+            {1: under("a", "I"), 2: under("a", "X")},
+            {1: 1},
+        ),
+        ({1: under("a", "I"), 2: under("a", "II")}, {1: under("a", "X"), 2: under("a", "Y")}, {}),
+        (
+            {1: under("a", "I"), 2: under("a", "I")},
+            {1: under("a", "X"), 2: under("a", "X")},
+            {1: 1, 2: 2},
+        ),
+        ({1: "a", 2: under("a", "I")}, {1: "a", 2: under("a", "I")}, {1: 1, 2: 2}),
+        ({1: "a", 2: under("a", "I")}, {2: under("a", "X")}, {}),
     ],
 )
 def test_only_sure_pairs_are_given(old, new, pairs):
@@ -39,3 +52,31 @@ def test_measures_of_one_title_follow_their_criteria():
     old = covenant("Báo cáo", "Dự họp")
     new = covenant("Dự họp", "Bảo mật")
     assert pair_measures(old, new) == {list(old.measures)[1]: next(iter(new.measures))}
+
+
+def with_indicator(title, unit):
+    definition = cr.import_table(
+        f"TT;Nội dung;Điểm\n1;{title};10\n2;Dự họp;10".encode()
+    ).definition()
+    rule = "càng cao càng tốt: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm"
+    return cr.load(cr.apply_wording(definition, "1", f"Hỏi “{title} ({unit})”, {rule}")).covenant
+
+
+@pytest.mark.parametrize(
+    ("before", "now", "unit", "is_same"),
+    [
+        ("Trồng rừng năm 2026", "Trồng rừng năm 2027", "ha", True),
+        ("Trồng rừng", "Trồng rừng năm 2027", "ha", True),
+        ("Trồng 800 ha rừng vụ 2025-2026", "Trồng 1.200 ha rừng vụ 2026-2027", "ha", True),
+        ("Thu đạt 900 triệu đồng", "Thu đạt 1,1 tỷ đồng", "triệu đồng", True),
+        ("Nước sạch từ 95% trở lên", "Nước sạch từ 96,5 % trở lên", "%", True),
+        ("Việc làm cho 500 lao động", "Việc làm cho 2000 lao động", "người", True),
+        ("Rừng loại 1", "Rừng loại 2", "ha", False),
+        ("Sản phẩm đạt 3 sao", "Sản phẩm đạt 4 sao", "sản phẩm", False),
+        ("Trẻ dưới 5 tuổi", "Trẻ dưới 6 tuổi", "người", False),
+        ("Vay theo Nghị định 28/2022", "Vay theo Nghị định 28/2024", "hộ", False),
+    ],
+)
+def test_a_title_may_hold_its_year_and_level(before, now, unit, is_same):
+    pairs = pair_measures(with_indicator(before, unit), with_indicator(now, unit))
+    assert ("1-1" in pairs) == is_same

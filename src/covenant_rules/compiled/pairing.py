@@ -2,16 +2,26 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Container, Hashable, Iterable, Mapping, Sequence
 from typing import TypeVar
 
 from covenant_rules.compiled.covenant import Covenant, measures_behind
-from covenant_rules.formula.units_of_measure import split_unit
+from covenant_rules.formula.units_of_measure import last_brackets, split_unit
 from covenant_rules.text.names import name_key
 
 Key = TypeVar("Key", bound=Hashable)
 Description = tuple[str, ...]
+
+_YEAR = re.compile(r"(?<![\w/.,])(?:năm )?20\d\d(?![\w/])")
+_AMOUNT = r"\b\d+(?:[.,]\d+)*+ ?+"
+_SCALE = r"(?:nghìn|ngàn|triệu|tỷ|tỉ)\b"
+# In “đạt 3 sao” the number says what is counted, and not how much is asked for.
+_ASKED_LEVEL = re.compile(
+    r"(?:\b(?:đạt(?: từ| trên)?|cho|tối thiểu|ít nhất|tối đa|không quá|at least|at most)|[≥≤]) ?"
+    rf"{_AMOUNT}(?!sao|tuổi|tiêu chí|tháng)(?:{_SCALE})?"
+)
 
 
 def pair_by_title(
@@ -35,25 +45,49 @@ def pair_by_title(
     {'2-1': '1-1'}
 
     Two things are paired if they alone share a description, and longer descriptions are tried first.
+    A title that stands under several headings pairs nothing without its heading.
     Case, spacing and a final full stop do not count. Things that no description tells apart are
     paired only if all of them keep their ids. Whatever is left out is gone, reworded or unsure:
     ask a person about it.
     """
-    before = _descriptions(old)
-    after = _descriptions(new)
-    lengths = {len(one) for descriptions in before.values() for one in descriptions}
-    pairs: dict[Key, Key] = {}
-    for length in sorted(lengths, reverse=True):
-        pairs |= _sure_pairs(
-            _by_description(before, length, pairs),
-            _by_description(after, length, set(pairs.values())),
-        )
-    return {key: pairs[key] for key in old if key in pairs}
+    return _pair(_descriptions(old), _descriptions(new), only_sure=True)
+
+
+def pair_by_elimination(
+    old: Mapping[Key, Iterable[Description]], new: Mapping[Key, Iterable[Description]]
+) -> dict[Key, Key]:
+    """Pair by title, and also the things of a repeated title that are left over on both sides.
+
+    Their heading may have been reworded or replaced, so the caller must warn of them.
+    """
+    return _pair(_descriptions(old), _descriptions(new), only_sure=False)
+
+
+def with_further_pairs(pairs: Mapping[Key, Key], further: Mapping[Key, Key]) -> dict[Key, Key]:
+    """Return *pairs*, and those of *further* of which both sides are still free."""
+    taken = set(pairs.values())
+    free = {key: partner for key, partner in further.items() if partner not in taken}
+    return {**free, **pairs}
+
+
+def place_descriptions(title: str, headings: Sequence[str], content: str) -> list[Description]:
+    """Describe a criterion so that it is still known when some of the titles above it change."""
+    path = " / ".join(headings)
+    descriptions = [(title, path, content), (title, content), (title,)]
+    if headings:
+        descriptions += [(title, path), (title, headings[-1])]
+    return descriptions
 
 
 def pair_measures(old: Covenant, new: Covenant) -> dict[str, str]:
-    """Return the new id of each measure that asks the same under the same criterion, in any unit of measure."""
-    return pair_by_title(_measure_descriptions(old), _measure_descriptions(new))
+    """Return the new id of each measure that asks the same under the same criterion.
+
+    Its unit of measure may differ, and so may a year or a level in the titles.
+    """
+    before = _measure_descriptions(old)
+    after = _measure_descriptions(new)
+    in_any_year = pair_by_title(_for_any_year(before, old), _for_any_year(after, new))
+    return with_further_pairs(pair_by_title(before, after), in_any_year)
 
 
 def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
@@ -61,16 +95,52 @@ def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
     places: dict[str, list[Description]] = defaultdict(list)
     for content in covenant.contents:
         for criterion in content.criteria:
-            title = criterion.title.vi
-            above = [content.title.vi, *(heading.title.vi for heading in criterion.headings)]
+            headings = [heading.title.vi for heading in criterion.headings]
+            place = place_descriptions(criterion.title.vi, headings, content.title.vi)
             for name in {name for line in criterion.lines for name in line.measures}:
                 for reported in measures_behind(name, covenant):
-                    places[reported.partition("@")[0]] += [(title, *above), (title,)]
+                    places[reported.partition("@")[0]] += place
     descriptions = {}
     for name, measure in covenant.measures.items():
         question, _unit = split_unit(measure.title.vi)
         descriptions[name] = [(question, *place) for place in places.get(name, [()])]
     return descriptions
+
+
+def _for_any_year(
+    measures: Mapping[str, list[Description]], covenant: Covenant
+) -> dict[str, list[Description]]:
+    lasting: dict[str, list[Description]] = defaultdict(list)
+    for name, descriptions in measures.items():
+        unit = last_brackets(covenant.measures[name].title.vi)
+        for titles in descriptions:
+            lasting[name].append(tuple(_without_year_and_level(title, unit) for title in titles))
+    return lasting
+
+
+def _without_year_and_level(title: str, unit: str) -> str:
+    """Drop “năm 2026” and the amount of “800 ha”. Any other number, as in “loại 2”, tells things apart."""
+    units = ["%"]
+    if unit:
+        units.append(rf"{re.escape(unit.lower())}\b")
+    title = _ASKED_LEVEL.sub("", title.lower())
+    title = re.sub(rf"{_AMOUNT}(?:{_SCALE}|(?={'|'.join(units)}))", "", title)
+    return _YEAR.sub("", title)
+
+
+def _pair(
+    old: Mapping[Key, set[Description]], new: Mapping[Key, set[Description]], *, only_sure: bool
+) -> dict[Key, Key]:
+    lengths = {len(one) for descriptions in old.values() for one in descriptions}
+    pairs: dict[Key, Key] = {}
+    for length in sorted(lengths, reverse=True):
+        before = _by_description(old, length, pairs)
+        after = _by_description(new, length, set(pairs.values()))
+        if only_sure:
+            before = _without_repeated(before, old, length)
+            after = _without_repeated(after, new, length)
+        pairs |= _sure_pairs(before, after)
+    return {key: pairs[key] for key in old if key in pairs}
 
 
 def _descriptions(
@@ -100,6 +170,23 @@ def _by_description(
             if len(description) == length and key not in paired:
                 keys[description].add(key)
     return keys
+
+
+def _without_repeated(
+    unpaired: Mapping[Description, set[Key]], things: Mapping[Key, set[Description]], length: int
+) -> dict[Description, set[Key]]:
+    """Drop each description that different *things* share, unless it is all that is known of the *unpaired*."""
+    longer = {
+        key: frozenset(one for one in descriptions if len(one) > length)
+        for key, descriptions in things.items()
+    }
+    sharing = _by_description(things, length, ())
+    kept = {}
+    for description, keys in unpaired.items():
+        are_alike = len({longer[key] for key in sharing[description]}) == 1
+        if are_alike or not any(longer[key] for key in keys):
+            kept[description] = keys
+    return kept
 
 
 def _sure_pairs(

@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import field, frozen
 
-from covenant_rules.compiled.pairing import Description, pair_by_title
+from covenant_rules.compiled.pairing import Description, pair_by_elimination, pair_by_title
 from covenant_rules.office.covenant_xlsx.review import ABOVE, TITLE, ReviewRow, lines_fingerprint
 from covenant_rules.office.rule_review.fingerprints import fingerprint, text_hash
 from covenant_rules.office.rule_text.typed import measures_named
@@ -133,7 +133,7 @@ def _pair_criteria(
     then: Mapping[str, _Traits], now: Mapping[str, _Traits]
 ) -> tuple[dict[str, str], list[str]]:
     """Return today's number for each former one, and those of today's that may have meant another criterion."""
-    pairs = pair_by_title(
+    pairs = pair_by_elimination(
         {number: traits.descriptions for number, traits in then.items()},
         {number: traits.descriptions for number, traits in now.items()},
     )

@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from attrs import define, field
 
-from covenant_rules.compiled.pairing import Description, pair_by_title
+from covenant_rules.compiled.pairing import Description, pair_by_elimination
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.reports.form_layout import HOW, SAYS, Kind, Row, kind_of, without_hints
 from covenant_rules.files.tabular.cells import MARKS
@@ -144,7 +144,9 @@ class Outline:
 
 def pair_rows(old: Outline, new: Outline) -> dict[str, str]:
     """Return the new key of each row that surely asks the same under the same criterion."""
-    pairs = pair_by_title(old.places, new.places) | pair_by_title(old.questions(), new.questions())
+    pairs = pair_by_elimination(old.places, new.places) | pair_by_elimination(
+        old.questions(), new.questions()
+    )
     return _with_special_rows(pairs, old)
 
 
