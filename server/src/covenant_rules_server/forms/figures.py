@@ -14,11 +14,12 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.fields import COUNT, StepField, TargetField, ValueField
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.amounts import decimals_of
+from covenant_rules_server.state.answers import SELF, Answer, Answers
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.questions import Question
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.reports import answers_in, is_no
-from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import AMOUNT, WAYS, own_title, slot_key
 from covenant_rules_server.wording import written
 

@@ -14,9 +14,9 @@ from covenant_rules_server.forms.drafts import new_id, put
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.pasted_names import name_key
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.rules import as_list, recorded_standings
-from covenant_rules_server.state.snapshots import FINAL, SELF
 from covenant_rules_server.state.sources import LAST_YEAR, is_year_end, publication_title, source_rounds
 from covenant_rules_server.wording import printed_number, spoken
 

@@ -17,11 +17,12 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Act, Event, Evidence, Figure, Opinion, Round
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state import tasks
+from covenant_rules_server.state.answers import SELF, Answer
 from covenant_rules_server.state.conflicts import try_entry
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.questions import questionnaire
-from covenant_rules_server.state.snapshots import SELF, Answer, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 
 MAX_EVIDENCE = 2 * 2**30  # bytes of one unit in a round
 

@@ -16,10 +16,11 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Event, Figure, Proposal, Round, Sheet, Year
 from covenant_rules_server.services import accounts, editions, rounds, years
 from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.renames import Renames, doubts
 from covenant_rules_server.state.reports import InvalidFiguresError, answers_in, read_reports
 from covenant_rules_server.state.rules import HALF_YEAR, PARTS, Rules, load_rules, stored_rules
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 
 Stages = Mapping[str, Mapping[str, Mapping[str, Answer]]]  # by stage, unit and key
 

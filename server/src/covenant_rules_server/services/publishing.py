@@ -10,9 +10,10 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Audience, Event, Publication, Round, Year
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.failed_records import is_intact
 from covenant_rules_server.state.progress import progress_of_all
-from covenant_rules_server.state.snapshots import FINAL, Snapshot, Version
+from covenant_rules_server.state.snapshots import Snapshot, Version
 from covenant_rules_server.state.sources import check_sources
 
 

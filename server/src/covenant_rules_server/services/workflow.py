@@ -11,10 +11,11 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Figure, Round, Signature
 from covenant_rules_server.services import editions
 from covenant_rules_server.services.acts import Actor, writing
+from covenant_rules_server.state.answers import SELF
 from covenant_rules_server.state.approvals import dump_total, total_of
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Progress, Status, Step, progress_of, progress_of_all
-from covenant_rules_server.state.snapshots import SELF, Snapshot, Version
+from covenant_rules_server.state.snapshots import Snapshot, Version
 from covenant_rules_server.state.targets import targets_problem, with_targets
 from covenant_rules_server.wording import spoken
 
@@ -36,9 +37,9 @@ def check_submission(snapshot: Snapshot, unit: str) -> None:
     """Refuse targets that could never be approved. Figures are checked when they are saved."""
     if snapshot.round.kind != Round.Kind.TARGETS:
         return
-    if problem := targets_problem(snapshot, unit):
+    if problem := targets_problem(snapshot.rules, snapshot.answers(unit)):
         raise RefusedError(problem)
-    with_targets(snapshot, {unit: localdate()})
+    with_targets(snapshot.rules, snapshot.answers, {unit: localdate()})
 
 
 def appraise(actor: Actor, round_: Round, unit: str, seen: Version) -> None:
@@ -69,7 +70,7 @@ def approve(actor: Actor, round_: Round, units: Collection[str], seen: Version) 
                 submission = progress.steps.get(Step.SUBMIT)
                 submitted_on[unit] = localdate(submission.at if submission else None)
         if submitted_on and round_.kind == Round.Kind.TARGETS:
-            editions.enact_targets(actor, round_.year, with_targets(now, submitted_on))
+            editions.enact_targets(actor, round_.year, with_targets(now.rules, now.answers, submitted_on))
             now = Snapshot.of(round_)
         for unit in submitted_on:
             _sign(actor, now, unit, Step.APPROVE)
@@ -103,7 +104,7 @@ def _obstacle(now: Snapshot, unit: str, progress: Progress, *, is_stale: bool) -
         return _("{} vừa có thay đổi nên chưa được ghi nhận; xin xem lại rồi bấm lần nữa.").format(title)
     if progress.undecided:
         return _("{} còn số liệu phải xem lại: thường trực ghi quyết định kèm lý do trước.").format(title)
-    return targets_problem(now, unit) if now.round.kind == Round.Kind.TARGETS else ""
+    return targets_problem(now.rules, now.answers(unit)) if now.round.kind == Round.Kind.TARGETS else ""
 
 
 def _sign(actor: Actor, now: Snapshot, unit: str, step: str, reason: str = "") -> None:

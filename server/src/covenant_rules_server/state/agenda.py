@@ -15,6 +15,7 @@ from attrs import frozen
 
 from covenant_rules_server.models import Proposal, Publication, Role, Round, Sheet, Year
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.debts import Staffing, awaited_marks, jurors_among
 from covenant_rules_server.state.gaps import is_undetermined, missing_keys
 from covenant_rules_server.state.keys import period_of
@@ -23,7 +24,7 @@ from covenant_rules_server.state.progress import Progress, Status, Step, progres
 from covenant_rules_server.state.publications import has_current_publication, publication_in_force
 from covenant_rules_server.state.questions import marks_of
 from covenant_rules_server.state.rounds_due import due_round, rounds_under_way
-from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import lacks_targets
 
 UNCONFIRMED = "W906"

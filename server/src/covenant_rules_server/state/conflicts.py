@@ -8,10 +8,11 @@ import covenant_rules as cr
 from attrs import frozen
 
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import SELF, Answer, Answers
 from covenant_rules_server.state.keys import Key, Mark, period_of
 from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.reports import InvalidFiguresError, read_reports, try_changes
-from covenant_rules_server.state.snapshots import SELF, Answer, Answers, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.stated_points import IMPOSSIBLE_POINTS
 
 

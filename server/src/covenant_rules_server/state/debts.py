@@ -10,12 +10,13 @@ from django.utils.timezone import now
 
 from covenant_rules_server.models import Role, Round, Year
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.gaps import is_undetermined, missing_keys
 from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.permissions import Access, FormRights
 from covenant_rules_server.state.progress import Status, Step, participants, progress_of
 from covenant_rules_server.state.questions import marks_of, questionnaire
-from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 
 
 @frozen

@@ -12,6 +12,7 @@ from covenant_rules_server.advice import explain
 from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round, Year
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.differences import Difference
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.levels import printed_levels
@@ -21,7 +22,7 @@ from covenant_rules_server.state.questions import reserved_keys
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.reports import InvalidFiguresError, stored_reports
 from covenant_rules_server.state.rules import Rules, rules_of_round
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.wording import spoken
 
 

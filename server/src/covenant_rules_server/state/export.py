@@ -17,10 +17,11 @@ import covenant_rules as cr
 
 from covenant_rules_server.models import Evidence, Figure, Round, Sheet, Votes
 from covenant_rules_server.state import results, tasks
+from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.keys import RETIRED
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import rules_of_round, stored_rules
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, last_id
+from covenant_rules_server.state.snapshots import last_id
 from covenant_rules_server.state.sources import check_sources
 
 FORMULA = re.compile(r"(?!-[\d./]+\Z)[=+\-@\t\r\n＝＋－＠]")  # how a cell begins that a spreadsheet would compute

@@ -6,9 +6,10 @@ from attrs import frozen
 
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.keys import Key, period_of
 from covenant_rules_server.state.questions import questionnaire
-from covenant_rules_server.state.snapshots import FINAL, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import missing_targets
 from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.wording import spoken
@@ -34,7 +35,7 @@ class Awaited:
 def missing_keys(snapshot: Snapshot, unit: str) -> set[str]:
     """Return the keys of the rows without which the result of a unit stays open."""
     if snapshot.round.kind == Round.Kind.TARGETS:
-        return missing_targets(snapshot, unit)
+        return missing_targets(snapshot.rules, snapshot.answers(unit))
     questions = questionnaire(snapshot, unit).by_key
     missing = {row for key in _missing_figures(snapshot, unit) for row in _rows_giving(key)}
     return {key for key in missing if key in questions and not questions[key].spare}

@@ -10,9 +10,9 @@ from attrs import evolve, frozen
 
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key, Mark
-from covenant_rules_server.state.questions import subjects
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.targets import Target, open_targets, typed_measure
+from covenant_rules_server.state.targets import SLOT_PARTS, Target, lines_of, open_targets, slot_key, typed_measure
+from covenant_rules_server.state.tasks import task_key
 
 SCALED_UNITS = ("money", "count", "number")
 TARGET_OF = cr.Text(vi="Chỉ tiêu về {}", en="Target for {}")
@@ -42,6 +42,26 @@ class Meaning:
         if not self.owners or not other.owners:
             return True
         return any(own.vi == theirs.vi for own in self.owners for theirs in other.owners)
+
+
+@cached(MAX_YEARS)
+def subjects(rules: Rules) -> dict[str, cr.Text]:
+    """Return the title of everything that a figure can be about, by its key without a period."""
+    covenant = rules.bloc.covenant
+    titles = {"not_applicable:": cr.Text(vi="Kỳ không đánh giá", en="Period not assessed")}
+    titles |= {task_key(name, None): task_list.title for name, task_list in covenant.tasks.items()}
+    for name, measure in covenant.measures.items():
+        titles |= dict.fromkeys((name, f"invalid:{name}"), measure.title)
+    titles |= {f"not_applicable:{name}": covenant.measures[name].title for name in covenant.jurors}
+    for name, node in covenant.nodes.items():
+        titles |= {f"{mark}:{name}": node.title for mark in ("points", "agreed", "self_score", "not_applicable")}
+    for criterion in covenant.criteria:
+        if criterion.slot:
+            titles |= {slot_key(criterion.id, part): criterion.title for part in SLOT_PARTS}
+    for registration in rules.bloc.registrations:
+        titles |= {f"waiver:{line.id}": line.title for line in lines_of(covenant, registration)}
+        titles |= {target.key: target.title for target in open_targets(covenant, registration)}
+    return titles
 
 
 @cached(MAX_YEARS)

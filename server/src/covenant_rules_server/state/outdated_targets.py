@@ -11,32 +11,33 @@ from fractions import Fraction
 
 import covenant_rules as cr
 
-from covenant_rules_server.models import Figure, Sheet, Signature
+from covenant_rules_server.models import Figure, Round, Sheet, Signature
+from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
+from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.fillings import fixed_target
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.renames import Renames
 from covenant_rules_server.state.rules import Rules, stored_rules
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers, Snapshot
 from covenant_rules_server.state.targets import SLOT_PARTS, is_row_in_force, open_targets, slot_key
 
 
-def without_outdated(snapshot: Snapshot, answers: Answers) -> Answers:
+@cached(MAX_UNITS)
+def without_outdated(cache_key: str, round_: Round, sheet: int, answers: Answers) -> Answers:
     """Return the entries of a unit with the outdated ones empty, which means that the target in force stays."""
+    rules = stored_rules(cache_key, sheet, 0)
     unit = answers.unit
     entries = answers.at(FINAL)
-    rows = list(_differing_rows(snapshot.rules, unit, {key: entry.value for key, entry in entries.items()}))
+    rows = list(_differing_rows(rules, unit, {key: entry.value for key, entry in entries.items()}))
     if not rows:
         return answers
-    approvals = Signature.objects.filter(
-        round=snapshot.round, unit=unit, kind=Signature.Kind.APPROVE, sheet__lte=snapshot.version.sheet
-    )
+    approvals = Signature.objects.filter(round=round_, unit=unit, kind=Signature.Kind.APPROVE, sheet__lte=sheet)
     approved_until = approvals.values_list("figure", flat=True).last() or 0
-    approved = _values_until(snapshot, unit, approved_until)
-    outdated_until = {key: approved_until for row in _differing_rows(snapshot.rules, unit, approved) for key in row}
+    approved = _values_until(round_, unit, approved_until)
+    outdated_until = {key: approved_until for row in _differing_rows(rules, unit, approved) for key in row}
     for row in rows:
         waiting = [key for key in row if entries[key].pk > approved_until]
         # Several waiting cells of a slot ask for another indicator, to which the adjusted level does not apply.
-        if len(waiting) == 1 and _was_adjusted_since(snapshot, unit, waiting[0], entries[waiting[0]].pk):
+        if len(waiting) == 1 and _was_adjusted_since(cache_key, sheet, unit, waiting[0], entries[waiting[0]].pk):
             outdated_until[waiting[0]] = entries[waiting[0]].pk
 
     def emptied(stage: Mapping[str, Answer]) -> dict[str, Answer]:
@@ -80,24 +81,24 @@ def _level(rules: Rules, unit: str, key: str) -> Fraction | None:
     return fixed.value if fixed and field.part == "target" else None
 
 
-def _values_until(snapshot: Snapshot, unit: str, until: int) -> dict[str, str]:
+def _values_until(round_: Round, unit: str, until: int) -> dict[str, str]:
     if not until:
         return {}
-    figures = Figure.objects.filter(round=snapshot.round, unit=unit, pk__lte=until).values_list("measure", "value")
+    figures = Figure.objects.filter(round=round_, unit=unit, pk__lte=until).values_list("measure", "value")
     return dict(figures.filter(stage=SELF)) | dict(figures.filter(stage=FINAL))
 
 
-def _was_adjusted_since(snapshot: Snapshot, unit: str, key: str, figure: int) -> bool:
+def _was_adjusted_since(cache_key: str, in_force: int, unit: str, key: str, figure: int) -> bool:
     """Say whether an edition has set another level since an entry was typed."""
-    level = _level(snapshot.rules, unit, key)
+    level = _level(stored_rules(cache_key, in_force, 0), unit, key)
     if level is None:
         return False
-    typed_at = Figure.objects.get(pk=figure).at
-    sheets = Sheet.objects.filter(year=snapshot.round.year_id, pk__lte=snapshot.version.sheet).order_by("-pk")
+    year, typed_at = Figure.objects.values_list("round__year", "at").get(pk=figure)
+    sheets = Sheet.objects.filter(year=year, pk__lte=in_force).order_by("-pk")
     for sheet, enacted_at, renames in sheets.values_list("pk", "at", "renames"):
         if enacted_at <= typed_at:
             try:
-                return _level(stored_rules(snapshot.cache_key, sheet, 0), unit, key) != level
+                return _level(stored_rules(cache_key, sheet, 0), unit, key) != level
             except cr.CovenantError:  # a past edition may need a plugin that is gone
                 return False
         way_back = Renames(**renames).inverse()

@@ -8,10 +8,11 @@ from attrs import evolve, frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.models import Audience, Member, Membership, Publication, Role, Round, Year
+from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.progress import Progress, Status, drafts_of, progress_of
 from covenant_rules_server.state.questions import Question
-from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 
 
 @frozen

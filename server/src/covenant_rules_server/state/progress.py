@@ -11,11 +11,12 @@ from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.models import Figure, Opinion, Round, Signature
+from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.approvals import MovedTotal, moved_total
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.snapshots import FINAL, Answers, DraftFigures, Snapshot, last_id
+from covenant_rules_server.state.snapshots import DraftFigures, Snapshot, last_id
 
 Step = Signature.Kind
 

@@ -15,12 +15,14 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import targets
+from covenant_rules_server.state.answers import FINAL
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.fillings import TARGET_NAMES, fixed_target
 from covenant_rules_server.state.keys import Key, Mark, in_period, period_of, split_period
+from covenant_rules_server.state.meanings import subjects
 from covenant_rules_server.state.ready_indicators import DIRECTIONS, ready_indicators, titled
 from covenant_rules_server.state.rules import HALF_YEAR, Rules
-from covenant_rules_server.state.snapshots import FINAL, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.wording import (
     POINTS,
@@ -138,26 +140,6 @@ def marks_of(snapshot: Snapshot, unit: str, juror: str) -> dict[str, Question]:
             elif question.is_asked and question.juror == juror:
                 marks[question.key] = evolve(question, how=question.how or rule)  # the juror's page has no headings
     return marks
-
-
-@cached(MAX_YEARS)
-def subjects(rules: Rules) -> dict[str, cr.Text]:
-    """Return the title of everything that a figure can be about, by its key without a period."""
-    covenant = rules.bloc.covenant
-    titles = {"not_applicable:": cr.Text(vi="Kỳ không đánh giá", en="Period not assessed")}
-    titles |= {task_key(name, None): task_list.title for name, task_list in covenant.tasks.items()}
-    for name, measure in covenant.measures.items():
-        titles |= dict.fromkeys((name, f"invalid:{name}"), measure.title)
-    titles |= {f"not_applicable:{name}": covenant.measures[name].title for name in covenant.jurors}
-    for name, node in covenant.nodes.items():
-        titles |= {f"{mark}:{name}": node.title for mark in ("points", "agreed", "self_score", "not_applicable")}
-    for criterion in covenant.criteria:
-        if criterion.slot:
-            titles |= {targets.slot_key(criterion.id, part): criterion.title for part in targets.SLOT_PARTS}
-    for registration in rules.bloc.registrations:
-        titles |= {f"waiver:{line.id}": line.title for line in targets.lines_of(covenant, registration)}
-        titles |= {target.key: target.title for target in targets.open_targets(covenant, registration)}
-    return titles
 
 
 @cached(MAX_YEARS)

@@ -11,10 +11,10 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.state import tasks
+from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, cached
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Answers
 
 ABSENT_ZERO = "W529"
 MAX_NOTE = 4_000  # characters

@@ -11,10 +11,11 @@ from attrs import evolve
 from covenant_rules.types import Language
 
 from covenant_rules_server.models import Audience, Publication, Round, Year
+from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.reports import join_reports, stored_reports
 from covenant_rules_server.state.rules import HALF_YEAR, Rules, bloc_of_period, recorded_standings, without_awards
-from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.stated_points import Overruled, without_impossible_points
 from covenant_rules_server.wording import both_languages, points
 

@@ -10,12 +10,12 @@ from attrs import evolve, frozen
 from django.db.models import Max, QuerySet
 
 from covenant_rules_server.models import Act, Figure, Round, Sheet, Votes
+from covenant_rules_server.state.answers import FINAL, SELF, Answer, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.keys import RETIRED, period_of
+from covenant_rules_server.state.outdated_targets import without_outdated
 from covenant_rules_server.state.rules import Rules, rules_of_round, stored_rules
 
-SELF = Figure.Stage.SELF.value
-FINAL = Figure.Stage.FINAL.value
 CHECKPOINT = 256  # the latest figure of each unit is searched anew only among so many figures
 
 
@@ -28,42 +28,6 @@ class Version(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.sheet}.{self.votes}.{self.figure}"
-
-
-class Answer(NamedTuple):
-    """What a figure says; *pk* is 0 until it is saved."""
-
-    value: str = ""
-    note: str = ""
-    pk: int = 0
-
-
-@frozen(eq=False)
-class Answers:
-    """The latest figures of a unit, by key: its *own*, and what the appraiser *decided* over them."""
-
-    unit: str
-    own: Mapping[str, Answer]
-    decided: Mapping[str, Answer]
-
-    def at(self, stage: str) -> Mapping[str, Answer]:
-        """Return what counts at a stage."""
-        return self.own if stage == SELF else {**self.own, **self.decided}
-
-    def shown(self, stage: str, key: str) -> Answer:
-        """Return what a form starts with; a decision starts with the value that it is about."""
-        own = self.own.get(key, Answer())
-        return own if stage == SELF else self.decided.get(key, Answer(own.value))
-
-    def latest(self, key: str) -> int:
-        """Return the id of the last figure under *key*, or 0."""
-        return max(self.own.get(key, Answer()).pk, self.decided.get(key, Answer()).pk)
-
-    def updated(self, stage: str, changes: Mapping[str, Answer]) -> Answers:
-        """Return the answers with *changes* made at a stage."""
-        if stage == SELF:
-            return Answers(self.unit, {**self.own, **changes}, self.decided)
-        return Answers(self.unit, self.own, {**self.decided, **changes})
 
 
 @frozen
@@ -130,9 +94,8 @@ class Snapshot:
         """Return the figures of *unit*; in the round of a period, none of other periods or of the year-end form."""
         last = self._last_figures.get(unit, 0)
         answers = _answers(self.rules, self.round.holder_id, self.round.period, unit, last)
-        if self.round.kind == Round.Kind.TARGETS and last:
-            edition = Snapshot(self.round, Version(self.version.sheet, 0, last), self.cache_key)
-            answers = _current_targets(edition, answers)
+        if self.round.kind == Round.Kind.TARGETS and last and unit in self.rules.registrations:
+            answers = without_outdated(self.cache_key, self.round, self.version.sheet, answers)
         if unit in self.hidden_periods:
             return _without_periods(answers, self.hidden_periods[unit])
         return answers
@@ -173,13 +136,6 @@ def _answers(rules: Rules, holder: int, period: str, unit: str, until: int) -> A
         if not key.startswith(RETIRED) and (not period or period_of(key) in ("", period)):
             stages[stage][key] = Answer(value, note, pk)
     return Answers(unit, stages[SELF], stages[FINAL])
-
-
-@cached(MAX_UNITS)
-def _current_targets(snapshot: Snapshot, answers: Answers) -> Answers:
-    from covenant_rules_server.state.outdated_targets import without_outdated  # noqa: PLC0415  (it reads snapshots)
-
-    return without_outdated(snapshot, answers) if answers.unit in snapshot.rules.registrations else answers
 
 
 @cached(MAX_UNITS)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from datetime import date
 from itertools import chain, count
 from typing import Any
@@ -12,11 +12,11 @@ from attrs import frozen
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.state.amounts import decimals_of
+from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS, TARGET_NAMES, fixed_target, retarget, written_filling
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.rules import Rules, as_compared
-from covenant_rules_server.state.snapshots import FINAL, Snapshot
 from covenant_rules_server.wording import spoken
 
 RESULT = "ket-qua-"  # begins the measure under which units report on what they registered
@@ -114,11 +114,11 @@ def lacks_targets(rules: Rules, unit: str) -> bool:
     return any((target.line, target.setting) not in registration.targets for target in targets)
 
 
-def missing_targets(snapshot: Snapshot, unit: str) -> set[str]:
+def missing_targets(rules: Rules, answers: Answers) -> set[str]:
     """Return the keys of the rows that a unit has to fill in before all its targets can come into force."""
-    covenant = snapshot.rules.bloc.covenant
-    registration = snapshot.rules.registrations[unit]
-    given = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
+    covenant = rules.bloc.covenant
+    registration = rules.registrations[answers.unit]
+    given = {key for key, answer in answers.at(FINAL).items() if answer.value}
     replaced = _replaced_lines(registration, given)
     needed = {
         row_key(covenant, registration, target)
@@ -195,15 +195,16 @@ def _first_key(covenant: cr.Covenant, registration: cr.Registration, target: Tar
     return str(Key(Mark.TARGET, first.id, target.setting))
 
 
-def targets_problem(snapshot: Snapshot, unit: str) -> str:
+def targets_problem(rules: Rules, answers: Answers) -> str:
     """Return why the targets of a unit cannot be submitted or approved; nothing where they can."""
-    title = spoken(snapshot.rules.titles[unit])
-    keys = {key for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
-    if not keys and lacks_targets(snapshot.rules, unit):
+    unit = answers.unit
+    title = spoken(rules.titles[unit])
+    keys = {key for key, answer in answers.at(FINAL).items() if answer.value}
+    if not keys and lacks_targets(rules, unit):
         return _("{} chưa ghi chỉ tiêu nào.").format(title)
-    for criterion in snapshot.rules.bloc.covenant.criteria:
+    for criterion in rules.bloc.covenant.criteria:
         given = {part for part in SLOT_PARTS if slot_key(criterion.id, part) in keys}
-        filling = snapshot.rules.registrations[unit].slots.get(criterion.id)
+        filling = rules.registrations[unit].slots.get(criterion.id)
         if given and criterion.slot and (problem := _row_problem(criterion.slot, filling, given)):
             return problem.format(title, criterion.id)
     return ""
@@ -224,16 +225,17 @@ def _row_problem(slot: Any, filling: Any, given: set[str]) -> str:
     return ""
 
 
-def with_targets(snapshot: Snapshot, signed: Mapping[str, date], *, is_draft: bool = False) -> Rules:
+def with_targets(
+    rules: Rules, answers_of: Callable[[str], Answers], signed: Mapping[str, date], *, is_draft: bool = False
+) -> Rules:
     """Return the rules with the targets of the units that *signed* them on these days; a draft skips faulty rows."""
-    rules = snapshot.rules
     covenant = rules.bloc.covenant
     definition = rules.registrations_with(signed)
     for entry in definition["units"]:
         unit = entry["unit"]
         if unit not in signed:
             continue
-        values = {key: answer.value for key, answer in snapshot.answers(unit).at(FINAL).items() if answer.value}
+        values = {key: answer.value for key, answer in answers_of(unit).at(FINAL).items() if answer.value}
         if values:
             entry["signed"] = entry.get("signed") or signed[unit]
         for target in open_targets(covenant, rules.registrations[unit]):

@@ -10,11 +10,12 @@ from django.utils.timezone import localdate
 
 from covenant_rules_server.models import Round
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_YEARS, cached
 from covenant_rules_server.state.keys import Key
 from covenant_rules_server.state.reports import stored_reports
 from covenant_rules_server.state.rules import Rules
-from covenant_rules_server.state.snapshots import FINAL, Answers, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import with_targets
 
 OTHER_SCALE = "W655"
@@ -93,7 +94,7 @@ def _of_targets(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:
     if not snapshot.answers(unit).at(FINAL):
         return []
     try:
-        registered = with_targets(snapshot, {unit: localdate()}, is_draft=True)
+        registered = with_targets(snapshot.rules, snapshot.answers, {unit: localdate()}, is_draft=True)
     except cr.CovenantError:  # handing in refuses them, and says why
         return []
     known = {warning.message("vi") for warning in snapshot.rules.bloc.warnings}

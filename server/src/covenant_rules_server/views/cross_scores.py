@@ -7,10 +7,11 @@ from django.shortcuts import redirect, render
 
 from covenant_rules_server.forms.figures import FiguresForm
 from covenant_rules_server.services.figures import save_figures
+from covenant_rules_server.state.answers import SELF, Answer
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import participants
 from covenant_rules_server.state.questions import marks_of
-from covenant_rules_server.state.snapshots import SELF, Answer, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.views.form_rows import FormRow
 from covenant_rules_server.views.guards import Request, actor, in_round
 from covenant_rules_server.views.units import report_saved, seen_snapshot

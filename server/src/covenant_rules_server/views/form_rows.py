@@ -14,10 +14,11 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.forms.figures import shown_value
 from covenant_rules_server.models import Evidence, Figure, Opinion
 from covenant_rules_server.state import tasks
+from covenant_rules_server.state.answers import FINAL, Answer
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.questions import Question, questionnaire
 from covenant_rules_server.state.ready_indicators import ready_indicators
-from covenant_rules_server.state.snapshots import FINAL, Answer, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import OWN_PARTS
 from covenant_rules_server.wording import spoken
 

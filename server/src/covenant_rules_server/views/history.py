@@ -13,7 +13,7 @@ from covenant_rules_server.forms.years import LogFilterForm
 from covenant_rules_server.models import Year
 from covenant_rules_server.state import log
 from covenant_rules_server.state.keys import RETIRED, Key, split_period
-from covenant_rules_server.state.questions import subjects
+from covenant_rules_server.state.meanings import subjects
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.tasks import value_text
 from covenant_rules_server.views.guards import Request, for_admin, for_overseers

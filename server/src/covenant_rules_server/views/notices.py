@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.advice import explain
 from covenant_rules_server.models import Publication, Round
 from covenant_rules_server.state import results, warnings
+from covenant_rules_server.state.answers import FINAL, SELF
 from covenant_rules_server.state.permissions import Access
 from covenant_rules_server.state.progress import progress_of_all
 from covenant_rules_server.state.rules import Rules, recorded_standings
-from covenant_rules_server.state.snapshots import FINAL, SELF, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures
 from covenant_rules_server.wording import spoken
 

@@ -20,12 +20,13 @@ from django.views.decorators.http import require_POST
 from covenant_rules_server.models import Proposal, Round
 from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import SELF
 from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import Awaited, awaited_figures
 from covenant_rules_server.state.log import recent_restore
 from covenant_rules_server.state.progress import Progress, Status, Step, late_units, participants, progress_of_all
 from covenant_rules_server.state.publications import age_of, publication_in_force
-from covenant_rules_server.state.snapshots import SELF, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures, outdated_sources
 from covenant_rules_server.views.confirmations import QUESTION, describe_debts, must_ask
 from covenant_rules_server.views.errors import shown_as_message

@@ -14,12 +14,12 @@ from covenant_rules_server.errors import RefusedError
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import workflow
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import SELF
 from covenant_rules_server.state.gaps import awaited_figures, missing_keys
 from covenant_rules_server.state.keys import period_of
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Status
 from covenant_rules_server.state.questions import questionnaire
-from covenant_rules_server.state.snapshots import SELF
 from covenant_rules_server.views.form_rows import form_sections
 from covenant_rules_server.views.form_steps import form_steps
 from covenant_rules_server.views.guards import Request, finds_round

@@ -22,12 +22,13 @@ from covenant_rules_server.forms.figures import ReasonForm, ReportUploadForm
 from covenant_rules_server.models import Evidence, Round
 from covenant_rules_server.services import figures
 from covenant_rules_server.state import tasks
+from covenant_rules_server.state.answers import FINAL, SELF, Answer
 from covenant_rules_server.state.keys import Key, Mark, period_of
 from covenant_rules_server.state.permissions import Access, FormRights
 from covenant_rules_server.state.questions import Question, key_title, questionnaire
 from covenant_rules_server.state.reports import read_reports
 from covenant_rules_server.state.rules import HALF_YEAR
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.views.guards import Request, actor, finds_round, for_members
 from covenant_rules_server.views.units import readable_snapshot, render_form
 from covenant_rules_server.wording import language

@@ -19,13 +19,14 @@ from covenant_rules_server.forms.figures import FiguresForm, OpinionsForm, Reaso
 from covenant_rules_server.models import Round, Sheet
 from covenant_rules_server.services import figures, workflow
 from covenant_rules_server.state import results
+from covenant_rules_server.state.answers import FINAL, SELF, Answer
 from covenant_rules_server.state.conflicts import try_entry
 from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import awaited_figures, is_blank, missing_keys
 from covenant_rules_server.state.permissions import FormRights
 from covenant_rules_server.state.progress import Status, Step, progress_of
 from covenant_rules_server.state.questions import key_title, questionnaire
-from covenant_rules_server.state.snapshots import FINAL, SELF, Answer, Snapshot
+from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import lacks_targets
 from covenant_rules_server.views.confirmations import QUESTION, describe_debts, must_ask
 from covenant_rules_server.views.errors import shown_as_message
