@@ -89,6 +89,19 @@ def _edit_in_excel(case, rule, numbers):
     (case / routes.WORKBOOK).rename(case / routes.YEAR)
 
 
+def _change_headings(case, titles):
+    """Replace the year's table by a filled form, and then give its headings these *titles*."""
+    year = case / routes.YEAR
+    bloc = cr.load(year)
+    (year / "reports.csv").unlink()
+    (year / "reports").mkdir()
+    cr.write_form(bloc, year / "reports/form.xlsx", prefill="final")
+    covenant = routes.read_json(year / "covenant.yaml")
+    for heading, title in zip(covenant["contents"][0]["criteria"], titles, strict=True):
+        heading["title"] = title
+    routes.write_json(year / "covenant.yaml", covenant)
+
+
 def _write_pickle(case, bloc):
     (case / routes.PICKLE).write_bytes(pickle.dumps(bloc))
 
@@ -128,6 +141,8 @@ def main():
                 years[name][way](case)
             if name in corrected_years.EDITS:
                 _edit_in_excel(case, *corrected_years.EDITS[name])
+            if name in corrected_years.NEW_HEADINGS:
+                _change_headings(case, corrected_years.NEW_HEADINGS[name])
             store(case)
         except cr.CovenantError as error:
             refusal = error.diagnostics[0].code

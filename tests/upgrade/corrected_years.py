@@ -16,6 +16,7 @@ TABLE = "table-keeps-doubted-number"
 STAGE = "stage-is-no-unit"
 ONLY_COLUMN = "only-column-is-no-unit"
 RENUMBERING = "renumbering-is-followed"
+HEADINGS = "answers-keep-their-heading"
 PERCENT = {"unit": "percent", "low": 0, "high": 100, "decimals": 1}
 FLAG = {"id": "flag", "title": "Cờ", "when": [{"rank": "<= 2"}], "quota": {"at_most": "none"}}
 
@@ -124,6 +125,20 @@ def year_with_targets():
     return parts, [["unit", "a", "b"], ["an", 80, 60]]
 
 
+def year_with_headings(figures=(90, 40)):
+    """Two headings have a row of one title, and only the first gives all or nothing."""
+    bands = {"rule": "core.banded", "with": {"table": {">= 70": 50, "otherwise": 0}}}
+    rows = [share("a", 50, title="Đúng hạn") | bands, share("b", 50, title="Đúng hạn")]
+    terms = covenant(rows)
+    terms["measures"] = {name: {"title": "Tỷ lệ", **PERCENT} for name in "ab"}
+    terms["contents"][0]["criteria"] = [
+        {"id": number, "title": title, "points": 50, "criteria": [row]}
+        for number, title, row in zip("12", ["Án hình sự", "Án dân sự"], rows, strict=True)
+    ]
+    units = {"covenant": "cum", "units": [{"unit": "an", "title": "An"}]}
+    return {"covenant": terms, "registrations": units}, [["unit", "a", "b"], ["an", *figures]]
+
+
 # Each year with the correction that changes it, if any.
 STORED_BY_0_9 = {
     "name-like-a-stage": (
@@ -168,7 +183,22 @@ STORED_BY_0_10 = {
     "targets-exchanged": (RENUMBERING, year_with_targets()),
     "targets-in-place": (None, year_with_targets()),
 }
-YEARS = {"57331fa9": STORED_BY_0_9, "58098b31": STORED_BY_0_10}
+STORED_BY_0_11 = {
+    "headings-exchanged": (HEADINGS, year_with_headings()),
+    "headings-shifted": (HEADINGS, year_with_headings()),
+    "headings-with-equal-answers": (None, year_with_headings((80, 80))),
+    "heading-reworded": (None, year_with_headings()),
+    "headings-both-reworded": (None, year_with_headings()),
+}
+YEARS = {"57331fa9": STORED_BY_0_9, "58098b31": STORED_BY_0_10, "bab19375": STORED_BY_0_11}
+# The titles that the headings get after the form was filled.
+NEW_HEADINGS = {
+    "headings-exchanged": ["Án dân sự", "Án hình sự"],
+    "headings-shifted": ["Án hành chính", "Án hình sự"],
+    "headings-with-equal-answers": ["Án dân sự", "Án hình sự"],
+    "heading-reworded": ["Án hình sự", "Vụ việc dân sự"],
+    "headings-both-reworded": ["Hình sự", "Dân sự"],
+}
 DEDUCTION = "Mỗi lỗi trừ 1 điểm, trừ tối đa 5 điểm"
 EXCHANGE = {"a": "b", "b": "a"}
 # The years that are kept as workbooks, with the arguments of `correct_and_renumber`.

@@ -419,17 +419,31 @@ def told(found: Iterable[Diagnostic], language: Language) -> Iterator[str]:
     """Yield *found* as texts, in order: some of each kind in full, and under them the others by their places.
 
     A kind is a code of error in one file, or a code of warning in one folder, where each unit may have a file.
+    One edit outdates all forms of a folder, so those of a stage are one kind too.
     """
     problems = list(found)
-    kinds: dict[tuple[str, str], list[int]] = {}
+    kinds: dict[tuple[str, ...], list[int]] = {}
+    seen = set()
     for position, problem in enumerate(problems):
-        within = _file(problem) if problem.severity is Severity.ERROR else str(_folder(problem))
-        kinds.setdefault((problem.code, within), []).append(position)
+        # A target with a bonus is missing on two lines, which read the same.
+        said = (problem.span, problem.message(language))
+        if problem.code == "W410" and said in seen:
+            continue
+        seen.add(said)
+        kinds.setdefault(_kind(problem, language), []).append(position)
     texts: dict[int, str] = {}
     for positions in kinds.values():
         texts |= _texts_of_kind({position: problems[position] for position in positions}, language)
     for position in sorted(texts):
         yield texts[position]
+
+
+def _kind(problem: Diagnostic, language: Language) -> tuple[str, ...]:
+    if problem.code == "E907":
+        return problem.code, str(_folder(problem)), problem.help(language)
+    if problem.severity is Severity.ERROR:
+        return problem.code, _file(problem)
+    return problem.code, str(_folder(problem))
 
 
 def _texts_of_kind(alike: Mapping[int, Diagnostic], language: Language) -> dict[int, str]:
@@ -438,8 +452,9 @@ def _texts_of_kind(alike: Mapping[int, Diagnostic], language: Language) -> dict[
     for position, problem in alike.items():
         first_positions.setdefault(problem.message(language), position)
     in_full = list(first_positions.values())[:MOST_ALIKE]
-    is_many = len(first_positions) > MOST_ALIKE or len(set(map(_file, alike.values()))) > 1
-    if is_many and alike[in_full[0]].severity is Severity.WARNING:
+    is_warning = alike[in_full[0]].severity is Severity.WARNING
+    is_in_several_files = len(set(map(_file, alike.values()))) > 1
+    if is_in_several_files or (is_warning and len(first_positions) > MOST_ALIKE):
         in_full = in_full[:1]  # or they would bury the one warning of another kind
     texts = {position: render(alike[position], language) for position in in_full}
     others = [problem for position, problem in alike.items() if position not in texts]

@@ -8,6 +8,7 @@ from pathlib import Path
 from attrs import define, field
 
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.pairing import with_further_pairs
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.files.reports.builder import take_reports
@@ -181,16 +182,18 @@ class _Carrier:
         rows = {row.key: row for page in pages for row in page.rows}
         new = Outline({key: row.texts for key, row in rows.items()}, old.language)
         sure = pair_rows(old, new)
-        pairs = pair_reworded_rows(old, new, sure) | sure
+        pairs = with_further_pairs(sure, pair_rows(old, new, under_any_heading=True))
+        pairs = pair_reworded_rows(old, new, pairs) | pairs
         for key in old.texts:
             filled = form.rows[former, key]
             at = filled[SELF_SCORE if key in old.places else VALUE].span
             answer = _answer_text(key, filled, old)
-            if key not in pairs:
+            subject = old.subject(key)
+            # The figure of a deleted criterion may still be declared, but nothing asks for it.
+            if key not in pairs or (old.owners.get(subject) and rows[pairs[subject]].extra):
                 if answer:
                     self.lost[at] = Text.same(answer)
                 continue
-            subject = old.subject(key)
             row = rows[pairs[subject]]
             if key not in old.places:
                 form.take_answer(unit, pairs[key], filled)
@@ -199,7 +202,7 @@ class _Carrier:
             if not answer:
                 continue
             self.carried[at] = answer
-            if key not in sure:
+            if key not in sure and old.label(subject) != new.label(row.key):
                 reworded = word("papers.carried_reworded")
                 self.changed[at] = reworded.filled(old.label(subject), new.label(row.key))
             elif _is_points(key, row) and old.points(subject) != new.points(row.key):

@@ -72,20 +72,23 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
     """
     form = open_form(grids, bloc)
     printed = _printed_rows(form)
-    if not form.is_current and not undone("renumbering-is-followed"):
-        _follow_new_ids(form, printed)
-    differences = _Reader(form, printed, form.passport.language).read()
+    reader = _Reader(form, printed, form.passport.language)
+    changes = []
+    if not form.is_current:
+        changes = reader.follow_edits()
+    differences = reader.read()
     if form.is_current:
         problems += [*form.problems, *(damage for damage, _ in differences)]
         return form.cells
-    changes = list(dict.fromkeys(text for _, text in differences))
+    changes = list(dict.fromkeys([*changes, *(text for _, text in differences)]))
     if form.passport.edition != bloc.covenant.edition:
         changes.insert(
             0, word("papers.edition").filled(form.passport.edition, bloc.covenant.edition)
         )
     if changes:
         named = fitted_list(changes, "; ", word("papers.more"), LONGEST_LIST)
-        raise ReportError(diagnostic(OTHER_EDITION, form.start, differences=named))
+        remedy = word("papers.prefill_stage").filled(form.passport.stage, form.passport.stage)
+        raise ReportError(diagnostic(OTHER_EDITION, form.start, differences=named, own_help=remedy))
     problems += form.problems
     return form.cells
 
@@ -105,31 +108,19 @@ def _printed_rows(form: FilledForm) -> Printed:
     return form_v1.printed_rows(form.hidden, rows, same_covenant=form.is_current)
 
 
-def _follow_new_ids(form: FilledForm, printed: Printed) -> None:
-    """Give each row the id that the same question under the same criterion has now.
+def _new_ids(
+    form: FilledForm, now: Mapping[Key, Row], outlines: Mapping[str, tuple[Outline, Outline]]
+) -> dict[Key, Key]:
+    """Return the rows that ask for something under another id now; none takes the id of a row that stays.
 
     A rule that is typed anew in the covenant's workbook gives its questions new ids, which another
     criterion may just have given up.
     """
-    now = {key: row for key, (_, row) in printed.items() if not row.extra}
-    if [key for key in form.rows if key in now] == list(now):
-        return
-    new_ids = _new_ids(form, now)
-    answered = [key for key in new_ids if form.rows[key].text(VALUE)]
-    if answered and new_ids.keys() <= now.keys():
-        # Such a form could also be read by its ids, with other results.
-        box = form.rows[answered[0]][KEY]
-        _, new_id = new_ids[answered[0]]
-        form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_id)
-    form.rows = {new_ids.get(key, key): row for key, row in form.rows.items()}
-
-
-def _new_ids(form: FilledForm, now: Mapping[Key, Row]) -> dict[Key, Key]:
-    """Return the rows that ask for something under another id now; none takes the id of a row that stays."""
-    old = Outline.by_unit(form.rows, form.passport.language)
+    if undone("renumbering-is-followed") or [key for key in form.rows if key in now] == list(now):
+        return {}
     new_ids = {}
-    for unit, new in Outline.by_unit(now, form.passport.language).items():
-        for key, partner in pair_rows(old[unit], new).items():
+    for unit, (old, new) in outlines.items():
+        for key, partner in pair_rows(old, new, under_any_heading=True).items():
             if key != partner and not key.startswith(SAYS) and (unit, partner) in now:
                 new_ids[unit, key] = (unit, partner)
     while True:
@@ -147,6 +138,60 @@ class _Reader:
     printed: Printed
     language: Language
     reworded: list[tuple[Box, str]] = field(factory=list)
+
+    def follow_edits(self) -> list[Text]:
+        """Give the rows of an outdated form today's ids, and return the changes of headings that refuse it."""
+        form = self.form
+        now = {key: row for key, (_, row) in self.printed.items() if not row.extra}
+        old = Outline.by_unit(form.rows, self.language)
+        new = Outline.by_unit(now, self.language)
+        outlines = {unit: (old[unit], new[unit]) for unit in new}
+        new_ids = _new_ids(form, now, outlines)
+        answered = [key for key in new_ids if form.rows[key].text(VALUE)]
+        if answered and new_ids.keys() <= now.keys():
+            # Such a form could also be read by its ids, with other results.
+            box = form.rows[answered[0]][KEY]
+            _, new_id = new_ids[answered[0]]
+            form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_id)
+        form.rows = {new_ids.get(key, key): row for key, row in form.rows.items()}
+        changes: list[Text] = []
+        if not undone("answers-keep-their-heading"):
+            for unit in new:
+                changes += self._compare_headings(unit, old[unit], new[unit], new_ids)
+        return changes
+
+    def _compare_headings(
+        self, unit: str, old: Outline, new: Outline, new_ids: Mapping[Key, Key]
+    ) -> Iterator[Text]:
+        """Yield each heading that would get the answers of another, and note those that are only reworded."""
+        changed = []
+        for key in old.texts:
+            _, read_as = new_ids.get((unit, key), (unit, key))
+            for heading, present in zip(old.headings(key), new.headings(read_as), strict=False):
+                if name_key(old.title(heading)) != name_key(new.title(present)):
+                    changed.append((key, read_as, heading, new.title(present)))
+        if not changed:
+            return
+        partners = pair_rows(old, new)
+        reworded = {}
+        for key, read_as, heading, title in changed:
+            row = self.form.rows[unit, heading]
+            if self._answer(unit, read_as) != self._answer(unit, partners.get(key, read_as)):
+                head = word("papers.head_title")
+                yield word("papers.changed").filled(
+                    row_name(row.texts), head, old.title(heading), title
+                )
+            elif heading not in partners or key not in partners:
+                reworded[heading] = (row["title"], title)
+        self.reworded += reworded.values()
+
+    def _answer(self, unit: str, key: str) -> list[str]:
+        """Return what was filled in on a row, without the sums that units put beside headings."""
+        filled = self.form.rows.get((unit, key))
+        _, row = self.printed.get((unit, key), ("", None))
+        if filled is None or row is None or row.kind is Kind.SECTION:
+            return []
+        return [text for text in filled.texts[PRINTED:] if text]
 
     def read(self) -> list[tuple[Diagnostic, Text]]:
         """Take what was filled in, and return where the form is not what would be printed now.

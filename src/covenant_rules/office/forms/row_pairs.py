@@ -3,14 +3,21 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from difflib import SequenceMatcher
 from fractions import Fraction
+from functools import cached_property
+from itertools import pairwise
 
 from attrs import define, field
 
-from covenant_rules.compiled.pairing import Description, pair_by_elimination
+from covenant_rules.compiled.pairing import (
+    Description,
+    pair_by_elimination,
+    pair_by_title,
+    place_descriptions,
+)
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.reports.form_layout import HOW, SAYS, Kind, Row, kind_of, without_hints
 from covenant_rules.files.tabular.cells import MARKS
@@ -18,12 +25,14 @@ from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.office.forms.filled_forms import POINTS, TITLE, FilledRow, Key
 from covenant_rules.text.language import Language
 from covenant_rules.text.names import name_key
+from covenant_rules.text.semantics import undone
 
 PAGE_START = f"{SAYS}unit:"
 # The share of its letters that a title keeps when a slip in it is mended.
 LEAST_RESEMBLANCE = Fraction(9, 10)
 MAX_COMPARED_LETTERS = 300
 _NUMBER = re.compile(r"\d+")
+_PART_OF_POINTS = re.compile(r"\d{1,20}(?:\.\d{1,20}|/[1-9]\d{0,20})?")
 
 
 @define
@@ -33,12 +42,14 @@ class Outline:
     Attributes:
         texts: what is printed on each row.
         places: the descriptions of each content, heading and criterion.
+        parents: the content and the headings above each of those, outermost first.
         owners: the criteria of each question and waiver; a question of the last page has none.
     """
 
     texts: dict[str, Sequence[str]]
     language: Language
     places: dict[str, list[Description]] = field(factory=dict)
+    parents: dict[str, list[str]] = field(factory=dict)
     owners: dict[str, list[str]] = field(factory=dict)
 
     @classmethod
@@ -51,26 +62,58 @@ class Outline:
 
     def __attrs_post_init__(self) -> None:
         """Read the outline off the order of the rows."""
-        self._find_places()
+        self._find_parents()
+        for key, parents in self.parents.items():
+            if parents:
+                content, *headings = map(self.title, parents)
+                self.places[key] = place_descriptions(self.title(key), headings, content)
+            else:
+                self.places[key] = [(self.title(key), Kind.CONTENT)]
+        if undone("answers-keep-their-heading"):
+            self._describe_by_last_heading()
         self._find_owners()
 
-    def _find_places(self) -> None:
+    def _is_place(self, key: str) -> bool:
+        return key.startswith(SAYS) and bool(self.texts[key][POINTS])
+
+    def _find_parents(self) -> None:
+        """Give each heading the rows that add up to its points, since a form shows no depth."""
+        # A heading has no question under it, and no row for its points on the last page.
+        headings = {
+            key
+            for key, below in pairwise(self.texts)
+            if self._is_place(below) and f"{Kind.POINTS}:{key.removeprefix(SAYS)}" not in self.texts
+        }
         content = None
-        heading = ""
-        above = ""
+        ends: dict[str, Fraction] = {}  # the running total at which each open heading is full
+        total = Fraction(0)
         for key, texts in self.texts.items():
             if key.startswith(PAGE_START):
                 content = None
-            elif key.startswith(SAYS) and texts[POINTS]:
-                if above in self.places:  # a heading has no question under it
-                    heading = self.title(above)
-                title = self.title(key)
-                if content is None:
-                    content = title
-                    self.places[key] = [(title, Kind.CONTENT)]
+                ends = {}
+            elif self._is_place(key) and content is None:
+                content = key
+                self.parents[key] = []
+            elif self._is_place(key) and content is not None:
+                points = _printed_points(texts[POINTS])
+                if points or key in headings:
+                    ends = {heading: end for heading, end in ends.items() if end > total}
+                self.parents[key] = [content, *ends]
+                if key in headings:
+                    ends[key] = total + points
                 else:
-                    self.places[key] = [(title, heading, content), (title, content), (title,)]
-            above = key
+                    total += points
+
+    def _describe_by_last_heading(self) -> None:
+        """Describe the rows as 0.11.0 did, which knew neither outer headings nor where one ends."""
+        heading = ""
+        for above, key in pairwise(self.texts):
+            if above in self.places and key in self.places:
+                heading = self.title(above)
+            if self.parents.get(key):
+                title = self.title(key)
+                content = self.title(self.parents[key][0])
+                self.places[key] = [(title, heading, content), (title, content), (title,)]
 
     def _find_owners(self) -> None:
         owners = defaultdict(list)
@@ -106,19 +149,33 @@ class Outline:
         """Return the title of a row's first criterion, if it has one, and then its own."""
         return [self.title(one) for one in (*self.owners.get(key, ())[:1], key)]
 
+    def place(self, key: str) -> str:
+        """Return the key of a row's first criterion, or else its own."""
+        return (self.owners.get(key) or [key])[0]
+
+    def headings(self, key: str) -> list[str]:
+        """Return the keys of the headings above a row, or above the row that it is about."""
+        return self.parents.get(self.place(self.subject(key)), [])[1:]
+
+    @cached_property
+    def _title_counts(self) -> Counter[str]:
+        return Counter(map(self.title, self.places))
+
     def label(self, key: str) -> str:
-        """Return what a message calls a row."""
+        """Return what a message calls a row. A repeated title comes after those above it."""
         *criterion, own = self.titles(key)
         if kind_of(key) is Kind.MEASURE:
             own = self.texts[key][TITLE]  # with its hints
         if criterion and criterion[0] not in own:
-            return f"{criterion[0]}: {own}"
+            own = f"{criterion[0]}: {own}"
+        place = self.place(key)
+        if self._title_counts[self.title(place)] > 1:
+            return " / ".join([*map(self.title, self.parents.get(place, ())), own])
         return own
 
     def points(self, key: str) -> str:
         """Return the standard points of a row, or of its first criterion."""
-        owners = self.owners.get(key) or [key]
-        return self.texts[owners[0]][POINTS]
+        return self.texts[self.place(key)][POINTS]
 
     def subject(self, key: str) -> str:
         """Return the key of the row that a special row is about; any other row is about itself."""
@@ -142,11 +199,19 @@ class Outline:
         return descriptions
 
 
-def pair_rows(old: Outline, new: Outline) -> dict[str, str]:
-    """Return the new key of each row that surely asks the same under the same criterion."""
-    pairs = pair_by_elimination(old.places, new.places) | pair_by_elimination(
-        old.questions(), new.questions()
-    )
+def _printed_points(text: str) -> Fraction:
+    """Return points as `number_text` prints them, such as `2,5` or `33 1/3`."""
+    parts = _PART_OF_POINTS.findall(text.replace(",", "."))
+    return sum(map(Fraction, parts[:2]), Fraction(0))
+
+
+def pair_rows(old: Outline, new: Outline, *, under_any_heading: bool = False) -> dict[str, str]:
+    """Return the new key of each row that surely asks the same under the same criterion.
+
+    With *under_any_heading*, a row of a repeated title is also paired if its heading has other words.
+    """
+    pair = pair_by_elimination if under_any_heading else pair_by_title
+    pairs = pair(old.places, new.places) | pair(old.questions(), new.questions())
     return _with_special_rows(pairs, old)
 
 
