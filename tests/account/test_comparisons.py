@@ -63,7 +63,7 @@ def test_a_share_of_nothing_misses_no_target():
 
     assert standings["a"].total == 10
     assert "short of" not in standings["a"].ledger.text("en")
-    assert "45 percentage points short of the target" in standings["b"].ledger.text("en")
+    assert "short of the target of 95 % by 45 percentage points" in standings["b"].ledger.text("en")
 
 
 def test_a_whole_that_is_also_a_result_is_not_called_a_plan():

@@ -86,7 +86,7 @@ def test_only_a_target_to_be_reached_makes_a_per_cent_a_completion(line, is_comp
 
     text = Phrases(evidence_of(bloc, "final").of("a"), None, "en").of(item, brief=True)
 
-    assert ("121 % of the target, 21 % above it" in text) is is_completion
+    assert ("121 % of the target, above it by 21 %" in text) is is_completion
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ def test_a_gap_in_per_cent_of_the_target_is_that_of_the_exact_share():
     settings = {"target": 3, "per": 1, "each": 0.1, "better": "higher", "steps_of": "part"}
     lines = [{"award": "core.full"}, {"bonus": "core.exceed_relative", "with": settings, "from": {"actual": SHARE}}]
 
-    assert "0.46 percentage points (15.34 %) above" in account({"lines": lines}, {"done": 10, "due": 289})
+    assert "above the target of 3 % by 0.46 percentage points (15.34 %)" in account({"lines": lines}, {"done": 10, "due": 289})
 
 
 def test_the_leader_is_printed_with_as_few_decimals_as_the_others():

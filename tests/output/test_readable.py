@@ -44,7 +44,7 @@ def paper(bloc, name="bao-cao-tong-ket.docx", **options):
         ([{"award": "districts.universal_primary", "from": {"reached": "n_done", "communes": "n_due"}}], {"n_done": 38, "n_due": 39},
          "38 of 39 communes meet the standard (all must); earns 0 points."),
         ([AGAINST_PLAN], {"n_done": 2, "n_due": 200},
-         "Done: 2, reaching 1 % of the plan (200), 99 % short of it; earns 1 point."),
+         "Done: 2, reaching 1 % of the plan (200), short of it by 99 %; earns 1 point."),
     ],
 )  # fmt: skip
 def test_a_sentence_is_true_as_it_is_read(lines, row, expected):

@@ -83,12 +83,26 @@ def _arithmetic_rows(
                 yield AccountRow((sentence, ""), part.account.depth + 1)
         for entry in content.entries:
             yield from _entry(entry, 1, language)
+            yield from _weights(ledger, entry, language)
     if named is None:
         for entry in ledger.rest:
             text = f"{say('ledger.sheet', language)}: {entry.text.in_(language)}"
             yield AccountRow((text, _amount(entry, language)))
+            yield from _weights(ledger, entry, language)
         total = points_text(ledger.card.total, language)
         yield AccountRow((f"{say('standings.total', language)}: {total}", ""), heading=True)
+
+
+def _weights(ledger: Ledger, entry: Entry, language: Language) -> Iterator[AccountRow]:
+    """Yield the weights behind an entry that takes the mean of a content or of the covenant."""
+    from covenant_rules.account.means import weights_text  # noqa: PLC0415  (ranks need no words)
+
+    if entry.kind != "combine":
+        return
+    covenant = ledger.card.filled
+    node = next((content for content in covenant.contents if content.id in entry.of), covenant)
+    for sentence in weights_text(ledger.card, node, language, entry.points):
+        yield AccountRow((sentence, ""), len(entry.of) + 1)
 
 
 def _heading(node: Account, language: Language) -> Iterator[AccountRow]:

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
+from covenant_rules.account.means import weights_text
 from covenant_rules.account.sentences import Sentences
 from covenant_rules.account.sums import RowKind, applies, balance, exact_sum, printed_subtotal
 from covenant_rules.advice.requirements import Requirement, requirement_of
 from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiled.printed_numbers import format_number, format_points, printed_points
-from covenant_rules.compiled.titles import upper_first, wording_text
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
@@ -22,6 +23,7 @@ from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.equations import worked_out
+from covenant_rules.wording.quotations import Quotations
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Chapter, Entry, Ledger
@@ -103,10 +105,12 @@ def statement(
         requirements = requirements_in(ledger, named)
     sentences = Sentences(card, evidence, language, requirements, has_headings)
     contents = {content.id: content for content in card.filled.contents}
+    quotations = Quotations(language)
     rows: list[StatementRow] = []
     for chapter in ledger.chapters(named):
         content = contents[chapter.account.id]
-        rows += _content_rows(sentences, content, chapter, is_whole=named in (None, content.id))
+        is_whole = named in (None, content.id)
+        rows += _content_rows(sentences, quotations, content, chapter, is_whole=is_whole)
     if named is None:
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
@@ -123,7 +127,12 @@ def _points(card: Scorecard, node: str) -> Interval | None:
 
 
 def _content_rows(
-    sentences: Sentences, content: Content, chapter: Chapter, *, is_whole: bool
+    sentences: Sentences,
+    quotations: Quotations,
+    content: Content,
+    chapter: Chapter,
+    *,
+    is_whole: bool,
 ) -> Iterator[StatementRow]:
     card = sentences.card
     language = sentences.language
@@ -136,6 +145,8 @@ def _content_rows(
     is_stated = not parts and bool(remarks)
     if shortfall := sentences.short_of_standard(content):
         remarks.append(upper_first(shortfall) + ".")
+    if is_whole and chapter.account.points.exact is None:  # a range has no steps
+        remarks += weights_text(card, content, language)
     yield StatementRow(
         RowKind.CONTENT,
         content.id,
@@ -168,7 +179,7 @@ def _content_rows(
             *sentences.by_period(criterion, entries),
             *sentences.needs(criterion),
             # On one line, or the office's text could pass for rows of the account.
-            *(" ".join(text.split()) for text in wording_text(criterion, language)),
+            *(" ".join(text.split()) for text in quotations.of(criterion)),
             *_ready_notes(criterion.ready, language),
         )
         yield StatementRow(
@@ -201,7 +212,12 @@ def _step_rows(
         if kind == "rescale":
             title += _scaling(sentences, node, steps[kind])
         depth = 1 if isinstance(node, Content) else 0
-        yield StatementRow(RowKind.STEP, "", title, Interval.point(change), depth=depth)
+        working: tuple[str, ...] = ()
+        if kind == "combine":
+            working = tuple(weights_text(sentences.card, node, sentences.language, steps[kind]))
+        yield StatementRow(
+            RowKind.STEP, "", title, Interval.point(change), depth=depth, sentences=working
+        )
 
 
 def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) -> str:
@@ -242,6 +258,7 @@ def _total(card: Scorecard, language: Language) -> StatementRow:
     if periods:
         remarks.append(say("clauses.period_totals", language, "; ".join(periods)))
     if card.is_classified and any(earned.points.exact is None for earned in card.contents.values()):
+        remarks += weights_text(card, card.filled, language)
         remarks.append(say("sentences.ranges", language))
     total = printed_points(card.total, rounding) if card.is_classified else None
     return StatementRow(

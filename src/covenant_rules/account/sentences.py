@@ -13,7 +13,7 @@ from attrs import frozen
 
 from covenant_rules.account.advice_sentence import must_sentence
 from covenant_rules.account.line_workings import workings_of
-from covenant_rules.account.period_means import mean_working
+from covenant_rules.account.means import mean_working
 from covenant_rules.account.phrases import Phrases, figure_title
 from covenant_rules.account.sums import ROUNDING, balance, step_title
 from covenant_rules.compiled.covenant import (

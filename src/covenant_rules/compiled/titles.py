@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable
 
 from covenant_rules.compiled.bloc import FACTS
-from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.text.language import Language, Text, say, word
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.text.language import Text, word
 
 # As `import` spells the letters of a list, since ids have no accents.
 _LETTERS = {"dd": "đ", "DD": "Đ", "ee": "ê", "oo": "ô", "ow": "ơ", "uw": "ư"}
@@ -143,9 +143,13 @@ def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
     return Text.joined(", ", dict.fromkeys(quoted))
 
 
-def wording_text(criterion: Criterion, language: Language) -> list[str]:
-    """Return the office's own words for the rule of *criterion*, and any caution about them."""
-    texts = [say("papers.wording", language, criterion.wording)] if criterion.wording else []
-    if criterion.caution is not None:
-        texts.append(criterion.caution.in_(language))
-    return texts
+def names_a_parameter(covenant: Covenant, name: str) -> bool:
+    """Say whether the brackets that end a measure's title hold a rule's parameter, and no unit of measure.
+
+    `covenant_of` titles the figures of a criterion so, if it has several.
+    """
+    title = measure_title(covenant, name).vi
+    for criterion in covenant.criteria:
+        if title == f"{criterion.title.vi} ({name.removeprefix(f'{criterion.id}_')})":
+            return len({measure for line in criterion.lines for measure in line.measures}) > 1
+    return False

@@ -9,7 +9,6 @@ from attrs import frozen
 
 from covenant_rules.compiled.covenant import Line
 from covenant_rules.compiled.switches import role_of
-from covenant_rules.compiled.titles import wording_text
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.wording.methods import Method, stands_alone
 from covenant_rules.wording.slot_rules import slot_rule_texts
@@ -33,11 +32,7 @@ def rule_texts(method: Method) -> RuleTexts:
         if measure and stands_alone(line, criterion):
             told_alone.append(line)
             line_texts[measure].append(method.line_text(line))
-    rest: list[str] = []
-    if not criterion.is_read_whole:
-        rest += wording_text(criterion, method.language)
-    rest += method.texts(without=told_alone)
-    rest += method.limits()
+    rest = [*method.texts(without=told_alone), *method.limits()]
     if not criterion.items:
         rest += slot_rule_texts(criterion, method.language)
     by_measure = {measure: "\n".join(texts) for measure, texts in line_texts.items()}

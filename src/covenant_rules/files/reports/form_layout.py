@@ -56,6 +56,7 @@ from covenant_rules.text.reprs import brief_repr
 from covenant_rules.text.stages import FINAL, corrected_stages, is_half_year, stage_key
 from covenant_rules.wording.form_rules import RuleTexts, only_measure, rule_texts
 from covenant_rules.wording.methods import Method
+from covenant_rules.wording.quotations import Quotations
 
 COLUMNS = (
     "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",
@@ -382,6 +383,9 @@ class RuleColumn:
     bloc: Bloc
     language: Language
     worded: dict[object, RuleTexts] = field(factory=dict)
+    quotations: dict[str, Quotations] = field(
+        factory=dict
+    )  # by unit, since each gets its own pages
 
     def add_to(self, page: Page) -> Page:
         """Return a page of `lay_out_pages` with its rules; the last page has none."""
@@ -396,13 +400,16 @@ class RuleColumn:
     def _add_to_unit(self, rows: Iterable[Row], registration: Registration) -> Iterator[Row]:
         covenant = fill(self.bloc.covenant, registration)
         criteria = {criterion.id: criterion for criterion in covenant.criteria}
+        quotations = self.quotations.setdefault(registration.unit, Quotations(self.language))
         number = ""  # of the criterion above
         texts = RuleTexts({}, "")
         for row in rows:
             if row.kind is Kind.CRITERION:
                 number = row.number
-                texts = self._texts(criteria[number], covenant, registration)
-                yield _with_rule(row, texts.rest)
+                criterion = criteria[number]
+                texts = self._texts(criterion, covenant, registration)
+                quoted = [] if criterion.is_read_whole else quotations.of(criterion)
+                yield _with_rule(row, "\n".join(filter(None, [*quoted, texts.rest])))
             elif row.kind in (Kind.MEASURE, Kind.REMARK) and criteria[number].items:
                 measure = row.key.removeprefix(f"{SAYS}{number}:").partition("@")[0]
                 if own_rule := texts.by_measure.get(measure):

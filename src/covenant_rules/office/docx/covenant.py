@@ -20,7 +20,6 @@ from covenant_rules.compiled.titles import (
     measure_title,
     printed_number,
     upper_first,
-    wording_text,
 )
 from covenant_rules.formula.tree import Constant, Symbol
 from covenant_rules.formula.units_of_measure import is_unit_of_measure, states_denomination
@@ -35,6 +34,7 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.text.language import key_for_count, say
 from covenant_rules.wording.line_clauses import NO_TARGETS
 from covenant_rules.wording.methods import Method, as_list, target_texts
+from covenant_rules.wording.quotations import Quotations
 from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
 from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
@@ -271,22 +271,17 @@ def _scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
     language = year.language
     criteria = list(year.standings.covenant.criteria)
     rules = shared_rules({one.id: list(_wordings(year, one, common)) for one in criteria})
-    quoted = {
-        one.id: "\n".join(wording_text(one, language)) for one in criteria if not one.is_read_whole
-    }
-    quotes = shared_rules({criterion: [text] for criterion, text in quoted.items()})
+    quoted = {one.id: (one.wording, one.caution) for one in criteria if not one.is_read_whole}
+    quotations = Quotations(language)
     texts = {}
     for criterion in criteria:
         rule = rules.get(criterion.id)
         text = _shared_text(year, criterion, rule) if rule else _own_text(year, criterion, common)
-        wording = quoted.get(criterion.id, "")
-        quote = quotes.get(criterion.id)
-        if rule and rule.first != criterion.id and quoted.get(rule.first) == wording:
-            wording = ""
-        elif rule and quote and quote.first != criterion.id:
-            wording = say(
-                "papers.wording", language, say("terms.as_in_item", language, quote.first)
-            )
+        own_words = quoted.get(criterion.id)
+        is_like_first = rule and rule.first != criterion.id and quoted.get(rule.first) == own_words
+        wording = ""
+        if own_words and not is_like_first:
+            wording = "\n".join(quotations.of(criterion))
         if wording and text:
             text = f"{say('rule_review.applied', language)}\n{text}"
         texts[criterion.id] = "\n".join(filter(None, [wording, text, _sources(year, criterion)]))

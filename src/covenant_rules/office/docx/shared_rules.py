@@ -8,8 +8,7 @@ from collections.abc import Mapping, Sequence
 from attrs import frozen
 
 from covenant_rules.compiled.titles import printed_number
-
-MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
+from covenant_rules.wording.quotations import MAX_REPEATED
 
 
 @frozen

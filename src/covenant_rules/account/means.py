@@ -1,0 +1,94 @@
+"""The arithmetic of weighted means: over periods, criteria or contents."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from fractions import Fraction
+
+from covenant_rules.account.sums import exact_sum
+from covenant_rules.advice.requirements import period_points
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
+from covenant_rules.compiled.printed_numbers import format_figure, format_number, printed_points
+from covenant_rules.compiled.titles import numbered
+from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import ANY, POINTS
+from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
+from covenant_rules.model.terms import Combine
+from covenant_rules.scoring.evidence import UnitEvidence
+from covenant_rules.scoring.parts import STAYS
+from covenant_rules.scoring.scorecard import Scorecard
+from covenant_rules.text.language import Language, say
+from covenant_rules.wording.conditions import value_of
+from covenant_rules.wording.equations import worked_out
+
+
+def mean_working(
+    criterion: Criterion, total: Fraction, evidence: UnitEvidence, language: Language
+) -> str:
+    """Return the mean of the points of the periods, in their order; "" unless that is the criterion's *total*."""
+    covenant = evidence.covenant
+    periods = [
+        period for period in covenant.periods if period.id in evidence.participation.counting
+    ]
+    points = period_points(criterion, evidence)
+    if any(period.id not in points for period in periods):
+        return ""
+    known: dict[Node, Fraction] = {
+        Symbol(str(period.id), ANY): points[period.id] for period in periods
+    }
+    mean = _mean_of(known, [period.weight for period in periods])
+    if value_of(mean, known) != total:
+        return ""
+    if len({points[period.id] for period in periods}) == 1:
+        each = printed_points(Interval.point(total), covenant.rounding).exact or Fraction(0)
+        return say("clauses.working_same_periods", language, format_figure(each, POINTS, language))
+    working = worked_out(mean, known, covenant.rounding, language)
+    return say("clauses.working_periods", language, working)
+
+
+def weights_text(
+    card: Scorecard, node: Covenant | Content, language: Language, change: Interval | None = None
+) -> list[str]:
+    """Return how the parts of *node* give their mean, which is their sum plus *change*; nothing for no mean.
+
+    Where no single equation gives it, as while a figure is missing, the weights are only listed.
+    """
+    if node.combine is not Combine.MEAN:
+        return []
+    parts: Sequence[Content | Criterion] = (
+        node.criteria if isinstance(node, Content) else node.contents
+    )
+    counted = [
+        part for part in parts if part.not_applicable in STAYS or card.score(part.id).applies
+    ]
+    known: dict[Node, Fraction] = {}
+    for part in counted:
+        points = card.score(part.id).points.exact
+        if points is not None:
+            known[Symbol(part.id, ANY)] = points
+
+    if change is not None and counted and len(known) == len(counted):
+        mean = _mean_of(known, [part.weight for part in counted])
+        if value_of(mean, known) == exact_sum(
+            [change, *(card.score(part.id).points for part in parts)]
+        ):
+            working = worked_out(mean, known, card.filled.rounding, language)
+            return [say("sentences.mean_working", language, working)]
+
+    weights = []
+    for part in counted:
+        title = numbered(part.id, part.title).in_(language)
+        weight = format_number(part.weight, language, exactly=True)
+        weights.append(say("clauses.period_weight", language, title, weight))
+    return [say("sentences.mean_weights", language, "; ".join(weights))]
+
+
+def _mean_of(values: Iterable[Node], weights: Sequence[Fraction]) -> Node:
+    """Return the formula of a weighted mean; equal weights are left out."""
+    terms = list(values)
+    whole = Fraction(len(terms))
+    if len(set(weights)) > 1:
+        factors = zip(terms, map(Constant, weights), strict=True)
+        terms = [Apply(Op.MULTIPLY, pair) for pair in factors]
+        whole = sum(weights, Fraction(0))
+    return Apply(Op.DIVIDE, (Apply(Op.ADD, tuple(terms)), Constant(whole)))
