@@ -26,7 +26,7 @@ RECORDS = {
     **{path.stem: path for path in HERE.glob("corrections/*.json")},
 }
 # These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/links.
-IN_SOURCES = {"vetoes-follow-links", "merged-label-is-no-unit", "renumbering-is-followed"}
+IN_SOURCES = {"vetoes-follow-links", "merged-label-is-no-unit", "renumbering-is-followed", "answers-keep-their-heading"}
 
 
 @pytest.mark.slow
