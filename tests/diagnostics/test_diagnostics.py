@@ -334,6 +334,8 @@ ELSEWHERE = {
             "W684",
             "W685",
             "W686",
+            "W441",
+            "W687",
         ),
         "made in the tests of awards",
     ),

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Mapping
+from fractions import Fraction
 from functools import cached_property
 
 from attrs import frozen
@@ -12,6 +13,8 @@ from covenant_rules.compiled.bloc import Bloc, Filling, Registration, shared_slo
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.text.memo import once_per_value, stand_in
 from covenant_rules.text.names import name_key
+
+WHOLE_SHARE = Fraction(100)
 
 
 @frozen(eq=False)
@@ -34,6 +37,16 @@ class Roster:
             for former in registration.merged_from:
                 successors[former] = (*successors.get(former, ()), registration.unit)
         return successors
+
+    @cached_property
+    def absorbed(self) -> tuple[str, ...]:
+        """The former units that their successors took over in full."""
+        taken = defaultdict[str, Fraction](Fraction)
+        for registration in self.units:
+            for former in registration.merged_from:
+                if former != registration.unit:
+                    taken[former] += registration.shares.get(former, WHOLE_SHARE)
+        return tuple(former for former, share in taken.items() if share >= WHOLE_SHARE)
 
     @cached_property
     def bloc_names(self) -> Mapping[str, str]:

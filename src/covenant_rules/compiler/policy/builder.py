@@ -19,6 +19,7 @@ from covenant_rules.compiled.bloc import FACTS, every_measure
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.policy import plausibility
+from covenant_rules.compiler.policy.ballot_sizes import check_ballot_sizes
 from covenant_rules.compiler.policy.class_coverage import gaps
 from covenant_rules.compiler.policy.limits import with_numeric_limits
 from covenant_rules.compiler.policy.names import with_ids
@@ -372,6 +373,7 @@ class _Checks:
         plausibility.check_earlier_awards(self.policy, self.bloc.links, earlier, self.problems)
         plausibility.check_classes_below(self.policy, self.problems)
         plausibility.check_votes(self.policy, self.problems)
+        check_ballot_sizes(self.policy, self.bloc, self.problems)
         plausibility.check_proposals(self.policy, self.problems)
 
     @property

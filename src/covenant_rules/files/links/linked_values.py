@@ -12,6 +12,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.links import Extract, Figures, LinkedValue, ResultColumn
+from covenant_rules.compiled.roster import WHOLE_SHARE
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.files.links.checks import MISFITTING_KEY
@@ -24,7 +25,6 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit, unmistakable_text
 from covenant_rules.model import links as shapes
 from covenant_rules.model.links import Link
-from covenant_rules.scoring.evidence import WHOLE_SHARE
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.semantics import undone

@@ -16,6 +16,7 @@ from covenant_rules.formula.tree import Apply, Op, arrange, symbols
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.semantics import undone
+from covenant_rules.text.stages import stage_name
 
 NO_MERGE_RULE = "W505"
 NOT_TAKEN_OVER = "W510"
@@ -95,7 +96,10 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
                 if key not in named:
                     named.add(key)
                     at = locate(report.unit, report.stage, key)
-                    yield diagnostic(code, at, measure=name, unit=unit, part=report.unit)
+                    stage = stage_name(report.stage)
+                    yield diagnostic(
+                        code, at, measure=name, unit=unit, part=report.unit, stage=stage
+                    )
 
 
 def _is_declared(measure: str, covenant: Covenant) -> bool:

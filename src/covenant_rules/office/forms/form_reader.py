@@ -12,6 +12,7 @@ from functools import cached_property
 from attrs import define, field
 
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.roster import roster_of
 from covenant_rules.files.reports.form_layout import (
     COLUMNS,
     HOW,
@@ -258,6 +259,9 @@ class _Reader:
             # A target is shown, not asked for. Another scale of its figure shows in the title.
             # Even for the same covenant, another release may have printed other targets.
             if index == TARGET:
+                roster = roster_of(self.form.bloc)
+                if row.unit in roster.successors and row.unit not in roster.registrations:
+                    continue  # a merged unit's form has its own targets, not its successor's
                 self.form.add_problem(
                     OTHER_TARGET, box, row=row_name(texts), old=box.text or "—", new=expected or "—"
                 )

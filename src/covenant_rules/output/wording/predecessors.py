@@ -8,8 +8,9 @@ from collections.abc import Mapping, Sequence
 from attrs import field, frozen
 
 from covenant_rules.compiled.bloc import Registration
+from covenant_rules.compiled.roster import WHOLE_SHARE
 from covenant_rules.files.links.succession import agreeing, pair
-from covenant_rules.scoring.evidence import WHOLE_SHARE, evidence_of
+from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import name_key

@@ -1,0 +1,55 @@
+"""The warning about a ballot that still counts the members that the bloc used to have.
+
+A ballot does not say whether the units vote or a council does. So only a size that the bloc once had is questioned.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.roster import roster_of
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.model.policy import Policy
+from covenant_rules.model.terms import Dates
+
+OUTDATED_BALLOT = "W687"
+
+
+def check_ballot_sizes(policy: Policy, bloc: Bloc, problems: Problems) -> None:
+    """Warn of each ballot that has as many members as the bloc had before units joined, left or merged."""
+    if not policy.ballots or not bloc.registrations:
+        return
+    units = _size_at_year_end(bloc)
+    former_sizes = {*_sizes_at_year_start(bloc), *_sizes_of_last_year(bloc)} - {units}
+    for number, ballot in enumerate(policy.ballots):
+        if ballot.members in former_sizes:
+            path = ("ballots", number, "members")
+            problems.add(
+                OUTDATED_BALLOT, path, ballot=ballot.title, members=ballot.members, units=units
+            )
+
+
+def _size_at_year_end(bloc: Bloc) -> int:
+    last_day = bloc.covenant.year.last
+    absorbed = roster_of(bloc).absorbed
+    remaining = [unit for unit in bloc.registrations if unit.unit not in absorbed]
+    return sum(unit.active.meets(Dates(last_day, last_day)) for unit in remaining)
+
+
+def _sizes_at_year_start(bloc: Bloc) -> Iterator[int]:
+    first_day = bloc.covenant.year.first
+    existing = [unit for unit in bloc.registrations if not unit.active.after(first_day)]
+    units = {unit.unit for unit in existing}.union(roster_of(bloc).successors)
+    yield len(units)
+    # A successor without a date may have been founded by its merger.
+    yield len(units) - sum(len(unit.merged_from) > 1 for unit in existing)
+
+
+def _sizes_of_last_year(bloc: Bloc) -> Iterator[int]:
+    links = bloc.links
+    for name in links.shape.earlier if links.shape else ():
+        if name in links.extracts:
+            yield len(links.extracts[name].units)
+        if name in links.standings:  # a record keeps only the extract
+            yield _size_at_year_end(links.standings[name].bloc)
