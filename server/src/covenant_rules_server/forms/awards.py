@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Any
 
 from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.classes import NO_VIOLATION
-from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled, vietnamese
-from covenant_rules_server.forms.fields import AMOUNT, COUNT, PERCENT, ValueField, choices_of, keeping_choice
+from covenant_rules_server.forms.award_conditions import AwardConditions, conditions_of, replace_condition
+from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
+from covenant_rules_server.forms.fields import COUNT, PERCENT, ValueField, choices_of, keeping_choice
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import group_title
-from covenant_rules_server.state.rules import as_list
+from covenant_rules_server.state.facts import ANY_RANK, limits_ranks, values_under
+from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, as_list
 from covenant_rules_server.wording import label, labels, spoken
 
 SHARES = {
@@ -41,79 +40,47 @@ class AwardForm(DraftForm):
     percent = ValueField(PERCENT, label=_("Hoặc phần trăm số đơn vị xếp hạng, làm tròn xuống"))
 
     def add_fields(self) -> None:
-        """Offer the classes, groups and earlier awards that the year knows, and one vote for each unit."""
-        bloc = self.draft.rules.bloc
-        self.policy = self.draft.rules.policy()
-        self.classes = {entry["id"]: entry["title"] for entry in self.policy.get("classes") or []}
-        groups = {name: group_title(name) for name in self.draft.rules.facts().get("groups") or {}}
-        linked = as_list(self.draft.rules.definition("links").get("earlier"))
-        earlier_years = [bloc.sources[name] for name in linked if name in bloc.sources]
-        policies = [standings.bloc.awards for standings in earlier_years if standings.bloc.awards]
-        earlier = {rule.id: rule.title for policy in policies for rule in policy.decisions}
-        conditions: dict[str, forms.Field] = {"least": ValueField(AMOUNT, label=_("Điểm tối thiểu, nếu có"))}
-        lists: list[tuple[str, Any, Any]] = [
-            ("class", _("Xếp loại từ"), self.classes),
-            ("group", _("Thuộc nhóm"), groups),
-            ("earlier", _("Năm trước đã đạt"), earlier),
-        ]
-        for name, title, titles in lists:
-            if titles:
-                conditions[name] = forms.ChoiceField(label=title, choices=choices_of(titles), required=False)
-        conditions["clean_record"] = forms.BooleanField(label=_("Không xét đơn vị có vi phạm"), required=False)
-        conditions["registered"] = forms.BooleanField(label=_("Chỉ xét đơn vị đã đăng ký danh hiệu"), required=False)
-        self.add_section(_("Điều kiện"), conditions)
-        ballot = {
-            "passes": keeping_choice(_("Số phiếu kín cần đạt"), {"": _("Không bỏ phiếu"), **SHARES}, ""),
-            "members": _members_field(len(bloc.registrations)),
-        }
-        self.add_section(_("Bình xét"), ballot)
+        """Offer a place among the other awards, the conditions, and one vote for each unit."""
+        rules = self.draft.rules
+        self.policy = rules.policy()
+        self.others = {award["id"]: award for award in self.policy.get("awards") or [] if award.get("to") != "people"}
+        if self.others:
+            titles = {name: award["title"] for name, award in self.others.items()}
+            self.fields["before"] = forms.ChoiceField(
+                label=_("Xét trước hình thức"), choices=choices_of(titles, _("Không, xét sau cùng")), required=False
+            )
+        self.award: dict[str, Any] = {"id": "", "title": "", "when": [ANY_RANK]}
+        self.conditions = AwardConditions(rules, self.award)
+        self.add_section(_("Điều kiện"), self.conditions.fields)
+        self.add_section(_("Bình xét"), _new_ballot_fields(self.draft))
 
     def edit(self) -> Draft:
         """Add the award and its ballot."""
         typed = self.cleaned_data
         policy = self.policy
-        earlier = policy.get("awards") or []
         stored = self.draft.rules.bloc.awards
-        name = new_id(typed["name"], [rule.id for rule in stored.decisions] if stored else [])
-        conditions: list[dict[str, Any]] = [{"rank": ">= 1"}]
-        conditions += [{"not": {"award": award["id"]}} for award in earlier if award.get("to") != "people"]
-        conditions += self._conditions(name)
-        if typed["clean_record"]:
-            policy.setdefault("facts", {}).setdefault("violations", [])
-        if typed["registered"]:
-            policy.setdefault("facts", {}).setdefault("registered", {})
+        self.award["id"] = new_id(typed["name"], [rule.id for rule in stored.decisions] if stored else [])
+        self.award["title"] = typed["name"]
+        self.award["quota"] = self._quota()
+        self._insert(typed.get("before"))
+        self.conditions.write(typed, policy)
         if typed["passes"]:
-            ballot = {
-                "id": _ballot_id(name),
-                "title": f"Bình xét {typed['name']}",
-                "members": typed["members"],
-                "denominator": "members",
-                "passes": typed["passes"],
-                "manner": "secret",
-                "written": True,
-                "quorum": {"share": "none"},
-            }
-            policy["ballots"] = [*(policy.get("ballots") or []), ballot]
-        policy["awards"] = [*earlier, {"id": name, "title": typed["name"], "when": conditions, "quota": self._quota()}]
+            _add_ballot(policy, self.award, typed)
+        if not limits_ranks(policy):  # its quotas take the next unit anyway
+            for key in MOVING_KEYS.values():
+                policy.setdefault(key, MOVE_UP)
         return self.with_policy(policy)
 
-    def _conditions(self, name: str) -> Iterator[dict[str, Any]]:
-        typed = self.cleaned_data
-        if typed["least"]:
-            yield {"points": f">= {typed['least']}"}
-        if typed.get("class"):
-            best_first = list(self.classes)
-            yield {"class": best_first[: best_first.index(typed["class"]) + 1]}
-        if typed.get("group"):
-            yield {"group": typed["group"]}
-        if typed.get("earlier"):
-            yield {"earlier": {"award": typed["earlier"], "running": 1}}
-        if typed["clean_record"]:
-            yield NO_VIOLATION
-        if typed["registered"]:
-            yield {"registered": name}
-        if typed["passes"]:
-            yield {"passed": _ballot_id(name)}
+    def _insert(self, before: str | None) -> None:
+        """List the award above *before*, or last. Whoever gets an award is kept from those below it."""
+        awards = self.policy.get("awards") or []
+        position = awards.index(self.others[before]) if before else len(awards)
+        for name, other in self.others.items():
+            if awards.index(other) < position:
+                replace_condition(self.award, None, {"not": {"award": name}})
+            else:
+                replace_condition(other, None, {"not": {"award": self.award["id"]}})
+        self.policy["awards"] = [*awards[:position], self.award, *awards[position:]]
 
     def _quota(self) -> dict[str, Any]:
         places = self.cleaned_data["places"]
@@ -127,10 +94,10 @@ class AwardForm(DraftForm):
 
 
 class EditAwardForm(DraftForm):
-    """The name and the numbers of an award; its conditions stay."""
+    """The name, the numbers and the conditions of an award, which keeps its place among the others."""
 
     title = _("Sửa hình thức khen thưởng")
-    intro = _("Muốn đổi điều kiện thì bỏ hình thức này rồi thêm lại.")
+    intro = _("Thứ tự xét và những điều kiện không có ô trên trang này được giữ nguyên.")
 
     name = ValueField(label=_("Tên"), required=True, max_length=400)
 
@@ -143,7 +110,7 @@ class EditAwardForm(DraftForm):
         super().__init__(data, files, draft)
 
     def add_fields(self) -> None:
-        """Add a field for each number that the award and its ballots have."""
+        """Add a field for each number and each usual condition of the award and its ballots."""
         self.initial["name"] = vietnamese(self.award["title"])
         quota = self.award["quota"]
         self.entries = {"quota": quota}
@@ -153,24 +120,55 @@ class EditAwardForm(DraftForm):
                 self.fields[f"quota:{key}"] = ValueField(quantity, label=title, initial=quota[key], required=True)
         if "ties" in quota:
             self.fields["quota:ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), quota["ties"])
+        self.conditions = AwardConditions(self.draft.rules, self.award)
+        # Programs of earlier releases send no conditions, and an absent box would read as unticked.
+        self.fields["has_conditions"] = forms.BooleanField(widget=forms.HiddenInput, initial=True, required=False)
+        self.add_section(_("Điều kiện"), self.conditions.fields)
+        self._add_ballot_fields()
+
+    def _add_ballot_fields(self) -> None:
+        asked = list(values_under("passed", self.award))
+        ordering = self.award["quota"].get("ballot")
+        if not (asked or ordering):
+            fields = _new_ballot_fields(self.draft)
+            fields["members"].required = bool(self.data.get("passes"))
+            self.add_section(_("Bình xét"), fields)
         for position, ballot in enumerate(self.policy.get("ballots") or []):
-            if {"passed": ballot["id"]} in (self.award.get("when") or []):
-                self.entries[f"ballot-{position}"] = ballot
-                fields = {f"ballot-{position}:members": _members_field(ballot["members"])}
-                if ballot["denominator"] == "members":
-                    passes = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
-                    fields[f"ballot-{position}:passes"] = passes
-                self.add_section(spoken(ballot["title"]), fields)
+            if ballot["id"] not in (*asked, ordering):
+                continue
+            entry = f"ballot-{position}"
+            self.entries[entry] = ballot
+            fields = {f"{entry}:members": _members_field(ballot["members"])}
+            if ballot["denominator"] == "members":
+                fields[f"{entry}:passes"] = keeping_choice(_("Số phiếu cần đạt"), SHARES, ballot["passes"])
+            if ballot["id"] != ordering and {"passed": ballot["id"]} in conditions_of(self.award):
+                fields[f"{entry}:remove"] = forms.BooleanField(label=_("Không bỏ phiếu"), required=False)
+            self.add_section(spoken(ballot["title"]), fields)
 
     def edit(self) -> Draft:
         """Write what was changed."""
+        typed = self.cleaned_data
         for field in self.changed_data:
             entry, _colon, key = field.partition(":")
-            if key:
-                self.entries[entry][key] = self.cleaned_data[field]
-            else:
-                self.award["title"] = retitled(self.award["title"], self.cleaned_data["name"])
+            if key == "remove":
+                self._remove_ballot(self.entries[entry])
+            elif key:
+                self.entries[entry][key] = typed[field]
+        if "name" in self.changed_data:
+            self.award["title"] = retitled(self.award["title"], typed["name"])
+        if typed["has_conditions"]:
+            self.conditions.write(typed, self.policy)
+        if typed.get("passes"):
+            _add_ballot(self.policy, self.award, typed)
         return self.with_policy(self.policy)
+
+    def _remove_ballot(self, ballot: dict[str, Any]) -> None:
+        """Free the award from a ballot, and remove the ballot unless something else needs it."""
+        policy = self.policy
+        replace_condition(self.award, {"passed": ballot["id"]}, None)
+        if ballot["id"] not in (*values_under("passed", policy), *values_under("ballot", policy)):
+            put(policy, "ballots", [other for other in policy["ballots"] if other is not ballot])
+            policy.get("facts", {}).get("ballots", {}).pop(ballot["id"], None)
 
 
 class RemoveAwardForm(DraftForm):
@@ -205,6 +203,29 @@ def without_decision(policy: dict[str, Any], name: str) -> dict[str, Any]:
         for key in gone:
             policy.get("facts", {}).get(section, {}).pop(key, None)
     return {key: value for key, value in policy.items() if value}
+
+
+def _new_ballot_fields(draft: Draft) -> dict[str, forms.Field]:
+    return {
+        "passes": keeping_choice(_("Số phiếu kín cần đạt"), {"": _("Không bỏ phiếu"), **SHARES}, ""),
+        "members": _members_field(len(draft.rules.bloc.registrations)),
+    }
+
+
+def _add_ballot(policy: dict[str, Any], award: dict[str, Any], typed: dict[str, Any]) -> None:
+    """Add the ballot that a form states, and make it a condition of *award*."""
+    ballot = {
+        "id": _ballot_id(award["id"]),
+        "title": f"Bình xét {typed['name']}",
+        "members": typed["members"],
+        "denominator": "members",
+        "passes": typed["passes"],
+        "manner": "secret",
+        "written": True,
+        "quorum": {"share": "none"},
+    }
+    policy["ballots"] = [*(policy.get("ballots") or []), ballot]
+    replace_condition(award, None, {"passed": ballot["id"]})
 
 
 def _members_field(members: object) -> forms.Field:

@@ -20,10 +20,12 @@ from covenant_rules_server.state.facts import (
     Row,
     candidates,
     group_title,
+    limits_ranks,
     proposable,
+    values_under,
     violation_kinds,
 )
-from covenant_rules_server.state.rules import Rules
+from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, Rules
 from covenant_rules_server.wording import spoken
 
 TOTALS = {
@@ -32,6 +34,7 @@ TOTALS = {
     "spoilt": _("Số phiếu không hợp lệ"),
     "source": _("Căn cứ"),
 }
+BELOW = {"": "", MOVE_UP: _("Được đôn hạng"), "stay": _("Giữ nguyên hạng")}
 OF_UNITS_ONLY = ("reports", "staff", "people")  # sections whose column `unit` takes no person
 
 
@@ -41,6 +44,8 @@ class BallotsForm(forms.Form):
     def __init__(self, data: Any, rules: Rules) -> None:
         super().__init__(data, label_suffix="")
         self.ballots = rules.bloc.awards.ballots if rules.bloc.awards else ()
+        self.units = len(rules.bloc.registrations)
+        self.policy = rules.policy()
         self.counts = rules.facts().get("ballots") or {}
         self.candidates = candidates(rules)
         self.stated = rules.bloc.awards.year.ballots if rules.bloc.awards else {}
@@ -58,6 +63,16 @@ class BallotsForm(forms.Form):
             passed = self.stated[ballot.id].stated if ballot.id in self.stated else ()
             fields = [field for field in self if field.name.endswith(f":{ballot.id}")]
             yield ballot, [self.candidates[candidate] for candidate in passed], fields
+
+    def setup_pages(self) -> dict[str, tuple[str, str]]:
+        """Return, by ballot, the name of the page that edits it and the id of its award or election."""
+        pages = {}
+        for section, page in (("awards", "edit_award"), ("elections", "edit_election")):
+            for rule in self.policy.get(section) or []:
+                asked = values_under("passed", rule) if section == "awards" else ()
+                for ballot in (*asked, *values_under("ballot", rule)):
+                    pages[ballot] = (page, rule["id"])
+        return pages
 
     def section(self) -> dict[str, Any]:
         """Return `facts.ballots`. Counted votes replace a stated outcome."""
@@ -136,6 +151,16 @@ class FactForm(forms.Form):
             self.fields["class"].required = False
         self.taken = candidates(rules)
         self.rules = rules
+        if name in MOVING_KEYS and not rules.policy().get(MOVING_KEYS[name]) and limits_ranks(rules.policy()):
+            hint = _("Quy chế chưa nói điều này. Câu trả lời áp dụng cho mọi trường hợp ghi ở mục này.")
+            self.fields["below"] = forms.ChoiceField(label=_("Các đơn vị xếp sau"), choices=BELOW, help_text=hint)
+
+    def below(self) -> str:
+        """Return whether lower units move up, or nothing if the form adds no row that raises that question."""
+        if not self.is_bound or self.prefix not in MOVING_KEYS:
+            return ""
+        stated = self.rules.policy().get(MOVING_KEYS[self.prefix])
+        return str(stated or self.cleaned_data.get("below", MOVE_UP))
 
     def clean(self) -> None:
         """Refuse a violation, a proposal or a decision that would decide nothing."""
@@ -165,6 +190,7 @@ class FactForm(forms.Form):
     def with_new_row(self) -> Any:
         """Return the section with the row of this form, once."""
         row: Row = {column: str(value) for column, value in self.cleaned_data.items() if value}
+        row.pop("below", None)
         rows = self.table.rows(self.stored)
         if "person" in self.fields and "person" not in row:  # an id is made of the name, once
             if any(row.items() <= known.items() for known in rows):

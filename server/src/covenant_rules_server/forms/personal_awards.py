@@ -7,8 +7,9 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from covenant_rules_server.forms.award_conditions import AwardConditions
 from covenant_rules_server.forms.drafts import DraftForm, new_id
-from covenant_rules_server.forms.fields import COUNT, PERCENT, ValueField, choices_of
+from covenant_rules_server.forms.fields import COUNT, PERCENT, ValueField
 from covenant_rules_server.services.editions import Draft
 
 
@@ -24,25 +25,23 @@ class PersonalAwardForm(DraftForm):
     name = ValueField(label=_("Tên"), required=True, max_length=400)
     places = ValueField(COUNT, label=_("Số người tối đa, nếu có"))
     per_unit = forms.BooleanField(label=_("Số ấy tính cho từng đơn vị"), required=False)
-    rank = ValueField(COUNT, label=_("Đơn vị của người ấy xếp từ hạng 1 đến hạng"))
     non_leaders = ValueField(PERCENT, label=_("Phần trăm tối thiểu người không giữ chức vụ, nếu có"))
 
     def add_fields(self) -> None:
-        """Offer the classes that the year has."""
+        """Offer the conditions on a person's unit."""
         self.policy = self.draft.rules.policy()
-        self.classes = {entry["id"]: entry["title"] for entry in self.policy.get("classes") or []}
-        if self.classes:
-            self.fields["class"] = forms.ChoiceField(
-                label=_("Đơn vị của người ấy xếp loại từ"), choices=choices_of(self.classes), required=False
-            )
+        self.award: dict[str, Any] = {"id": "", "title": "", "to": "people", "when": []}
+        self.conditions = AwardConditions(self.draft.rules, self.award)
+        self.add_section(_("Điều kiện"), self.conditions.fields)
 
     def edit(self) -> Draft:
         """Add the award, and the share of people without a leading post."""
         typed = self.cleaned_data
         policy = self.policy
         name = new_id(typed["name"], self.draft.rules.names)
-        award = {"id": name, "title": typed["name"], "to": "people", "when": self._conditions(), "quota": self._quota()}
-        policy["awards"] = [*(policy.get("awards") or []), award]
+        self.award |= {"id": name, "title": typed["name"], "quota": self._quota()}
+        self.conditions.write(typed, policy)
+        policy["awards"] = [*(policy.get("awards") or []), self.award]
         facts = policy.setdefault("facts", {})
         facts.setdefault("people", [])
         facts.setdefault("proposed", {})
@@ -56,16 +55,6 @@ class PersonalAwardForm(DraftForm):
             }
             policy["shares"] = [*(policy.get("shares") or []), share]
         return self.with_policy(policy)
-
-    def _conditions(self) -> list[dict[str, Any]]:
-        typed = self.cleaned_data
-        conditions: list[dict[str, Any]] = []
-        if typed["rank"]:
-            conditions.append({"unit": {"rank": f"<= {typed['rank']}"}})
-        if typed.get("class"):
-            best_first = list(self.classes)
-            conditions.append({"unit": {"class": best_first[: best_first.index(typed["class"]) + 1]}})
-        return conditions
 
     def _quota(self) -> dict[str, Any]:
         typed = self.cleaned_data

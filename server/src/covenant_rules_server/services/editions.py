@@ -153,6 +153,9 @@ def _fitting_facts(entered: dict[str, Any], rules: Rules) -> dict[str, Any]:
     for name, kept in (("registered", awards), ("proposed", awards), ("ballots", set(policy.ballot if policy else ()))):
         if name in facts:
             facts[name] = {rule: stated for rule, stated in facts[name].items() if rule in kept}
+    for name, column in (("withdrawn", "from"), ("disqualified", "from"), ("decided", "award")):
+        if name in facts:
+            facts[name] = [row for row in facts[name] if row.get(column) in (None, "all", *awards)]
     if not any(violation_kinds(rules.policy())):
         facts.pop("violations", None)
     return facts

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 import covenant_rules as cr
-from attrs import frozen
+from attrs import field, frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
@@ -51,11 +51,21 @@ class Move:
 
 
 @frozen
+class AwardChange:
+    """A unit or person whose verdict on an award becomes *state*. It revokes no approval."""
+
+    award: cr.Text
+    who: cr.Text
+    state: str
+
+
+@frozen
 class Effects:
     """All that the head sees before a new edition comes into force."""
 
     misfits: list[Misfit]
     moves: list[Move]
+    awards: list[AwardChange] = field(factory=list)
 
 
 def level_changes(old: Rules, new: Rules, renames: Renames) -> Iterator[Difference]:
@@ -126,6 +136,8 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
             outcome.misfits.extend(misfits)
     bloc, stage = results.decided_bloc(round_, new, results.read_all(reading, answers.__getitem__))
     standings = cr.score(bloc, stage=stage, period=round_.period or None)
+    if round_.kind == Round.Kind.FINAL and (snapshot.rules.bloc.awards or bloc.awards):
+        outcome.awards.extend(_award_changes(results.standings(snapshot), standings, renames))
     old_classes = _settled_classes(results.standings(snapshot)) if appraised else {}
     new_classes = _settled_classes(standings) if appraised else {}
     for unit in snapshot.rules.titles:
@@ -140,6 +152,28 @@ def _score_round(snapshot: Snapshot, new: Rules, renames: Renames, appraised: se
                 outcome.moves.append(
                     Move(round_, renames.unit(unit), before.total, after.total, unit in appraised, new_class)
                 )
+
+
+def _award_changes(old: cr.Standings, new: cr.Standings, renames: Renames) -> Iterator[AwardChange]:
+    """Yield those who lose an award or must wait for it, and then those who gain one."""
+    before = cr.conclude(old)
+    after = cr.conclude(new)
+    states = {(verdict.name, verdict.who): verdict.state for verdict in after.verdicts}
+    held = set()
+    for award in before.awards:
+        key = (award.name, renames.unit(award.unit))
+        held.add(key)
+        if states.get(key) != "given":
+            yield AwardChange(before.policy.title(award.name), _name(before, award.unit), states.get(key, "refused"))
+    for award in after.awards:
+        if (award.name, award.unit) not in held:
+            yield AwardChange(after.policy.title(award.name), _name(after, award.unit), "given")
+
+
+def _name(conclusions: cr.Conclusions, who: str) -> cr.Text:
+    """Return the name of a unit or a person."""
+    people = (person.title for person in conclusions.policy.year.people if person.person == who)
+    return next(people, None) or conclusions.standings[who].title
 
 
 def _settled_classes(standings: cr.Standings) -> dict[str, str | None]:

@@ -13,6 +13,7 @@ from covenant_rules_server.state.rules import Rules, as_list
 from covenant_rules_server.wording import readable_id
 
 Row = dict[str, Any]
+ANY_RANK = {"rank": ">= 1"}  # the condition that every ranked unit meets
 LEADERS = "dan-dau"
 GROUP_TITLES = {  # of the groups that the server's own rules declare
     LEADERS: _("Đơn vị dẫn đầu khối, cụm"),
@@ -125,12 +126,22 @@ def rename_units(facts: Mapping[str, Any], rename: Callable[[str], str | None]) 
 
 def violation_kinds(value: Any) -> Iterator[str]:
     """Yield the kinds of violations that the conditions in the rules of awards name, `any` among them."""
+    return values_under("violation", value)
+
+
+def limits_ranks(policy: Mapping[str, Any]) -> bool:
+    """Say whether some condition asks for certain ranks. Only then does it matter whether lower units move up."""
+    return any(band != ANY_RANK["rank"] for band in values_under("rank", policy))
+
+
+def values_under(key: str, value: Any) -> Iterator[str]:
+    """Yield each text that stands under *key* anywhere in written rules."""
     if isinstance(value, dict):
-        yield from as_list(value.get("violation"))
+        yield from as_list(value.get(key))
         value = list(value.values())
     if isinstance(value, list):
         for member in value:
-            yield from violation_kinds(member)
+            yield from values_under(key, member)
 
 
 def group_title(group: str) -> str:

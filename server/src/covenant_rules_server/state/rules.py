@@ -19,6 +19,9 @@ from covenant_rules_server.wording import MEASURE, both_languages, printed_numbe
 PARTS = ("covenant", "registrations", "awards", "links")
 THIS_YEAR = (".", "./", ".\\")
 UNKNOWN_LINKED_MEASURE = "E461"
+# For a section of facts, the key of the rules that says whether the units below move up.
+MOVING_KEYS = {"withdrawn": "withdrawal", "disqualified": "disqualification"}
+MOVE_UP = "move_up"
 HALF_YEAR = "half-year"  # the library's name for the stage of a mid-year review
 
 
@@ -180,10 +183,19 @@ class Rules:
         return load_rules({**texts, "links": links if links["sources"] else ""}, self.sources)
 
     def with_facts(self, sections: Mapping[str, Any]) -> Rules:
-        """Return the rules with these sections of facts in place of their own."""
+        """Return the rules with these sections of facts in place of their own.
+
+        Whether lower units move up may be entered beside the facts. It counts where the rules are silent.
+        """
         if not sections or not self.bloc.awards:
             return self
-        return self.replace(awards={**self.definition("awards"), "facts": {**self.facts(), **sections}})
+        policy = self.definition("awards")
+        facts = {**self.facts(), **sections}
+        for name, key in MOVING_KEYS.items():
+            entered = facts.pop(key, None)
+            if entered and facts.get(name) and not policy.get(key):
+                policy[key] = entered
+        return self.replace(awards={**policy, "facts": facts})
 
 
 def as_list(value: Any) -> list[Any]:

@@ -42,7 +42,7 @@ def facts(request: Request) -> HttpResponse:
     if rules.bloc.awards and (removed or form.is_valid()):
         with shown_as_message(request):
             section = form.without_row(removed) if removed else form.with_new_row()
-            record_facts(actor(request), request.round, seen_version(request), name, section)
+            record_facts(actor(request), request.round, seen_version(request), name, section, below=form.below())
             messages.success(request, _("Đã lưu."))
             return redirect(request.get_full_path())
     stored = rules.facts()

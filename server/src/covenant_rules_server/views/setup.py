@@ -23,6 +23,7 @@ from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
 from covenant_rules_server.services.rounds import possible_rounds
+from covenant_rules_server.state.ballots import outdated_ballots
 from covenant_rules_server.state.differences import differences
 from covenant_rules_server.state.effects import level_changes
 from covenant_rules_server.state.questions import sample_rows
@@ -161,6 +162,7 @@ def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
 
 def _new_warnings(old: Rules, new: Rules) -> str:
     known = {warning.message("vi") for warning in old.bloc.warnings}
-    warnings = (warning for warning in new.bloc.warnings if warning.code not in SHOWN_ELSEWHERE)
+    warnings = [warning for warning in new.bloc.warnings if warning.code not in SHOWN_ELSEWHERE]
+    warnings += outdated_ballots(old, new)
     told = explain((warning for warning in warnings if warning.message("vi") not in known), names=new.names)
     return "\n".join([*dict.fromkeys(strayed_references(old, new)), told]).strip()

@@ -1,0 +1,133 @@
+"""The fields for the usual conditions of an award. Conditions that no field can show are kept."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from covenant_rules_server.forms.classes import NO_VIOLATION
+from covenant_rules_server.forms.fields import AMOUNT, COUNT, ValueField, choices_of
+from covenant_rules_server.state.facts import ANY_RANK, group_title
+from covenant_rules_server.state.rules import Rules, as_list
+
+Condition = dict[str, Any]
+
+
+class AwardConditions:
+    """Shows the conditions of a written *award* in `fields`, and writes the changed ones back."""
+
+    def __init__(self, rules: Rules, award: dict[str, Any]) -> None:
+        self.award = award
+        self.classes = {entry["id"]: entry["title"] for entry in rules.policy().get("classes") or []}
+        self.to_people = award.get("to") == "people"
+        self.fields = dict(self._personal_fields() if self.to_people else self._unit_fields(rules))
+        self.shown: dict[str, Condition] = {}
+        for name, field in self.fields.items():
+            for stored in conditions_of(award):
+                for value in _possible_values(field, stored):
+                    if _normalised(self._condition(name, value)) == _normalised(stored):
+                        field.initial = value
+                        self.shown[name] = stored
+
+    def _personal_fields(self) -> Iterator[tuple[str, forms.Field]]:
+        yield "rank", ValueField(COUNT, label=_("Đơn vị của người ấy xếp từ hạng 1 đến hạng"))
+        if self.classes:
+            yield "class", _choice(_("Đơn vị của người ấy xếp loại từ"), self.classes)
+
+    def _unit_fields(self, rules: Rules) -> Iterator[tuple[str, forms.Field]]:
+        hint = _("Để trống thì đơn vị xếp sau được xét thay khi đơn vị xếp trên không đủ điều kiện.")
+        yield "rank", ValueField(COUNT, label=_("Chỉ xét từ hạng 1 đến hạng"), help_text=hint)
+        yield "least", ValueField(AMOUNT, label=_("Điểm tối thiểu, nếu có"))
+        if self.classes:
+            yield "class", _choice(_("Xếp loại từ"), self.classes)
+        if groups := rules.facts().get("groups"):
+            yield "group", _choice(_("Thuộc nhóm"), {name: group_title(name) for name in groups})
+        if earlier := _earlier_awards(rules):
+            yield "earlier", _choice(_("Năm trước đã đạt"), earlier)
+        yield "clean_record", forms.BooleanField(label=_("Không xét đơn vị có vi phạm"), required=False)
+        yield "registered", forms.BooleanField(label=_("Chỉ xét đơn vị đã đăng ký danh hiệu"), required=False)
+
+    def write(self, typed: Mapping[str, Any], policy: dict[str, Any]) -> None:
+        """Put each changed condition in the place of the old one, and declare in *policy* the facts that it needs."""
+        for name, field in self.fields.items():
+            if (typed[name] or None) == (field.initial or None):
+                continue
+            replace_condition(self.award, self.shown.get(name), self._condition(name, typed[name]))
+            if name == "clean_record":
+                policy.setdefault("facts", {}).setdefault("violations", [])
+            if name == "registered":
+                policy.setdefault("facts", {}).setdefault("registered", {})
+
+    def _condition(self, name: str, value: Any) -> Condition | None:
+        """Return the condition that the field *name* states with *value*, if it states one."""
+        if not value:
+            return ANY_RANK if name == "rank" and not self.to_people else None
+        condition: Condition
+        match name:
+            case "rank":
+                condition = {"rank": "1" if value == "1" else f"<= {value}"}
+            case "least":
+                condition = {"points": f">= {value}"}
+            case "class":
+                best_first = list(self.classes)
+                condition = {"class": best_first[: best_first.index(value) + 1]}
+            case "group":
+                condition = {"group": value}
+            case "earlier":
+                condition = {"earlier": {"award": value, "running": 1}}
+            case "registered":
+                condition = {"registered": self.award["id"]}
+            case _:
+                condition = NO_VIOLATION
+        return {"unit": condition} if self.to_people else condition
+
+
+def conditions_of(award: Mapping[str, Any]) -> list[Condition]:
+    """Return the conditions of a written award, which may give a single one without a list."""
+    written = award.get("when") or []
+    return [written] if isinstance(written, dict) else list(written)
+
+
+def replace_condition(award: dict[str, Any], old: Condition | None, new: Condition | None) -> None:
+    """Replace a condition of a written award. Without *old* one is added, and without *new* one is removed."""
+    conditions = conditions_of(award)
+    position = conditions.index(old) if old else len(conditions)
+    conditions[position : position + 1] = [new] if new else []
+    award["when"] = conditions
+
+
+def _choice(label: Any, titles: Mapping[str, Any]) -> forms.Field:
+    return forms.ChoiceField(label=label, choices=choices_of(titles), required=False)
+
+
+def _earlier_awards(rules: Rules) -> dict[str, Any]:
+    """Return the titles of the classes and awards of the linked earlier years."""
+    sources = rules.bloc.sources
+    linked = as_list(rules.definition("links").get("earlier"))
+    policies = [sources[name].bloc.awards for name in linked if name in sources]
+    return {rule.id: rule.title for policy in policies if policy for rule in policy.decisions}
+
+
+def _possible_values(field: forms.Field, stored: Condition) -> list[Any]:
+    """Return the values with which *field* might state the *stored* condition."""
+    if isinstance(field, forms.BooleanField):
+        return [True]
+    if isinstance(field, ValueField):
+        return ["", *re.findall(r"\d+(?:\.\d+)?", str(stored))]
+    return [value for value, _title in field.widget.choices]
+
+
+def _normalised(value: Any, key: str = "") -> Any:
+    """Return a written condition in one spelling, so that `1..3` equals `<= 3`, and a name equals a list of it."""
+    if isinstance(value, dict):
+        return {name: _normalised(inner, name) for name, inner in value.items()}
+    if isinstance(value, list):
+        return sorted(map(str, value))
+    text = str(value).replace(" ", "")
+    if key == "rank":
+        text = "<=1" if text == "1" else re.sub(r"^1\.\.", "<=", text)
+    return [text]

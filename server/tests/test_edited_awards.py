@@ -1,0 +1,92 @@
+"""Awards and a meeting's facts without YAML. Xã A, B and C have 95, 90 and 45 points."""
+
+import pytest
+
+from covenant_rules_server.services.editions import draft_of
+
+from .people import UNITS
+
+FLAG_PAGE = "setup/awards/co/edit"
+
+
+@pytest.fixture
+def head(bloc):
+    """The head of a year whose leader gets the flag without a ballot; the best of the others is commended."""
+    head = bloc.enter("@head")
+    head.change(FLAG_PAGE, {"ballot-0:remove": "on"})
+    head.change("setup/awards", {"name": "Khen"})
+    assert bloc.awards() == {"xa-a": "co", "xa-b": "khen"}
+    return head
+
+
+def conditions(bloc, position):
+    return draft_of(bloc.year).rules.policy()["awards"][position]["when"]
+
+
+def enter(head, section, **row):
+    typed = {f"{section}-{column.rstrip('_')}": text for column, text in row.items()}
+    return head.submit(f"facts?section={section}", typed, having=f"{section}-unit")
+
+
+def test_a_condition_is_added_changed_and_removed_in_place(bloc, head):
+    before = conditions(bloc, 1)
+    for least, commended in (("90", True), ("90,5", False), ("", True)):
+        head.change("setup/awards/khen/edit", {"least": least})
+        assert bloc.awards() == {"xa-a": "co"} | ({"xa-b": "khen"} if commended else {})
+    assert conditions(bloc, 1) == before
+
+
+def test_a_post_of_an_earlier_release_keeps_the_conditions(bloc, head):
+    head.change(FLAG_PAGE, {"least": "90", "clean_record": "on"})
+    before = conditions(bloc, 0)
+    page = head.post(FLAG_PAGE, {"seen": draft_of(bloc.year).version, "name": "Cờ của tỉnh"})
+    assert page.url.endswith("/changes")
+    assert conditions(bloc, 0) == before
+
+
+def test_a_proposal_names_who_gains_and_loses_and_keeps_approvals(bloc, head):
+    head.approve(*UNITS)
+    page = head.submit(FLAG_PAGE, {"least": "96"})
+    for sentence in ("Xã A không còn được “Cờ thi đua”", "Xã B không còn được “Khen”", "Xã A sẽ được “Khen”"):
+        assert sentence in page.text
+    head.submit(page)
+    assert bloc.statuses() == ["approved"] * 3
+
+
+def test_a_higher_award_can_be_added_later(bloc, head):
+    head.change("setup/awards", {"name": "Nhì", "before": "khen"})
+    assert bloc.awards() == {"xa-a": "co", "xa-b": "nhi", "xa-c": "khen"}
+
+
+@pytest.mark.parametrize("section", ["withdrawn", "disqualified"])
+def test_the_office_says_whether_others_move_up_where_the_rules_do_not(bloc, head, section):
+    assert "Đã lưu" not in enter(head, section, unit="xa-a", because="lý do").text
+    enter(head, section, unit="xa-a", because="lý do", below="stay")
+    assert bloc.awards() == {"xa-b": "khen"}
+    head.submit(f"facts?section={section}", {"remove": "0"}, having=f"{section}-unit")
+    enter(head, section, unit="xa-a", because="lý do", below="move_up")
+    head.change(FLAG_PAGE, {"least": "50"})
+    assert bloc.awards() == {"xa-b": "co", "xa-c": "khen"}
+    assert f"{section}-below" not in head.get(f"facts?section={section}").content.decode()
+    head.approve(*UNITS)
+    head.publish()
+    assert getattr(head.verified().bloc.awards.year, section)[0].unit == "xa-a"
+
+
+def test_nothing_is_asked_where_quotas_take_the_next_unit(bloc, head):
+    head.change("setup/awards/remove", {"award": "co"})
+    enter(head, "withdrawn", unit="xa-a", because="lý do", from_="khen")
+    assert bloc.awards() == {"xa-b": "khen"}
+    head.change("setup/awards/remove", {"award": "khen"})
+    assert bloc.awards() == {}
+
+
+@pytest.mark.parametrize(("members", "is_warned"), [("3", True), ("9", False)])
+def test_a_unit_that_joins_questions_the_ballots_of_units_only(head, members, is_warned):
+    head.change(FLAG_PAGE, {"passes": "> 50 %", "members": members})
+    page = head.submit("setup/units", {"names": "Xã D"})
+    assert ("khối nay có 4 đơn vị" in page.text) is is_warned
+    head.submit(page)
+    votes = head.get("votes")
+    assert "Số đơn vị của khối hiện nay: 4" in votes.text
+    assert FLAG_PAGE in votes.content.decode()
