@@ -6,6 +6,7 @@ import os
 import struct
 import sys
 from concurrent.futures import BrokenExecutor
+from multiprocessing import reduction
 from multiprocessing.connection import Connection
 
 import pytest
@@ -31,6 +32,27 @@ def test_half_a_result_breaks_the_pool_and_leaves_no_worker():
         pool.submit(die_while_sending).result(timeout=60)
 
     assert set(multiprocessing.active_children()) <= others
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="it imitates Windows with file descriptors")
+def test_a_death_that_leaves_the_pipe_open_breaks_the_pool(monkeypatch):
+    copies = []
+    hand_over = reduction.DupFd
+
+    def keep_a_copy(descriptor):
+        copies.append(os.dup(descriptor))
+        return hand_over(descriptor)
+
+    monkeypatch.setattr(reduction, "DupFd", keep_a_copy)
+
+    with worker_pool(1) as pool:
+        dying = pool.submit(os._exit, 1)
+        larger_than_the_pipe = pool.submit(len, bytes(10_000_000))
+        try:
+            assert isinstance(dying.exception(timeout=60), BrokenExecutor)
+            assert isinstance(larger_than_the_pipe.exception(timeout=60), BrokenExecutor)
+        finally:
+            os.close(copies.pop())
 
 
 def test_the_exception_of_a_task_reaches_the_caller_and_spares_the_worker():

@@ -15,6 +15,7 @@ from functools import partial
 from math import ceil
 from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection
+from multiprocessing.connection import wait as wait_for_any
 from multiprocessing.process import BaseProcess
 from pathlib import Path
 from queue import SimpleQueue
@@ -52,15 +53,16 @@ def worker_pool(count: int) -> Iterator[Executor]:
 
 
 class _Pool(Executor):
-    """A process pool in which each worker has a pipe of its own, which its death closes.
+    """A process pool in which each worker has a pipe of its own.
 
     The workers of a `ProcessPoolExecutor` share one pipe, so it waits for ever for the rest of a result
-    whose sender was killed.
+    whose sender was killed. A worker is watched beside its pipe, since on Windows the pipe stays open if the
+    worker dies while it starts.
     """
 
     def __init__(self, count: int) -> None:
         self.workers: dict[BaseProcess, Connection] = {}
-        self._idle: SimpleQueue[Connection] = SimpleQueue()
+        self._idle: SimpleQueue[BaseProcess] = SimpleQueue()
         self._threads = ThreadPoolExecutor(count)
 
     def start_worker(self) -> None:
@@ -73,7 +75,7 @@ class _Pool(Executor):
                 self.workers[worker] = pipe
         except OSError as error:  # the system has no room for another process
             raise BrokenExecutor from error
-        self._idle.put(pipe)
+        self._idle.put(worker)
 
     def submit(self, task: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
         return self._threads.submit(self._run, partial(task, *args, **kwargs))
@@ -86,14 +88,19 @@ class _Pool(Executor):
             worker.join()
 
     def _run(self, task: Callable[[], T]) -> T:
-        pipe = self._idle.get()
+        worker = self._idle.get()
+        pipe = self.workers[worker]
         try:
+            if wait_for_any([worker.sentinel], timeout=0):
+                raise BrokenExecutor  # further tasks would fill a pipe that nobody reads
             pipe.send(task)
+            if pipe not in wait_for_any([pipe, worker.sentinel]):
+                raise BrokenExecutor
             result, failure = pipe.recv()
         except (EOFError, OSError) as error:
             raise BrokenExecutor from error
         finally:
-            self._idle.put(pipe)
+            self._idle.put(worker)
         if failure is not None:
             raise failure
         return cast("T", result)
