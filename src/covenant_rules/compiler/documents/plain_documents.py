@@ -22,25 +22,27 @@ _INDENT = 2
 _MAX_KEY_BYTES = 100
 _LAST_PLAIN_CHARACTER = "\ud7ff"  # YAML escapes some of the later ones
 # A line holds one key and one value, and may begin a list and a mapping.
-_MAX_LINES = MOST_VALUES // 4
+_VALUES_IN_A_LINE = 4
 
 
 class _UnusualError(Exception):
     """A value needs the full writer and reader of YAML."""
 
 
-def plain_document(values: object, shown: str) -> Document | None:
+def plain_document(
+    values: object, shown: str, max_bytes: int = LARGEST_FILE, max_values: int = MOST_VALUES
+) -> Document | None:
     """Return *values* as a document; None unless they are dicts and lists of ordinary texts and numbers."""
     if type(values) is not dict:
         return None
-    writer = _Writer()
+    writer = _Writer(max_values // _VALUES_IN_A_LINE)
     try:
         value = writer.mapping(values, (), "")
     except (_UnusualError, UnicodeError):
         return None
     lines = (*writer.lines, "")
     text = "\n".join(lines)
-    if len(text.encode()) > LARGEST_FILE:
+    if len(text.encode()) > max_bytes:
         return None
     places = Places(shown, lines, in_paths=True, values=writer.values, keys=writer.keys)
     return Document(value, places, text)
@@ -73,7 +75,8 @@ class _Writer:
     Each method takes the *start* of the first line that it writes: blanks, and a dash for an item of a list.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, max_lines: int) -> None:
+        self._max_lines = max_lines
         self.lines: list[str] = []
         self.values: dict[PathKey, Mark] = {}
         self.keys: dict[PathKey, Mark] = {}
@@ -127,5 +130,9 @@ class _Writer:
         return scalar
 
     def _check_size(self, values: dict[Any, Any] | list[Any], path: PathKey) -> None:
-        if not values or len(path) >= DEEPEST - 1 or len(self.lines) + len(values) > _MAX_LINES:
+        if (
+            not values
+            or len(path) >= DEEPEST - 1
+            or len(self.lines) + len(values) > self._max_lines
+        ):
             raise _UnusualError
