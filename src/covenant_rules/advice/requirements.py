@@ -66,6 +66,7 @@ def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> B
     """Return the bench after the one change that comes nearest to the *standard*."""
     changes = []
     for lever in levers:
+        lever.aim = standard
         most = lever.most()
         if most <= bench.points:
             continue

@@ -37,7 +37,14 @@ class _Trial(NamedTuple):
 
 
 class Lever:
-    """One measure of a bench. Its values are counted in grains from zero; such a count is a position."""
+    """One measure of a bench. Its values are counted in grains from zero; such a count is a position.
+
+    Attributes:
+        moves_one_way: whether the points are proved to move one way, so that no stretch can hide a gain.
+        aim: the points beyond which no gain is wanted, if there are such.
+
+    Both spare the search for edges, so they are set before the first search.
+    """
 
     def __init__(self, bench: Bench, measure: str) -> None:
         self.bench = bench
@@ -56,6 +63,8 @@ class Lever:
         bare = measure.partition("@")[0]
         self._may_fall = bare not in restrictions.never_lower
         self._may_rise = bare not in restrictions.never_higher
+        self.moves_one_way = False
+        self.aim: Fraction | None = None
         self._numbers = list(bench.numbers)
         self._trials: dict[int, _Trial] = {}
 
@@ -160,6 +169,8 @@ class Lever:
     def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
         """Yield the neighbouring positions from *low* to *end* at which a turn is passed."""
         while end - low > 1:
+            if self._reaches_aim(low) and self._reaches_aim(end):
+                return
             at_low = self._trial(low).distances[turn]
             at_high = self._trial(end).distances[turn]
             if _sign(at_low) == _sign(at_high):
@@ -171,6 +182,8 @@ class Lever:
                 if tries < INTERPOLATIONS:
                     middle = low + round((high - low) * at_low / (at_low - at_high))
                     middle = min(max(middle, low + 1), high - 1)
+                elif not self._needs_exact_edges:
+                    break
                 tries += 1
                 distance = self._trial(middle).distances[turn]
                 if _sign(distance) == _sign(at_low):
@@ -181,6 +194,18 @@ class Lever:
                     at_high = distance
             yield from (low, high)
             low = high
+
+    @property
+    def _needs_exact_edges(self) -> bool:
+        if self.dependents.checks or self.dependents.merit is not None:
+            return True  # the last value that may be advised lies at an edge
+        return not self.moves_one_way
+
+    def _reaches_aim(self, position: int) -> bool:
+        if self.aim is None:
+            return False
+        trial = self._trial(position)
+        return trial.is_advisable and trial.roots is not None and trial.roots[0] >= self.aim
 
     def _trial(self, position: int) -> _Trial:
         if position not in self._trials:

@@ -10,7 +10,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from functools import partial
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
@@ -216,6 +215,7 @@ def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
         moves = directions(ranges(formulas))
         if any(moves[formula].get(lever.measure) is Direction.UNKNOWN for formula in formulas):
             doubt = Unproved.DIRECTION
+    lever.moves_one_way = doubt is None
     if doubt is not None and lever.try_every_value(MOST_VALUES):
         doubt = None
     if lever.most(advisable=False) > lever.most():
@@ -230,7 +230,7 @@ def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
     about = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
     wishes: dict[Fraction, Wish] = {}
     for wish in Wish:
-        value = first_undoubted(lever, partial(_is_met, wish, now))
+        value = first_undoubted(lever, _condition(wish, now))
         if value is None:
             most = lever.most()
             if is_proved and not wish.is_met(most - now):
@@ -239,12 +239,16 @@ def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
         wishes[value] = wish
     for value, wish in wishes.items():
         exact, printed = lever.after(value)
-        is_smallest = is_proved and value == lever.first(partial(_is_met, wish, now))
+        is_smallest = is_proved and value == lever.first(_condition(wish, now))
         yield Gain(wish, *about, value, exact - now, printed - printed_now, is_smallest)
 
 
-def _is_met(wish: Wish, now: Fraction, roots: Sequence[Fraction]) -> bool:
-    return wish.is_met(roots[0] - now)
+def _condition(wish: Wish, now: Fraction) -> Holds:
+    """Return the test of whether a total fulfils *wish*; subtracting long fractions each time would be slow."""
+    if wish is Wish.RISE:
+        return lambda roots: roots[0] > now
+    wanted = now + 1
+    return lambda roots: roots[0] >= wanted
 
 
 def first_undoubted(lever: Lever, holds: Holds) -> Fraction | None:
