@@ -19,6 +19,7 @@ from covenant_rules.formula.rationals import Pair
 
 FINEST = Fraction(1, 100)  # the grain of a figure that may have any decimals
 FAR = 10**6  # times its own size is how far a figure without a limit is moved
+NEAR = 16  # a change by up to this part of a figure is tried before larger ones
 LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
 INTERPOLATIONS = 3  # find the edge of a straight line; any other edge is bisected
 MOST_BOUNDS = 80  # that the search for several changes together works out
@@ -154,17 +155,22 @@ class Lever:
 
     @cached_property
     def _stops(self) -> list[int]:
-        """The positions of the ends, of the reported value, and on both sides of each edge."""
-        stops = {self._lowest, self._highest}
-        stops |= {
-            stop for stop in (self._below, self._above) if self._lowest <= stop <= self._highest
-        }
+        """The positions of the ends, of the reported value, and on both sides of each edge that matters."""
+        stops = {self._lowest, self._highest, *self._within_limits(self._below, self._above)}
+        if not self._needs_edges:
+            # Most gains lie near, and these spare the bisection of a range of millions.
+            for distance in (1, abs(self._above) // NEAR, abs(self._above)):
+                stops.update(self._within_limits(self._below - distance, self._above + distance))
+            return sorted(stops)
         # Inner comparisons come first, and cut an outer one into stretches on which it mostly runs one way.
         for turn in range(len(self.dependents.turns)):
             for low, high in pairwise(sorted(stops)):
                 if high - low > 1:
                     stops.update(self._edges_between(turn, low, high))
         return sorted(stops)
+
+    def _within_limits(self, *positions: int) -> list[int]:
+        return [position for position in positions if self._lowest <= position <= self._highest]
 
     def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
         """Yield the neighbouring positions from *low* to *end* at which a turn is passed."""
@@ -182,8 +188,6 @@ class Lever:
                 if tries < INTERPOLATIONS:
                     middle = low + round((high - low) * at_low / (at_low - at_high))
                     middle = min(max(middle, low + 1), high - 1)
-                elif not self._needs_exact_edges:
-                    break
                 tries += 1
                 distance = self._trial(middle).distances[turn]
                 if _sign(distance) == _sign(at_low):
@@ -196,7 +200,7 @@ class Lever:
             low = high
 
     @property
-    def _needs_exact_edges(self) -> bool:
+    def _needs_edges(self) -> bool:
         if self.dependents.checks or self.dependents.merit is not None:
             return True  # the last value that may be advised lies at an edge
         return not self.moves_one_way
@@ -218,10 +222,12 @@ class Lever:
         top = position * self._grain.numerator
         divisor = gcd(top, self._grain.denominator)
         bench.recompute(numbers, self.measure, (top // divisor, self._grain.denominator // divisor))
-        distances = [
-            _distance(numbers[place], numbers[other] if isinstance(other, int) else other)
-            for place, other in self.dependents.turns
-        ]
+        distances = []
+        if self._needs_edges:
+            distances = [
+                _distance(numbers[place], numbers[other] if isinstance(other, int) else other)
+                for place, other in self.dependents.turns
+            ]
         known = [number for place in bench.frame.roots if (number := numbers[place])]
         refusals = bench.refusals(self.dependents, numbers)
         roots = None

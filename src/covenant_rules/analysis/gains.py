@@ -21,9 +21,8 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.thresholds import held_as_fractions
 from covenant_rules.files.reports.outliers import find_outliers
 from covenant_rules.formula import rationals
-from covenant_rules.formula.direction import Direction, directions
+from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.model.caps import CAPS
@@ -211,10 +210,8 @@ def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
         return Unproved.MISSING
     elif not lever.has_limits or lever.dependents.has_stepped_sums:
         doubt = Unproved.GRAIN
-    else:
-        moves = directions(ranges(formulas))
-        if any(moves[formula].get(lever.measure) is Direction.UNKNOWN for formula in formulas):
-            doubt = Unproved.DIRECTION
+    elif any(direction(formula, lever.measure) is Direction.UNKNOWN for formula in formulas):
+        doubt = Unproved.DIRECTION
     lever.moves_one_way = doubt is None
     if doubt is not None and lever.try_every_value(MOST_VALUES):
         doubt = None
