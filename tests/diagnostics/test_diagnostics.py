@@ -38,7 +38,7 @@ CORE = Registry.of()
 ELSEWHERE = {
     "E989": "speaks of the worksheet Review: made in tests/drafting/test_shared_rule.py",
     **dict.fromkeys(
-        ("W985", "W986", "E987"),
+        ("W981", "W982", "W983", "W985", "W986", "E987"),
         "speaks of an edited workbook: made in tests/files/test_edited_workbook.py",
     ),
     "E576": "needs a very long note: made in tests/api/test_hosts.py",

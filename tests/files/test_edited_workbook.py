@@ -109,6 +109,52 @@ def test_targets_stay_with_their_renumbered_criteria(year):
         assert float(year.outcome()[0]) == round(20 * 40 / 60 + 20 * 45 / 80 + 44, 2)
 
 
+def warnings_of(year, code):
+    return [one for one in year.load().warnings if one.code == code]
+
+
+def test_a_column_that_follows_its_words_names_both_criteria(year):
+    year.exchange("1", "2")
+    year.units["B3"] = 60
+    year.units["C3"] = 80
+    message = warnings_of(year, "W981")[0].message("en")
+    assert "2 “Nước”, as its words say, and not for criterion 1 “Việc làm”" in message
+    year.units["B2"] = "Target 1"
+    year.units["C2"] = "Target 2"
+    assert year.outcome()[0] == TOTAL
+
+
+def test_a_moved_number_is_told_with_the_new_one(year):
+    year.type(GENERAL, "key", "ranking.tie_breakers", {"value": "points of: 3"})
+    year.exchange("3", "4")
+    (warning,) = warnings_of(year, "W985")
+    assert warning.message("en").startswith("“Báo cáo” has become number 4")
+
+
+def test_the_column_of_a_deleted_criterion_is_to_be_deleted(year):
+    year[CRITERIA].cut(4, 1)
+    year.type(CRITERIA, "id", "2", {"id": "1", "points": 40})
+    (warning,) = warnings_of(year, "W456")
+    assert "nước sạch" in warning.message("en")
+    assert "delete it" in warning.help("en")
+
+
+@pytest.mark.parametrize(("number", "count"), [("2", 1), ("3", 1), ("5", 0)])
+def test_a_copied_row_is_warned_of_if_it_has_no_figure_of_its_own(year, number, count):
+    criteria = year[CRITERIA]
+    _, _, *cells = (cell.value for cell in criteria.cells[criteria.row("id", number)])
+    criteria.paste(4, [["9", "Đào tạo", *cells]])
+    year.type(CRITERIA, "id", "I", {"points": 60})
+    assert [one.values["other"].en for one in warnings_of(year, "W982")] == [number] * count
+
+
+def test_a_new_heading_is_warned_of_only_above_a_repeated_title(tmp_path):
+    year = Edited(tmp_path, title="Báo cáo")
+    year.type(CRITERIA, "id", "I", {"title.vi": "Xã hội"})
+    (warning,) = warnings_of(year, "W983")
+    assert "1 “Xã hội / Báo cáo”" in warning.message("en")
+
+
 def test_headers_may_be_renumbered_by_hand(year):
     year.exchange("1", "2")
     year.units["B2"] = year.units["B2"].value.replace("1", "2")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiler.documents.problems import Document, PathKey, Places
 from covenant_rules.files.tabular.cells import INVALID, Cell, unbundled
@@ -20,6 +20,9 @@ if TYPE_CHECKING:
     from covenant_rules.model.links import Links
 
 NUMBER_MOVED = "W985"
+
+# Each number with the `title` that it has now and, if its `former` holder is still there, that one's `new` number.
+Moved = Mapping[str, Mapping[str, str]]
 
 # The ends of the paths, without positions in lists, at which a value names a criterion or one of its lines.
 _NAMING_PATHS = (
@@ -34,15 +37,19 @@ _NAMING_PATHS = (
 _NAMING_KEYS = (("units", "targets"), ("units", "slots"))
 
 
-def warn_if_moved(name: str, moved: Mapping[str, str], span: Span) -> Iterator[Diagnostic]:
+def warn_if_moved(name: str, moved: Moved, span: Span) -> Iterator[Diagnostic]:
     """Warn if *name* is one of the *moved* numbers, or a line or period of one."""
     number = re.split("[/@]", name)[0]
     if number in moved:
-        yield diagnostic(NUMBER_MOVED, span, name=name, title=moved[number])
+        yield _warning(name, moved[number], span)
+
+
+def _warning(name: str, holders: Mapping[str, Any], span: Span) -> Diagnostic:
+    return diagnostic(NUMBER_MOVED, span, name=name, **holders)
 
 
 def check_values(
-    values: object, moved: Mapping[str, str], locate: Callable[[PathKey], Span]
+    values: object, moved: Moved, locate: Callable[[PathKey], Span]
 ) -> Iterator[Diagnostic]:
     """Warn of the *moved* numbers in the values of a covenant, its registrations or its awards."""
     if moved:
@@ -56,7 +63,7 @@ def check_file_beside(document: Document | None, places: Places) -> Iterator[Dia
         yield from check_values(python_values(document.value), places.moved, document.places.of)
 
 
-def check_own_links(links: Links, places: Places, moved: Mapping[str, str]) -> Iterator[Diagnostic]:
+def check_own_links(links: Links, places: Places, moved: Moved) -> Iterator[Diagnostic]:
     """Do the same for links to the points of this very year; another year has numbers of its own."""
     from covenant_rules.files.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
 
@@ -90,8 +97,7 @@ def checked_cells(cells: Iterable[Cell], places: Places, found: list[Diagnostic]
         number = _number_behind(cell.measure, places)
         if number in places.moved and _is_named_by_id(cell) and cell.named not in told:
             told.add(cell.named)
-            title = places.moved[number]
-            found.append(diagnostic(NUMBER_MOVED, cell.named, name=cell.measure, title=title))
+            found.append(_warning(cell.measure, places.moved[number], cell.named))
         yield cell
 
 

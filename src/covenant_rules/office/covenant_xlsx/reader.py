@@ -37,6 +37,7 @@ from covenant_rules.office.covenant_xlsx.amount_decimals import (
     limit_new_indicators,
     take_amount_decimals,
 )
+from covenant_rules.office.covenant_xlsx.borrowed_figures import check_borrowed_figures
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
     CLOSED,
     LISTED,
@@ -433,6 +434,7 @@ class _Reader:
             self.renumbering = find_renumbering(self.review, self.values)
             rows = spread_shared_rules(self.renumbering.rows, self.values, problems)
             Reviewer(self.values, self.cells, problems).apply(rows)
+            problems += check_borrowed_figures(self.values, self.renumbering, self._cell_around)
         self._add(problems)
 
     def _add(self, problems: Sequence[Diagnostic]) -> None:

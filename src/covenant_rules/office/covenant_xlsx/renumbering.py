@@ -5,12 +5,19 @@ The hidden keys on Review describe the edition that was written, and the workshe
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from attrs import field, frozen
 
-from covenant_rules.compiled.pairing import Description, pair_by_elimination, pair_by_title
+from covenant_rules.compiled.pairing import (
+    Description,
+    pair_by_elimination,
+    pair_by_title,
+    place_descriptions,
+)
+from covenant_rules.files.moved_numbers import Moved
 from covenant_rules.office.covenant_xlsx.review import ABOVE, TITLE, ReviewRow, lines_fingerprint
 from covenant_rules.office.rule_review.fingerprints import fingerprint, text_hash
 from covenant_rules.office.rule_text.typed import measures_named
@@ -25,11 +32,17 @@ class Renumbering:
 
     Attributes:
         rows: each row of Review, with the number that its criterion has now; None if it is gone.
-        moved: the numbers that may have meant something else, with the title that each has now.
+        moved: the numbers that may have meant something else.
+        titles: what a message calls each of today's rows.
+        new: the criteria that the workbook was written without.
+        under_new_heading: the criteria that only a heading tells from others, where that has changed.
     """
 
     rows: Sequence[tuple[ReviewRow, str | None]] = ()
-    moved: Mapping[str, str] = field(factory=dict)
+    moved: Moved = field(factory=dict)
+    titles: Mapping[str, str] = field(factory=dict)
+    new: Sequence[str] = ()
+    under_new_heading: Sequence[str] = ()
 
 
 @frozen
@@ -57,13 +70,19 @@ class _Traits:
         if self.has_measures:  # without them, unrelated criteria have the same rule
             yield (self.rule,)
 
+    @property
+    def place(self) -> list[Description]:
+        content, *headings = self.above or ("",)
+        return place_descriptions(self.title, headings, content)
+
 
 def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering:
     """Pair the *rows* of Review with the criteria of *covenant*, before any row is applied."""
     criteria = {}
     headings = {}
     now = {}
-    for node, above in _nodes(covenant.get("contents") or (), ()):
+    nodes = list(_nodes(covenant.get("contents") or (), ()))
+    for node, above in nodes:
         number = str(node.get("id"))
         if "criteria" in node:
             headings[number] = title_of(node)
@@ -71,17 +90,26 @@ def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering
         criteria[number] = node
         has_measures = bool(measures_named(node, covenant.get("measures") or {}))
         title = text_hash(title_of(node))
-        now[number] = _Traits(title, lines_fingerprint(node), above, has_measures)
+        now[number] = _Traits(
+            title, lines_fingerprint(node), tuple(map(text_hash, above)), has_measures
+        )
     if undone("renumbering-is-followed"):
         return Renumbering(list(_by_number(rows, criteria)))
 
     named = _named_rows(rows)
     then = {name: _traits_of(row) for name, row in named.items() if row.key}
-    pairs, moved = _pair_criteria(then, now)
-    titles = {number: title_of(criteria[number]) for number in moved}
+    pairs, unsure = _pair_criteria(then, now)
+    titles = _distinct_titles(nodes)
+    moved = {number: {"title": titles[number]} for number in unsure}
+    moved |= _changed_hands(pairs, titles)
+    moved |= _changed_hands(_pair_headings(rows, headings), titles)
+    kept = set(pairs.values()) - set(unsure)
     return Renumbering(
-        [(row, pairs.get(name)) for name, row in named.items()],
-        titles | _moved_headings(rows, headings),
+        rows=[(row, pairs.get(name)) for name, row in named.items()],
+        moved=moved,
+        titles=titles,
+        new=[number for number in now if number not in kept],
+        under_new_heading=_under_new_heading(then, now, pairs),
     )
 
 
@@ -96,13 +124,25 @@ def title_of(node: Values) -> str:
 def _nodes(
     nodes: object, above: tuple[str, ...]
 ) -> Iterator[tuple[dict[str, Any], tuple[str, ...]]]:
-    """Yield each content, heading and criterion, with the hashes of the titles above it."""
+    """Yield each content, heading and criterion, with the titles above it."""
     if not isinstance(nodes, list):
         return
     for node in nodes:
         if isinstance(node, dict):
             yield node, above
-            yield from _nodes(node.get("criteria"), (*above, text_hash(title_of(node))))
+            yield from _nodes(node.get("criteria"), (*above, title_of(node)))
+
+
+def _distinct_titles(nodes: Sequence[tuple[Values, tuple[str, ...]]]) -> dict[str, str]:
+    """Return the title of each row by its number. A repeated title comes after that of its heading."""
+    counts = Counter(title_of(node) for node, _ in nodes)
+    titles = {}
+    for node, above in nodes:
+        title = title_of(node)
+        if above and counts[title] > 1:
+            title = f"{above[-1]} / {title}"
+        titles[str(node.get("id"))] = title
+    return titles
 
 
 def _named_rows(rows: Sequence[ReviewRow]) -> dict[str, ReviewRow]:
@@ -132,7 +172,7 @@ def _traits_of(row: ReviewRow) -> _Traits:
 def _pair_criteria(
     then: Mapping[str, _Traits], now: Mapping[str, _Traits]
 ) -> tuple[dict[str, str], list[str]]:
-    """Return today's number for each former one, and those of today's that may have meant another criterion."""
+    """Return today's number for each former one, and those that are paired by their number alone."""
     pairs = pair_by_elimination(
         {number: traits.descriptions for number, traits in then.items()},
         {number: traits.descriptions for number, traits in now.items()},
@@ -155,19 +195,39 @@ def _pair_criteria(
         if number not in pairs and twins:
             pairs[number] = twins[0]
             del free[twins[0]]
-    return pairs, [*_changed_hands(pairs, now), *unsure]
+    return pairs, unsure
 
 
-def _changed_hands(pairs: Mapping[str, str], present: Mapping[str, object]) -> list[str]:
-    """Return those of the *present* numbers that something has left or taken."""
-    changed = {number for old, new in pairs.items() if old != new for number in (old, new)}
-    return [number for number in present if number in changed]
+def _under_new_heading(
+    then: Mapping[str, _Traits], now: Mapping[str, _Traits], pairs: Mapping[str, str]
+) -> list[str]:
+    by_place = pair_by_title(
+        {number: traits.place for number, traits in then.items()},
+        {number: traits.place for number, traits in now.items()},
+    )
+    numbers = []
+    for old, new in pairs.items():
+        has_new_heading = bool(then[old].above) and then[old].above != now[new].above
+        if has_new_heading and then[old].title == now[new].title and by_place.get(old) != new:
+            numbers.append(new)
+    return numbers
 
 
-def _moved_headings(rows: Sequence[ReviewRow], titles: Mapping[str, str]) -> dict[str, str]:
+def _changed_hands(
+    pairs: Mapping[str, str], titles: Mapping[str, str]
+) -> dict[str, dict[str, str]]:
+    """Return those of today's numbers that something has left or taken."""
+    changed = {old: new for old, new in pairs.items() if old != new}
+    moved = {new: {"title": titles[new]} for new in changed.values()}
+    for old, new in changed.items():
+        if old in titles:
+            moved[old] = {"title": titles[old], "former": titles[new], "new": new}
+    return moved
+
+
+def _pair_headings(rows: Sequence[ReviewRow], titles: Mapping[str, str]) -> dict[str, str]:
     then = {number: title for row in rows for number, title in _headings_of(row).items()}
-    now = {number: text_hash(title) for number, title in titles.items()}
-    return {number: titles[number] for number in _changed_hands(pair_by_title(then, now), now)}
+    return pair_by_title(then, {number: text_hash(title) for number, title in titles.items()})
 
 
 def _by_number(

@@ -25,6 +25,7 @@ from covenant_rules.text.names import NameIndex, name_key
 from covenant_rules.text.semantics import undone
 
 UNKNOWN_TARGET = "W456"
+FOLLOWS_WORDS = "W981"
 OTHER_QUESTION = "W986"
 NAMES_ANOTHER = "E987"
 
@@ -91,12 +92,22 @@ class HeaderReader:
 
     def column_of(self, header: Header) -> TargetColumn | None:
         """Return the target that stands under *header*; None if the column cannot be read."""
-        column = self._of_further_line(header) or self._labelled(header.label)
+        numbered = self._of_further_line(header) or self._labelled(header.label)
+        column = numbered
         if not undone("renumbering-is-followed"):
-            column = self._after_renumbering(header, column)
+            column = self._after_renumbering(header, numbered)
             if column is not None and self._refuse_other_words(header, column):
                 return None
-        if column is None:
+        if column is None and numbered is not None:
+            remedy = word("targets.column_of_deleted").filled(self._title(numbered))
+            self._add(
+                UNKNOWN_TARGET,
+                header,
+                header=f"{header.label}: {header.words}",
+                headers="",
+                own_help=remedy,
+            )
+        elif column is None:
             labels = [known.header for known in self._columns.values()]
             listed = Text.joined("; ", labels) if labels else "—"
             self._add(UNKNOWN_TARGET, header, header=header.label, headers=listed)
@@ -106,6 +117,9 @@ class HeaderReader:
 
     def _add(self, code: str, at: Header, /, **values: Any) -> None:
         self.problems.append(diagnostic(code, at.span, **values))
+
+    def _title(self, column: TargetColumn) -> str:
+        return self.renumbering.titles.get(column.criterion, column.criterion)
 
     def _labelled(self, label: str) -> TargetColumn | None:
         return self._columns.get(self._index.find(label) or "")
@@ -156,6 +170,17 @@ class HeaderReader:
             names_former = is_shown or self._names(header, followed)
         names_present = self._names(header, column)
         if names_former and not names_present:
+            if followed is not None and column is not None:
+                # The file cannot show whether the numbers under the header were moved already.
+                self._add(
+                    FOLLOWS_WORDS,
+                    header,
+                    header=header.label,
+                    criterion=followed.criterion,
+                    title=self._title(followed),
+                    other=column.criterion,
+                    other_title=self._title(column),
+                )
             return followed
         if column is not None and names_former == names_present:
             self.problems.extend(warn_if_moved(header.number, self.renumbering.moved, header.span))
