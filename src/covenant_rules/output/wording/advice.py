@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
+from math import floor, inf
 from typing import TYPE_CHECKING
 
 from attrs import frozen
@@ -51,7 +52,7 @@ def render(sections: Iterable[Section], style: str, language: Language) -> str:
 
 
 def gains_section(found: Gains, card: Scorecard) -> Section:
-    """Return a line for each figure that would gain points for the unit of *card*, the largest gain first."""
+    """Return a line for each figure that would gain points for the unit of *card*, the near misses first."""
     if found.printed is None:
         return Section(_say("gains"), (_pending(card),))
     largest: dict[str, Gain] = {}
@@ -59,12 +60,23 @@ def gains_section(found: Gains, card: Scorecard) -> Section:
         largest.setdefault(gain.measure, gain)
     most = {stopped.measure: stopped.most for stopped in found.stopped}
     lines = []
-    for measure, gain in largest.items():
+    for gain in sorted(largest.values(), key=_nearness):
         line = _gain(card.filled, gain, found.printed)
-        if measure in most and most[measure] > gain.exact:
-            line = _say("most", line, _points(most[measure]))
+        if gain.measure in most and most[gain.measure] > gain.exact:
+            line = _say("most", line, _points(most[gain.measure]))
         lines.append(line)
     return Section(_say("gains"), tuple(lines) or (_say("none"),))
+
+
+def _nearness(gain: Gain) -> tuple[int, Fraction | float]:
+    """Return the key that sorts gains by their whole points, and then by the relative change that they need.
+
+    The search asks for one point, so a fraction beyond it only says how far the answer overshoots.
+    """
+    whole_points = floor(gain.exact)
+    if gain.quantity.unit in IN_WORDS or gain.before == 0:
+        return -whole_points, inf
+    return -whole_points, abs((gain.after - gain.before) / gain.before)
 
 
 def goal_section(found: Seeking, bloc: Bloc, card: Scorecard) -> Section:
