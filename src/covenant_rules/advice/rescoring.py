@@ -89,6 +89,8 @@ class Frame:
         self.compiled = compiled
         self.covenant = compiled.covenant
         self.restrictions = restrictions_of(lines, self.covenant)
+        counted = (line.sources["count"].node for line in lines if "count" in line.sources)
+        self.counts = {node.name for node in counted if isinstance(node, Symbol)}
         self.measures = list(dict.fromkeys(self._measures_under(roots[0])))
         checks_by_measure = _checks_by_measure(self.covenant, compiled)
         self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}

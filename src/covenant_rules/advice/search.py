@@ -14,10 +14,12 @@ from math import ceil, floor, gcd
 from typing import NamedTuple
 
 from covenant_rules.advice.rescoring import Bench
-from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import IN_WORDS, PLAIN_DECIMALS, Unit
 from covenant_rules.formula.rationals import Pair
 
 FINEST = Fraction(1, 100)  # the grain of a figure that may have any decimals
+UNDECLARED_GRAIN = Fraction(1, 10**SURE_DIGITS)  # of a figure without a declared measure
 FAR = 10**6  # times its own size is how far a figure without a limit is moved
 NEAR = 16  # a change by up to this part of a figure is tried before larger ones
 LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
@@ -41,10 +43,11 @@ class Lever:
     """One measure of a bench. Its values are counted in grains from zero; such a count is a position.
 
     Attributes:
+        stride: the positions from one advised value to the next; more than 1 only for an undeclared figure.
         moves_one_way: whether the points are proved to move one way, so that no stretch can hide a gain.
         aim: the points beyond which no gain is wanted, if there are such.
 
-    Both spare the search for edges, so they are set before the first search.
+    The last two spare the search for edges, so they are set before the first search.
     """
 
     def __init__(self, bench: Bench, measure: str) -> None:
@@ -64,10 +67,19 @@ class Lever:
         bare = measure.partition("@")[0]
         self._may_fall = bare not in restrictions.never_lower
         self._may_rise = bare not in restrictions.never_higher
+        self.stride = int(self._advised_step(bare) / self._grain)
         self.moves_one_way = False
         self.aim: Fraction | None = None
         self._numbers = list(bench.numbers)
         self._trials: dict[int, _Trial] = {}
+
+    def _advised_step(self, measure: str) -> Fraction:
+        """Return the distance between advised values; nobody aims at the 15 decimals of an undeclared figure."""
+        if self._grain != UNDECLARED_GRAIN:
+            return self._grain
+        if measure in self.bench.frame.counts and self.value.denominator == 1:
+            return Fraction(1)
+        return FINEST
 
     def after(self, value: Fraction) -> tuple[Fraction, ...]:
         """Return the roots at a *value* that the search gave."""
@@ -84,7 +96,7 @@ class Lever:
                 return False
             return trial.is_advisable and trial.roots is not None and holds(trial.roots)
 
-        positions = [_first_along(way, is_enough) for way in self._ways()]
+        positions = [_first_along(way, self.stride, is_enough) for way in self._ways()]
         values = [position * self._grain for position in positions if position is not None]
         return min(values, key=lambda value: abs(value - self.value), default=None)
 
@@ -167,7 +179,17 @@ class Lever:
             for low, high in pairwise(sorted(stops)):
                 if high - low > 1:
                     stops.update(self._edges_between(turn, low, high))
-        return sorted(stops)
+        return sorted({short for stop in stops for short in self._shortened(stop)})
+
+    def _shortened(self, position: int) -> list[int]:
+        """Return *position* if a covenant may state its value, such as 192.583; else the strides around it."""
+        remainder = position % self.stride
+        if not remainder or position in (self._lowest, self._below, self._highest):
+            return [position]
+        if position % 10 ** (SURE_DIGITS - PLAIN_DECIMALS) == 0:
+            return [position]
+        below = position - remainder
+        return self._within_limits(below, below + self.stride)
 
     def _within_limits(self, *positions: int) -> list[int]:
         return [position for position in positions if self._lowest <= position <= self._highest]
@@ -203,6 +225,8 @@ class Lever:
     def _needs_edges(self) -> bool:
         if self.dependents.checks or self.dependents.merit is not None:
             return True  # the last value that may be advised lies at an edge
+        if self.stride > 1:
+            return True  # a target may lie between two strides
         return not self.moves_one_way
 
     def _reaches_aim(self, position: int) -> bool:
@@ -250,22 +274,32 @@ def levers_of(bench: Bench) -> Iterator[Lever]:
             yield Lever(bench, name)
 
 
-def _first_along(stops: Sequence[int], is_enough: Callable[[int], bool]) -> int | None:
-    """Return the first position that is enough on the way from the first of *stops* through the others."""
+def _first_along(stops: Sequence[int], stride: int, is_enough: Callable[[int], bool]) -> int | None:
+    """Return the first position that is enough on the way from the first of *stops* through the others.
+
+    Between two stops only the multiples of *stride* are tried.
+    """
     for start, stop in pairwise(stops):
         if not is_enough(stop):
             continue
-        lacking = start
-        enough = stop
+        way = _sign(stop - start)
+        if way > 0:
+            lacking = start // stride
+            enough = ceil(Fraction(stop, stride))
+        else:
+            lacking = ceil(Fraction(start, stride))
+            enough = stop // stride
+        first = stop
         # Mostly the stop itself is the answer, so its neighbour is tried first.
-        middle = stop - _sign(stop - start)
+        middle = enough - way
         while abs(enough - lacking) > 1:
-            if is_enough(middle):
+            if is_enough(middle * stride):
                 enough = middle
+                first = middle * stride
             else:
                 lacking = middle
             middle = (lacking + enough) // 2
-        return enough
+        return first
     return None
 
 

@@ -236,7 +236,9 @@ def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
         wishes[value] = wish
     for value, wish in wishes.items():
         exact, printed = lever.after(value)
-        is_smallest = is_proved and value == lever.first(_condition(wish, now))
+        is_smallest = False
+        if is_proved and lever.stride == 1:
+            is_smallest = value == lever.first(_condition(wish, now))
         yield Gain(wish, *about, value, exact - now, printed - printed_now, is_smallest)
 
 
