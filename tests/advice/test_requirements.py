@@ -189,7 +189,7 @@ def test_a_target_of_the_bloc_is_called_so():
         for unit, solved in (("a", 90), ("b", 70))
     }
 
-    assert "10 percentage points short of the bloc's mean of 80 %" in scored(covenant, figures)[
+    assert "short of the bloc's mean of 80 % by 10 percentage points" in scored(covenant, figures)[
         "b"
     ].ledger.text("en")
 

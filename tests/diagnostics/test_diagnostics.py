@@ -304,6 +304,7 @@ ELSEWHERE = {
             "E725",
             "E726",
             "E739",
+            "W426",
         ),
         "speaks of a decision record or its keys: made in the tests of records",
     ),

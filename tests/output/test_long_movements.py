@@ -49,7 +49,7 @@ def test_only_a_movement_that_is_over_is_proposed(first, last, is_running):
     of_year, of_movement = prose(papers["tong-hop.docx"]).split("THEMED MOVEMENTS")
     assert "provisional" not in of_year
     assert ("Housing prize (provisional): An" in of_movement) == is_running
-    assert ("50 % short of it" in of_movement) != is_running
+    assert ("short of it by 50 %" in of_movement) != is_running
 
 
 @pytest.mark.parametrize(("last", "is_running"), [("2026-12-31", True), ("2026-06-30", False)])

@@ -14,7 +14,10 @@ m.Links(sources={"s": m.Source()}, figures={"x": m.Link(from_="s", take=m.Take.R
 m.Rounding(2, "half_up", at="total").mode.value.upper()
 m.Link(from_="s", take="rank", over="mean")
 m.Ranking("dense", precision=1, ties="shared")
+numbered = cr.covenant_of("2026", [cr.Content(1, "Nhiệm vụ", 4, [cr.Criterion(2, "Dự họp", 4)])])
+cr.load(numbered, registrations=[m.Registration(7, "X", targets={2: {"target": None}})])
 
+m.Criterion(1.1, "Dự họp", 4)  # type: ignore[arg-type]
 m.Ranking("dence", precision=1, ties="shared")  # type: ignore[arg-type]
 cr.Criterium("1.1", "Dự họp", 4)  # type: ignore[attr-defined]
 m.Criterion("1.1", "Dự họp", 4, grade=1)  # type: ignore[call-arg]

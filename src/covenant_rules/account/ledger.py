@@ -19,6 +19,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.tree import Calculation, Symbol, arrange, symbols
 from covenant_rules.formula.words import arithmetic
 from covenant_rules.model.caps import CAPS
+from covenant_rules.model.terms import DEFAULT_EDITION
 from covenant_rules.rules.ready import Ready
 from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
@@ -325,7 +326,10 @@ class _Writer:
         """Return the article that a node cites, with the document and the edition that it is of."""
         if node.source is None:
             return None
-        return ", ".join(filter(None, (node.source, self.covenant.source, self.covenant.edition)))
+        cited = [node.source, self.covenant.source]
+        if self.covenant.edition != DEFAULT_EDITION:
+            cited.append(self.covenant.edition)
+        return ", ".join(filter(None, cited))
 
     def entries(self) -> Iterator[Entry]:
         """Yield all entries in the order of the covenant."""

@@ -180,6 +180,11 @@ def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:
     'good'
     """
     expect(standings, Standings, "standings")
+    if policy and not isinstance(policy, Policy):
+        raise TypeError(
+            "`policy` takes the `awards` of a loaded bloc; "
+            "pass yours to `load(covenant, awards=…)`, and call `conclude(standings)`"
+        )
     chosen = policy or standings.bloc.awards
     if chosen is None:
         return Conclusions(Policy(standings.covenant.id, rounded=True), standings, ())

@@ -14,6 +14,7 @@ from covenant_rules.files.definition import definition
 from covenant_rules.files.links.movements import ended_movements
 from covenant_rules.files.links.structuring import LAST_YEAR, YEAR
 from covenant_rules.files.links.succession import listed
+from covenant_rules.files.next_year import dated_edition
 from covenant_rules.model.covenant import Registration
 from covenant_rules.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules.model.links import Source
@@ -118,7 +119,7 @@ def _target_names(filling: Filling) -> set[str]:
 
 def _dated_titles(parts: Parts, old: Bloc) -> Iterator[str]:
     """Yield the titles that still name the old year."""
-    old_years = set(re.findall(YEAR, old.covenant.edition))
+    old_years = set(re.findall(YEAR, dated_edition(old)))
     for values in _nested(
         [parts["registrations"], parts["awards"], parts["covenant"] | {"title": ""}]
     ):

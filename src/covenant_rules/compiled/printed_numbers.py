@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 
 from covenant_rules.formula.interval import End, Interval
-from covenant_rules.formula.quantity import BARE, IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import BARE, ENDLESS_FIGURE, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.table import Band
 from covenant_rules.model.terms import Rounding
@@ -22,9 +22,7 @@ from covenant_rules.text.language import (
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
 THOUSAND = 1000
-# Every measure needs limits. This one lies beyond any figure, even a budget in đồng.
-ENDLESS_FIGURE = 10**17
-ENDLESS_POINTS = 10**12  # only such a figure earns so many
+ENDLESS_POINTS = 10**12  # only an `ENDLESS_FIGURE` earns so many
 MINUS = "\N{MINUS SIGN}"
 
 
@@ -59,6 +57,11 @@ def printed_ends(values: Interval, endless: int = ENDLESS_POINTS) -> tuple[End, 
     low = None if values.low is None or values.low <= -endless else values.low
     high = None if values.high is None or values.high >= endless else values.high
     return low, high
+
+
+def is_undeclared(quantity: Quantity) -> bool:
+    """Say whether a figure has the stand-in limit, which it gets where neither a measure nor its rule sets one."""
+    return quantity.high == ENDLESS_FIGURE
 
 
 def as_decimal(value: Fraction) -> Fraction:

@@ -149,6 +149,8 @@ def names_a_parameter(covenant: Covenant, name: str) -> bool:
     `covenant_of` titles the figures of a criterion so, if it has several.
     """
     title = measure_title(covenant, name).vi
+    if not title.endswith(")"):
+        return False
     for criterion in covenant.criteria:
         if title == f"{criterion.title.vi} ({name.removeprefix(f'{criterion.id}_')})":
             return len({measure for line in criterion.lines for measure in line.measures}) > 1

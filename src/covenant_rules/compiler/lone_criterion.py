@@ -14,6 +14,7 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
 from covenant_rules.formula.computed_numbers import SURE_DIGITS
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.model.terms import DEFAULT_EDITION
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
@@ -47,7 +48,7 @@ def on_usual_terms(
     """Return a covenant of *contents*; *terms* replace the usual ones."""
     chosen: dict[str, Any] = {
         "covenant": "covenant",
-        "edition": "1",
+        "edition": DEFAULT_EDITION,
         "when_missing": model.Unknown.PENDING,
         **model.USUAL,
         **terms,

@@ -228,6 +228,10 @@ def _registrations(
     texts: dict[str, str],
 ) -> tuple[tuple[Registration, ...], Document | None]:
     """Return the registrations in a file and its document; without a covenant only the shape is looked at."""
+    if isinstance(path, Given) and isinstance(path.content, list | tuple):
+        # A plain list signs the covenant that it is loaded with.
+        covenant_id = "unknown" if read is None else read[0].id
+        path = evolve(path, content={"covenant": covenant_id, "units": path.content})
     document = read_document(REGISTRATIONS, path, found, texts)
     if document is None:
         return (), None

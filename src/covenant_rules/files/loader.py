@@ -7,7 +7,7 @@ the registrations. The steps of `loading_steps.py` then add links, awards and re
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from os import PathLike
 from pathlib import Path
@@ -110,7 +110,7 @@ def load(
     path: Part | shapes.Covenant | Ready,
     *,
     registry: Registry | None = None,
-    registrations: Part | Registrations | None = None,
+    registrations: Part | Registrations | Sequence[shapes.Registration] | None = None,
     reports: Part | Iterable[object] | Frame | None = None,
     awards: Part | Awards | None = None,
     links: Part | Links | None = None,
@@ -126,7 +126,7 @@ def load(
         path: the folder, or its `covenant.yaml`; or the covenant itself; or a sector's scorecard.
         registry: the rules that the covenant may name; by default those of all installed sectors, and of any
             sector whose functions it names.
-        registrations: what to read instead of the folder's `registrations.yaml`.
+        registrations: what to read instead of the folder's `registrations.yaml`, or a list of `model.Registration`.
         reports: what to read instead of the folder's own: a file (CSV, Excel, ods, Word, Parquet), a folder
             of them, a data frame, or rows that are mappings. An upload may be any of these files.
         awards: what to read instead of the folder's `awards.yaml`.
@@ -156,7 +156,7 @@ def check(
     path: Part | shapes.Covenant | Ready,
     *,
     registry: Registry | None = None,
-    registrations: Part | Registrations | None = None,
+    registrations: Part | Registrations | Sequence[shapes.Registration] | None = None,
     reports: Part | Iterable[object] | Frame | None = None,
     awards: Part | Awards | None = None,
     links: Part | Links | None = None,
@@ -262,7 +262,7 @@ def source_finder(files: Files, registry: Registry) -> SourceFinder:
 
 def _files(
     path: Part | shapes.Covenant | Ready,
-    registrations: Part | Registrations | None,
+    registrations: Part | Registrations | Sequence[shapes.Registration] | None,
     reports: Part | Iterable[object] | Frame | None,
     awards: Part | Awards | None,
     links: Part | Links | None,

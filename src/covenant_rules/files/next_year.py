@@ -29,7 +29,7 @@ from covenant_rules.model.covenant import Registration
 from covenant_rules.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules.model.links import Source
 from covenant_rules.model.policy import Facts
-from covenant_rules.model.terms import REGISTERED, Dates
+from covenant_rules.model.terms import DEFAULT_EDITION, REGISTERED, Dates
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, placeholders, shared_name
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, SpecError, diagnostic
@@ -64,7 +64,7 @@ def next_year(
     A movement of several years has no following year: *warnings* is told that the new dates would prolong it.
 
     Raises:
-        SpecError: no *edition* is given, and the old one names no year.
+        SpecError: no *edition* is given, and the old one names no year. For the edition "1", the title may name it.
 
     >>> import covenant_rules as cr
     >>> old = cr.load("specs/kien-giang/cum-1/2017-illustration")
@@ -74,14 +74,15 @@ def next_year(
     '2018'
     """
     parts = definition(bloc)
-    old_years = [int(year) for year in re.findall(YEAR, bloc.covenant.edition)]
+    old_edition = dated_edition(bloc)
+    old_years = [int(year) for year in re.findall(YEAR, old_edition)]
     if edition is None and not old_years:
         raise SpecError(diagnostic(NO_YEAR_IN_EDITION, edition=bloc.covenant.edition))
     if warnings is not None and lasts_several_years(bloc.covenant):
         days = Text.each(partial(span_text, bloc.covenant.year))
         warnings.append(diagnostic(PROLONGED, days=days))
     covenant = _move_dates(parts["covenant"])
-    covenant["edition"] = edition or _move_years(bloc.covenant.edition, old_years)
+    covenant["edition"] = edition or _move_years(old_edition, old_years)
     covenant["title"] = _move_years(covenant["title"], old_years)
     for period in covenant.get("periods", ()):
         period["title"] = _move_years(period["title"], old_years)
@@ -107,6 +108,16 @@ def next_year(
         "awards": _next_awards(parts["awards"], old_years, ended),
         "links": links,
     }
+
+
+def dated_edition(bloc: Bloc) -> str:
+    """Return the covenant's edition; for the default one, the year or school year that its title names."""
+    covenant = bloc.covenant
+    years = sorted(set(re.findall(YEAR, covenant.title.vi)))
+    is_one_year = bool(years) and int(years[-1]) - int(years[0]) <= 1
+    if covenant.edition == DEFAULT_EDITION and is_one_year:
+        return "-".join(years)
+    return covenant.edition
 
 
 def _move_years(title: Any, years: list[int]) -> Any:
@@ -388,5 +399,5 @@ def _without(names: Iterable[str], gone: set[str], index: UnitNames) -> list[str
 
 def next_path(path: str, bloc: Bloc) -> str:
     """Return the *path* of a source of *bloc* with the following year in place of its own."""
-    years = [int(year) for year in re.findall(YEAR, bloc.covenant.edition)]
+    years = [int(year) for year in re.findall(YEAR, dated_edition(bloc))]
     return "/".join(_move_years(part, years) for part in path.split("/"))

@@ -28,7 +28,6 @@ TWO_READINGS = "E160"
 OTHER_UNIT_OF_MEASURE = "E162"
 READ_AS_DECIMAL = "W164"
 EXPONENT = "E166"
-PERCENT_FOR_NUMBER = "E922"
 _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DOT_BEFORE_THREE_DIGITS = re.compile(r"[^0-9]*?([+-]?[1-9][0-9]{0,2}\.[0-9]{3})[^0-9]*")
 
@@ -188,7 +187,7 @@ def unit_factor(number: object, unit: str, quantity: Quantity, title: str) -> Fr
     if factor is not None:
         return factor
     if unit == "%":
-        raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=f"{number}%", unit=quantity.name))
+        raise quantity.percent_error(f"{number}%")
     raise NumberError(
         diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
     )

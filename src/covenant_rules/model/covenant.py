@@ -33,12 +33,14 @@ from covenant_rules.model.lifetimes import LASTS, ONE_YEAR, REVIEWED
 from covenant_rules.model.plain_converters import (
     as_given,
     to_given_tuple,
+    to_id,
     to_limit,
     to_optional_plain,
     to_plain_tuple,
     to_ready_name,
     to_rule_name,
     to_settings,
+    to_targets,
 )
 from covenant_rules.model.terms import (
     ALWAYS,
@@ -298,7 +300,7 @@ class Criterion(AddedFields):
     Fraction(4, 1)
     """
 
-    id: Id
+    id: Id = field(converter=to_id)
     title: Text = field(converter=to_text)
     points: Amount = field(converter=to_number)
     registered: Slot | None = None
@@ -349,7 +351,7 @@ class Content:
     Fraction(4, 1)
     """
 
-    id: Id
+    id: Id = field(converter=to_id)
     title: Text = field(converter=to_text)
     points: Fraction = field(converter=to_number)
     criteria: Some[Criterion]
@@ -482,7 +484,7 @@ class Registration:
     >>> police = model.Registration("cong-an", "Công an tỉnh", targets={"1.1": {"target": 75}})
     """
 
-    unit: Id = field(metadata=LASTS)
+    unit: Id = field(converter=to_id, metadata=LASTS)
     title: Text = field(converter=to_text, metadata=LASTS)
     ranked: bool = field(default=True, metadata=REVIEWED)
     because: str | None = field(default=None, metadata=LASTS)
@@ -490,7 +492,7 @@ class Registration:
     profile: str | None = field(default=None, metadata=LASTS)
     slots: dict[str, Filling] | None = field(default=None, metadata=REVIEWED)
     targets: dict[str, dict[str, Free]] | None = field(
-        default=None, converter=to_settings, eq=to_optional_plain, metadata=ONE_YEAR
+        default=None, converter=to_targets, eq=to_optional_plain, metadata=ONE_YEAR
     )
     active: Dates = field(default=ALWAYS, metadata=LASTS)
     merged_from: Items[Id] = field(default=(), metadata=ONE_YEAR)

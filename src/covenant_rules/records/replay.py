@@ -37,7 +37,7 @@ from covenant_rules.records.reproduction import load_texts, reproduce
 from covenant_rules.records.results import results_of
 from covenant_rules.records.sectors import applied_rules, needed_registry, store_sectors
 from covenant_rules.records.sources import store_extracts
-from covenant_rules.rules.registry import Registry
+from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
@@ -71,7 +71,7 @@ def record(
         at: the day of the decision.
         previous: the record before, which this one continues.
         sign: the private key to sign with, as PEM.
-        registry: the rules that *bloc* was loaded with, if they are not those of the installed sectors.
+        registry: the rules that *bloc* was loaded with, if `load` was given a registry.
 
     Raises:
         CovenantError: the stage is not clear; *previous* is not a record; or the covenant was changed by a program
@@ -91,7 +91,8 @@ def record(
             "`at` has a time; wanted is the day, such as `django.utils.timezone.localdate()`"
         )
     before = None if previous is None else _read(previous, "previous")
-    found = make(bloc, registry or Registry.discover(), stage=stage, at=at, previous=before)
+    registry = registry or registry_for(*applied_rules(bloc).values())
+    found = make(bloc, registry, stage=stage, at=at, previous=before)
     signature = None if sign is None else signing.sign(found.hash, _bytes(sign, "sign"), "sign")
     return write(evolve(found, signature=signature))
 

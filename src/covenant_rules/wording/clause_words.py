@@ -14,6 +14,7 @@ from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
     is_named,
+    is_undeclared,
 )
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.quantity import ANY, BARE, IN_WORDS, POINTS, Quantity, Unit
@@ -267,6 +268,8 @@ class ClauseWords:
             verb = f"more_{self.effect}"
         elif each.start is not None:
             verb = f"step_{self.effect}"
+        if self._counts_cases(each):
+            return self._say(key, self._say(verb, rate), self._counted_noun(each.figure), start)
         step = self._step(each, quantity_of(each.figure))
         if _has_part_steps(each) and each.is_whole:
             step = self._say("whole_step", step)
@@ -274,6 +277,18 @@ class ClauseWords:
         if _has_part_steps(each) and not each.is_whole:
             return self._say("part_steps", text)
         return text
+
+    def _counts_cases(self, each: Each) -> bool:
+        """Say whether each step is one of a rule's `count`, for which no measure gives another unit."""
+        line = self.rule.line
+        if line is None or each.step != ONE or each.start is not None or each.is_whole:
+            return False
+        count = line.sources.get("count")
+        return (
+            count is not None
+            and count.quantity.unit is Unit.NUMBER
+            and is_undeclared(count.quantity)
+        )
 
     def _step(self, each: Each, quantity: Quantity) -> str:
         if not isinstance(each.step, Constant):

@@ -17,6 +17,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, symbols
 from covenant_rules.rules.indicators import LEADER_RULE
+from covenant_rules.rules.rule import Better
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 
 PLAN_NAMES = ("plan", "planned")
@@ -160,7 +161,16 @@ class _Reader:
                 self.covered |= {name, others[0]}
                 basis = Basis.PLAN if name in PLAN_NAMES else Basis.BEFORE
                 better = self.directions[self.symbols[others[0]]]
+                if not better and basis is Basis.PLAN:
+                    better = self._declared_direction(others[0])
                 yield Indicator(result.node, result.quantity, basis, reference.node, better)
+
+    def _declared_direction(self, parameter: str) -> int:
+        """Return the direction that the rule's `better` gives to a figure; it speaks of the first one only."""
+        rule = self.line.rule
+        if rule.better is None or rule.evidence[0].name != parameter:
+            return 0
+        return 1 if rule.better == Better.HIGHER else -1
 
     def targets(self) -> Iterator[Indicator]:
         """Yield results that the formula holds against a target."""

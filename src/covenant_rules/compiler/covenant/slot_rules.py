@@ -130,6 +130,8 @@ def settings_under(
             problems.add(
                 OWN_SETTING, (*path, "with", key), key=True, setting=key, rule=rule_text(rule)
             )
+        elif name == TARGET and isinstance(value, Scalar) and value.is_null:
+            settings[key] = Scalar(REGISTERED)  # it is still awaited
     given = {shared_name(ready, key) for key in written}
     for name, text in fixed.items():
         if name in given:

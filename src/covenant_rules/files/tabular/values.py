@@ -33,7 +33,7 @@ from covenant_rules.formula.quantity import (
     shortest_decimal,
     unmistakable_text,
 )
-from covenant_rules.formula.typed_numbers import PERCENT_FOR_NUMBER, fits, read_typed, unit_factor
+from covenant_rules.formula.typed_numbers import fits, read_typed, unit_factor
 from covenant_rules.formula.units_of_measure import (
     SECONDS,
     InUnit,
@@ -294,7 +294,7 @@ def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fractio
 
 def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) -> Fraction:
     if value.percent and quantity.unit is not Unit.PERCENT:
-        raise NumberError(diagnostic(PERCENT_FOR_NUMBER, value=value, unit=quantity.name))
+        raise quantity.percent_error(value)
     if quantity.unit in IN_WORDS:
         return quantity.parse(str(value) if str(value) in quantity.names else value.shown)
     digits = (

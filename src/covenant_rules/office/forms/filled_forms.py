@@ -5,12 +5,14 @@ The passport is a hidden sheet that says for which covenant of which edition the
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 
 from attrs import define, evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration
+from covenant_rules.files.links.structuring import YEAR
 from covenant_rules.files.reports.form_layout import (
     CHOICES,
     COLUMNS,
@@ -43,6 +45,7 @@ MARKED = (*COLUMNS, OF, KEY)
 VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED:]
 
 FORM_OF_ANOTHER_UNIT = "E622"
+FORM_OF_ANOTHER_YEAR = "W426"
 
 TITLE = COLUMNS.index("title")
 POINTS = COLUMNS.index("points")
@@ -212,6 +215,20 @@ class FilledForm:
         for grid in loose:
             self._take_tasks(grid, owner)
         self._check_heading(owner)
+        self._check_year()
+
+    def _check_year(self) -> None:
+        """Warn of a title with another year, where the edition does not tell the two covenants apart."""
+        covenant = self.bloc.covenant
+        if self.is_current or self.passport.edition != covenant.edition or not self.headings:
+            return
+        title = self.headings[0]
+        printed = set(re.findall(YEAR, title.text))
+        wanted = set(re.findall(YEAR, covenant.title.in_(self.passport.language)))
+        # A title that only gains or loses a year was reworded.
+        if printed - wanted and wanted - printed:
+            years = ", ".join(sorted(printed))
+            self.add_problem(FORM_OF_ANOTHER_YEAR, title, years=years, title=covenant.title)
 
     def _take_tasks(self, grid: Grid, owner: str) -> None:
         cells = None

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import define, evolve, field
 
 from covenant_rules.compiled.bloc import Bloc, fill
+from covenant_rules.compiled.printed_numbers import MAX_DECIMALS, printed_ends
 from covenant_rules.files.disk import Backups
 from covenant_rules.files.office import BLANK_OFFICE, Body
 from covenant_rules.files.reports.form_layout import (
@@ -33,10 +34,19 @@ from covenant_rules.files.reports.form_layout import (
     name_of,
     period_marks,
     task_sums,
+    without_hints,
 )
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, SELF_SCORE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import STATED_POINTS, Quantity, Unit, unmistakable_text
+from covenant_rules.formula.quantity import (
+    BARE,
+    ENDLESS_FIGURE,
+    STATED_POINTS,
+    Quantity,
+    Unit,
+    unmistakable_text,
+)
+from covenant_rules.formula.units_of_measure import split_unit, states_denomination
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.backups import FORMS_MOVED_ASIDE, write_over_form
 from covenant_rules.office.forms.filled_forms import KEY, MARK, OF, PASSPORT, Passport, parted
@@ -325,7 +335,9 @@ class _Writer:
             return {"validate": "list", "source": source, **self.told(self.say("filling_choose"))}
         if asked.kind is Kind.POINTS:
             return self.points_or_no(quantity, cell)
-        said = self.told(_limits(quantity, self.language))
+        said = self.told(
+            _limits(quantity, self.language, without_hints(asked.title, self.language))
+        )
         if quantity.unit is not Unit.DATE:
             condition = f"AND({','.join(_met(quantity, cell))})"
             if quantity.unit is Unit.PERCENT:  # Excel holds a typed 95% as 0.95
@@ -407,9 +419,9 @@ def _met(quantity: Quantity, cell: str) -> Iterator[str]:
         yield f"ABS({share}-ROUND({share},0))<0.000001"
 
 
-def _limits(quantity: Quantity, language: Language) -> str:
-    """Return in words which values a quantity may take."""
-    low, high = quantity.low, quantity.high
+def _limits(quantity: Quantity, language: Language, title: str = "") -> str:
+    """Return in words which values the figure with this *title* may take."""
+    low, high = printed_ends(quantity.range, ENDLESS_FIGURE)
     if quantity.unit is Unit.POINTS and high == NO_MAXIMUM:
         high = None
     ends = [quantity.format(end, language) for end in (low, high) if end is not None]
@@ -417,10 +429,13 @@ def _limits(quantity: Quantity, language: Language) -> str:
     words = say(f"papers.filling_{('any', one, 'between')[len(ends)]}", language, *ends)
     if quantity.unit is Unit.DATE:
         return words
-    if quantity.unit is not Unit.COUNT:  # the question says what is counted
+    if states_denomination(title) and quantity.unit in (*BARE, Unit.MONEY):
+        _, unit = split_unit(title)
+        words = f"{words} {unit}".strip()
+    elif quantity.unit not in (Unit.COUNT, Unit.NUMBER):  # the question says what is counted
         words = f"{words} {quantity.name.in_(language)}"
     parts = [words]
-    if quantity.decimals is not None:
+    if quantity.decimals is not None and quantity.decimals < MAX_DECIMALS:
         key = key_for_count("decimals", quantity.decimals) if quantity.decimals else "whole"
         parts.append(say(f"papers.filling_{key}", language, quantity.decimals))
     if quantity.step is not None:

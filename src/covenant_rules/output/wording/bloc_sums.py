@@ -13,7 +13,7 @@ from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import at_period
-from covenant_rules.compiled.titles import bare_title, with_period
+from covenant_rules.compiled.titles import bare_title, names_a_parameter, with_period
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
@@ -31,6 +31,10 @@ class Against(Enum):
     WHOLE = auto()
     PLAN = auto()
     CEILING = auto()
+    GOAL = auto()  # a plan or a ceiling: the rule does not show which
+
+
+BY_DIRECTION = {1: Against.PLAN, -1: Against.CEILING, 0: Against.GOAL}
 
 
 @frozen
@@ -42,6 +46,7 @@ class Figure:
     folded_title: str
     title: Text = field(eq=False)
     period: Text | None = field(eq=False)
+    has_parameter: bool = field(default=False, eq=False)  # in the brackets of its title
 
 
 @frozen
@@ -117,7 +122,7 @@ def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
     planned = defaultdict[Figure, set[str]](set)
     for addend in addends:
         subjects[addend.subject].setdefault(addend.unit, addend)
-        if addend.subject.against in (Against.PLAN, Against.CEILING):
+        if addend.subject.against in BY_DIRECTION.values():
             planned[addend.subject.figure].add(addend.unit)
     for subject, units in subjects.items():
         if subject.against is Against.NOTHING and units.keys() <= planned[subject.figure]:
@@ -197,8 +202,7 @@ class UnitFigures:
                     Subject(figure), self.unit, outcome.result, Fraction(0), before, pooling
                 )
         elif outcome.reference is not None and (is_amount or indicator.direction > 0):
-            against = Against.PLAN if indicator.direction > 0 else Against.CEILING
-            subject = Subject(figure, against, pace=pace)
+            subject = Subject(figure, BY_DIRECTION[indicator.direction], pace=pace)
             yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 
     def _figure(self, symbol: Symbol) -> Figure:
@@ -208,7 +212,8 @@ class UnitFigures:
         title = Text.each(lambda language: lower_first(bare_title(measure.title.in_(language))))
         period = next((one.title for one in covenant.periods if one.id == self.period), None)
         folded_title = with_period(covenant, title, self.period or "").vi.casefold()
-        return Figure(name, symbol.quantity.unit, folded_title, title, period)
+        has_parameter = names_a_parameter(covenant, measure.id)
+        return Figure(name, symbol.quantity.unit, folded_title, title, period, has_parameter)
 
     def _measure(self, symbol: Symbol) -> Measure:
         measure = measure_of(self.last_year.standings, self.unit, symbol.name)

@@ -13,7 +13,7 @@ from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
 from covenant_rules.compiled.setting_units import AMOUNTS
-from covenant_rules.compiled.titles import bare_title
+from covenant_rules.compiled.titles import bare_title, names_a_parameter
 from covenant_rules.formula.quantity import POINTS, Unit
 from covenant_rules.formula.units_of_measure import states_denomination
 from covenant_rules.output.wording.overview import (
@@ -186,6 +186,8 @@ class Highlights:
         quantity = outcome.indicator.quantity
         text = format_figure(printed_result(outcome), quantity, language)
         if quantity.unit not in AMOUNTS or outcome.indicator.result not in outcome.figures:
+            return text
+        if any(names_a_parameter(card.filled, figure.name) for figure in outcome.figures):
             return text
         title = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
         own_title = self._phrases(card).title_of(outcome)

@@ -104,6 +104,8 @@ class SumWords:
 
     def _split(self, figure: Figure) -> tuple[str, str]:
         title = figure.title
+        if figure.has_parameter:
+            return title.in_(self.language), ""
         return title_and_unit(title.in_(self.language), figure.unit, title.vi, self.language)
 
     def _printed(self, added: Fraction) -> Fraction:
@@ -146,6 +148,8 @@ class SumWords:
         if subject.against is Against.CEILING:
             # Less than such a goal is no shortfall, so the two sums only stand side by side.
             return say("overview.with_ceiling", language, "", reference)
+        if subject.against is Against.GOAL:
+            return say("overview.with_target", language, "", reference)
         if self.is_mid_year and subject.pace == 1:
             # After six months, the rest of a year's plan is no shortfall either.
             done = rounded_beside(100 * total.value / total.reference, Fraction(100))

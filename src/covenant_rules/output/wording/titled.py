@@ -21,7 +21,12 @@ from covenant_rules.awards.phrases import (
     Wording,
 )
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.printed_numbers import format_figure, format_points, rounded_beside
+from covenant_rules.compiled.printed_numbers import (
+    format_figure,
+    format_points,
+    printed_ends,
+    rounded_beside,
+)
 from covenant_rules.compiled.titles import numbered, printed_number
 from covenant_rules.formula.interval import Interval
 from covenant_rules.text.language import Language, Text, decimal_places
@@ -60,6 +65,8 @@ class TitledWording(Wording):
                 return printed_number(node) or f"“{title.in_(language)}”"
             case Joined(_, parts) if self.names_parts and len(parts) > MAX_TITLED:
                 return evolve(self, names_parts=False).words(part, language)
+            case Interval() if part.exact is None:
+                return super().words(Interval(*printed_ends(part)), language)
             case InPeriod(name):
                 periods = self.covenant.periods
                 return next(period.title for period in periods if period.id == name).in_(language)
