@@ -53,6 +53,7 @@ PROPERTIES = (
     "combined_figures",
     "sentences_of_two_years",
     "edits",
+    "twins",
 )
 PACKAGES = {
     "demo": ["--editable=./server"],

@@ -40,13 +40,12 @@ criteria = [
     cr.Criterion(key, title, points, rule="core.declining", with_={"each": deduction})
     for key, title, points, deduction in database.execute("SELECT * FROM criterion")
 ]
-covenant = cr.covenant_of("Covenant of 2026", criteria, source="Plan 12")
+covenant = cr.covenant_of("Covenant of 2026", criteria, source="Plan 12", edition="2026")
 classes = [cr.ClassRule("good", "Good", ">= 90"), cr.ClassRule("fair", "Fair", "< 90")]
 awards = cr.Awards(covenant.covenant, "rounded", classes=classes)
 units = [m.Registration(key, name) for key, name in database.execute("SELECT id, name FROM unit")]
-registrations = m.Registrations(covenant.covenant, units)
 counts = database.execute(COUNTS)
-bloc = cr.load(covenant, registrations=registrations, reports=counts, awards=awards)
+bloc = cr.load(covenant, registrations=units, reports=counts, awards=awards)
 for warning in bloc.warnings:
     print(warning, file=sys.stderr)
 standings = cr.score(bloc)

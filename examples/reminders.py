@@ -49,7 +49,7 @@ def facts_of(standings: cr.Standings) -> list[dict[str, object]]:
 
 
 on_time = cr.Criterion("on_time", "Files on time", 100, rule="core.percentage")
-covenant = cr.covenant_of("Covenant of 2026", [on_time], source="Plan 12")
+covenant = cr.covenant_of("Covenant of 2026", [on_time], source="Plan 12", edition="2026")
 flag = cr.AwardRule("flag", "Flag", when=[model.Measured("rank", 1)], quota=None)
 awards = cr.Awards(covenant.covenant, "rounded", awards=[flag])
 

@@ -15,7 +15,7 @@ def reply_time(days: Days, /, *, points: Points) -> Points:
     return points * max(2 - days / 10, 0)
 
 reply = cr.Criterion("1.1", "Days to reply", 100, rule=reply_time)
-covenant = cr.covenant_of("Covenant of 2026", [reply])
+covenant = cr.covenant_of("Covenant of 2026", [reply], edition="2026")
 bloc = cr.load(covenant)
 
 print(cr.rule_in_words(bloc, "1.1", language="en"))

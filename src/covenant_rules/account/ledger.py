@@ -13,9 +13,10 @@ from attrs import field, frozen
 from covenant_rules.account import render
 from covenant_rules.compiled.bloc import FACTS, Bloc
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE, format_figure, printed_ends
+from covenant_rules.compiled.printed_numbers import format_figure, printed_ends
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import ENDLESS_FIGURE
 from covenant_rules.formula.tree import Calculation, Symbol, arrange, symbols
 from covenant_rules.formula.words import arithmetic
 from covenant_rules.model.caps import CAPS

@@ -11,9 +11,8 @@ from attrs import evolve, field, frozen
 from covenant_rules import model
 from covenant_rules.compiled.bloc import FACTS
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
 from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import ENDLESS_FIGURE, IN_WORDS, Quantity, Unit
 from covenant_rules.model.terms import DEFAULT_EDITION
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for

@@ -13,6 +13,7 @@ from covenant_rules.formula.quantity import (
     IN_WORDS,
     Quantity,
     Unit,
+    percent_error,
     scaled,
     unmistakable_text,
     without_float_noise,
@@ -187,7 +188,7 @@ def unit_factor(number: object, unit: str, quantity: Quantity, title: str) -> Fr
     if factor is not None:
         return factor
     if unit == "%":
-        raise quantity.percent_error(f"{number}%")
+        raise percent_error(f"{number}%", quantity)
     raise NumberError(
         diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
     )

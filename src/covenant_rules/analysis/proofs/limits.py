@@ -15,8 +15,8 @@ from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
 from covenant_rules.analysis.proofs.tidying import completed, rounded_off, without_idle_marks
-from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.quantity import ENDLESS_FIGURE
 from covenant_rules.formula.tree import Constant, Node, evaluate
 from covenant_rules.scoring.whole import total_of
 from covenant_rules.text.frozen import FrozenDict

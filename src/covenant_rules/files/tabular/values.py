@@ -29,6 +29,7 @@ from covenant_rules.formula.quantity import (
     Unit,
     fitted,
     given_number,
+    percent_error,
     scaled,
     shortest_decimal,
     unmistakable_text,
@@ -294,7 +295,7 @@ def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fractio
 
 def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) -> Fraction:
     if value.percent and quantity.unit is not Unit.PERCENT:
-        raise quantity.percent_error(value)
+        raise percent_error(value, quantity)
     if quantity.unit in IN_WORDS:
         return quantity.parse(str(value) if str(value) in quantity.names else value.shown)
     digits = (
