@@ -96,6 +96,7 @@ __all__ = [
     "score",
     "score_folders",
     "score_unit",
+    "stated_bonuses",
     "steps",
     "verify",
     "what_if",
@@ -164,6 +165,7 @@ _HOMES = {
     "definition": "files.definition",
     "evaluate": "evaluation",
     "apply_wording": "office.rule_text.typed",
+    "stated_bonuses": "office.rule_text.stated_bonuses",
     "import_table": "office.drafting.draft:draft",
     "label": "text.labels",
     "load": "files.loader",
@@ -225,6 +227,7 @@ if TYPE_CHECKING:
     from covenant_rules.office.drafting.draft import Draft
     from covenant_rules.office.drafting.draft import draft as import_table
     from covenant_rules.office.papers import papers
+    from covenant_rules.office.rule_text.stated_bonuses import stated_bonuses
     from covenant_rules.office.rule_text.typed import apply_wording
     from covenant_rules.office.scoring_tables.columns import TableColumns
     from covenant_rules.office.xlsx.form import write_form

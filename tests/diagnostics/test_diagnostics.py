@@ -36,6 +36,9 @@ CORE = Registry.of()
 
 # Codes that no folder of the corpus can show, with the reason.
 ELSEWHERE = {
+    "E990": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
+    "E991": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
+    "W992": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
     "E989": "speaks of the worksheet Review: made in tests/drafting/test_shared_rule.py",
     **dict.fromkeys(
         ("W981", "W982", "W983", "W985", "W986", "E987"),

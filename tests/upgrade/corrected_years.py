@@ -17,6 +17,7 @@ STAGE = "stage-is-no-unit"
 ONLY_COLUMN = "only-column-is-no-unit"
 RENUMBERING = "renumbering-is-followed"
 HEADINGS = "answers-keep-their-heading"
+SHORT_FORM = "short-form-keeps-target"
 PERCENT = {"unit": "percent", "low": 0, "high": 100, "decimals": 1}
 FLAG = {"id": "flag", "title": "Cờ", "when": [{"rank": "<= 2"}], "quota": {"at_most": "none"}}
 
@@ -139,6 +140,19 @@ def year_with_headings(figures=(90, 40)):
     return {"covenant": terms, "registrations": units}, [["unit", "a", "b"], ["an", *figures]]
 
 
+def year_with_shared_rule():
+    """Two targets earn 2 % of their points for each step; `EDITS` types into the first one's yellow cell."""
+    criteria = []
+    for name, points, each in (("a", 60, "1.2"), ("b", 40, "0.8")):
+        rule = {"target": "registered", "below": "proportion", "per": "5%", "each": each}
+        indicator = {"figure": name, "better": "higher"}
+        criterion = {"id": name, "title": f"Tiêu chí {name}", "points": points}
+        criteria.append(criterion | {"indicator": indicator, "with": rule})
+    unit = {"unit": "an", "title": "An", "targets": {"b": {"target": 60}}}
+    parts = {"covenant": covenant(criteria), "registrations": {"covenant": "cum", "units": [unit]}}
+    return parts, [["unit", "b"], ["an", 70]]
+
+
 # Each year with the correction that changes it, if any.
 STORED_BY_0_9 = {
     "name-like-a-stage": (
@@ -184,6 +198,13 @@ STORED_BY_0_10 = {
     "targets-in-place": (None, year_with_targets()),
 }
 STORED_BY_0_11 = {
+    "shared-rule-and-exemption": (SHORT_FORM, year_with_shared_rule()),
+    "shared-rule-and-deduction": (SHORT_FORM, year_with_shared_rule()),
+    "short-rule-and-deduction": (SHORT_FORM, year_with_shared_rule()),
+    "shared-rule-alone": (None, year_with_shared_rule()),
+    "short-rule-with-bonus": (None, year_with_shared_rule()),
+    "whole-sentence-and-exemption": (None, year_with_shared_rule()),
+    "deduction-replaces-target": (None, year_with_shared_rule()),
     "headings-exchanged": (HEADINGS, year_with_headings()),
     "headings-shifted": (HEADINGS, year_with_headings()),
     "headings-with-equal-answers": (None, year_with_headings((80, 80))),
@@ -200,9 +221,24 @@ NEW_HEADINGS = {
     "headings-both-reworded": ["Hình sự", "Dân sự"],
 }
 DEDUCTION = "Mỗi lỗi trừ 1 điểm, trừ tối đa 5 điểm"
+EXEMPTION = "Đơn vị không áp dụng được đủ điểm."
+SHORT_RULE = "Đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm."
 EXCHANGE = {"a": "b", "b": "a"}
 # The years that are kept as workbooks, with the arguments of `correct_and_renumber`.
 EDITS = {
+    "shared-rule-and-exemption": (f"Theo quy tắc chung. {EXEMPTION}", {}),
+    "shared-rule-and-deduction": (f"Theo quy tắc chung. {DEDUCTION}", {}),
+    "short-rule-and-deduction": (f"{SHORT_RULE} {DEDUCTION}", {}),
+    "shared-rule-alone": ("theo quy tắc chung.", {}),
+    "short-rule-with-bonus": (
+        f"{SHORT_RULE} Cứ tốt hơn chỉ tiêu đủ 5% thì cộng 3% điểm chuẩn.",
+        {},
+    ),
+    "whole-sentence-and-exemption": (
+        f"Hỏi “Tỷ lệ a (%)”, càng cao càng tốt: theo quy tắc chung. {EXEMPTION}",
+        {},
+    ),
+    "deduction-replaces-target": (DEDUCTION, {}),
     "yellow-cell-exchanged": (DEDUCTION, EXCHANGE),
     "yellow-cell-in-place": (DEDUCTION, {}),
     "yellow-cell-new-number": (DEDUCTION, {"a": "c"}),
@@ -210,7 +246,12 @@ EDITS = {
     "targets-in-place": (None, {}),
 }
 # The release's form asks the questions of the misplaced rule, and is rightly refused (E907).
-WITHOUT_FORM = {"yellow-cell-exchanged"}
+WITHOUT_FORM = {
+    "shared-rule-and-exemption",
+    "shared-rule-and-deduction",
+    "short-rule-and-deduction",
+    "yellow-cell-exchanged",
+}
 
 
 def correct_and_renumber(path, rule, numbers):

@@ -12,6 +12,7 @@ from covenant_rules.compiler.covenant import indicator_lines, slot_rules
 from covenant_rules.compiler.covenant.measures import source
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import Combine
@@ -25,6 +26,7 @@ from covenant_rules.rules.indicators import (
     SETTINGS,
     Indicator,
 )
+from covenant_rules.rules.percent_bonus import MOST, percents_in_points
 from covenant_rules.rules.ready import (
     PLACEHOLDER,
     Citation,
@@ -96,8 +98,7 @@ def expand(
     problems = scope.problems
     problems.idle(shape, ITS_OWN, path, "idle_ready")
     if isinstance(shape, shapes.Criterion):
-        problems.idle(shape, ITS_OWN_IN_A_CRITERION, path, "idle_ready")
-        shape = evolve(shape, graded=None, like=None, registered=None)
+        shape = _prepared(shape, path, scope)
     declared = _declared(shape, path, scope)
     if declared is None:
         return None
@@ -147,6 +148,37 @@ def expand(
         indicator=signed,
     )
     return expanded, None if shape.use is None else ready
+
+
+def _prepared(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> shapes.Criterion:
+    """Return a criterion without its idle keys, and with the bonus of an own indicator in points."""
+    scope.problems.idle(shape, ITS_OWN_IN_A_CRITERION, path, "idle_ready")
+    settings = shape.with_
+    if shape.use is None and settings:  # a sector's `each` may mean something else
+        scope.own_settings[shape.id] = settings
+        settings = _in_points(settings, shape.points)
+    return evolve(shape, graded=None, like=None, registered=None, with_=settings)
+
+
+def _in_points(settings: Mapping[str, Plain], points: Fraction) -> dict[str, Plain]:
+    """Return *settings* with the per cents of the standard *points* worked out."""
+    worked_out = dict(settings)
+    for name, amount in percents_in_points(python_values(worked_out), points).items():
+        worked_out[name] = Scalar(unmistakable_text(amount))
+    return worked_out
+
+
+def with_own_bonus(copy: shapes.Criterion, model_id: str, scope: LineScope) -> shapes.Criterion:
+    """Return a *copy* that `like` made, with its model's per cents worked out for its own points."""
+    settings = scope.own_settings.get(model_id, {})
+    amounts = percents_in_points(python_values(settings), copy.points)
+    if not amounts or copy.indicator is None or not copy.lines:
+        return copy
+    scope.own_settings[copy.id] = settings
+    award, bonus, *further = copy.lines
+    with_ = _in_points({**(bonus.with_ or {}), EACH: settings[EACH]}, copy.points)
+    bonus = evolve(bonus, with_=with_, at_most=amounts.get(MOST, bonus.at_most))
+    return evolve(copy, lines=(award, bonus, *further))
 
 
 def title_of(shape: shapes.Criterion | shapes.Filling, ready: Ready) -> Text | None:

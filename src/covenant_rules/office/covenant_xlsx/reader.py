@@ -58,8 +58,16 @@ from covenant_rules.office.covenant_xlsx.membership import (
     resolve_post,
 )
 from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, find_renumbering
-from covenant_rules.office.covenant_xlsx.review import Reviewer, ReviewRow, review_rows
-from covenant_rules.office.covenant_xlsx.shared_rules import spread_shared_rules
+from covenant_rules.office.covenant_xlsx.review import (
+    Reviewer,
+    ReviewRow,
+    keeps_percents,
+    review_rows,
+)
+from covenant_rules.office.covenant_xlsx.shared_rules import (
+    complete_typed_rules,
+    spread_shared_rules,
+)
 from covenant_rules.office.covenant_xlsx.target_headers import Header, HeaderReader
 from covenant_rules.office.covenant_xlsx.targets import is_target_header
 from covenant_rules.office.covenant_xlsx.typed_rules import TypedRule, apply_typed_rules, is_typed
@@ -429,7 +437,12 @@ class _Reader:
         """Apply the rules that were typed on either worksheet."""
         # In a workbook without the review, as earlier releases wrote it, a typed rule is also the wording.
         has_review = self.review is not None
-        problems = list(apply_typed_rules(self.values, self.typed, keeps_words=has_review))
+        review = self.review or []
+        problems: list[Diagnostic] = []
+        typed = complete_typed_rules(self.typed, review, self.values, problems)
+        problems += apply_typed_rules(
+            self.values, typed, keeps_words=has_review, keeps_percents=keeps_percents(review)
+        )
         if self.review:
             self.renumbering = find_renumbering(self.review, self.values)
             rows = spread_shared_rules(self.renumbering.rows, self.values, problems)

@@ -63,6 +63,7 @@ CORRECTION = "review.correction"
 ROW_KEY = "review.key"
 REVIEW_COLUMNS = (NUMBER, TITLE, POINTS, WORDING, READING, EXAMPLES, STATE, CORRECTION, ROW_KEY)
 ABOVE = "above"  # in the key of a row
+PERCENTS = "percents"  # in the key of a row, since 0.12.0
 CHOICES = ("confirmed", "open", "proposed", "entered")  # of the cell STATE
 MAX_SENTENCES = 200  # whose hashes a key holds
 
@@ -167,6 +168,11 @@ def review_rows(grid: Grid) -> list[ReviewRow] | None:
         for row in grid.values
         if row > top
     ]
+
+
+def keeps_percents(rows: Iterable[ReviewRow]) -> bool:
+    """Say whether 0.12.0 or later wrote *rows*. Older ones are read as before, since papers print their digest."""
+    return any(PERCENTS in row.key for row in rows)
 
 
 def unused_edit(box: Box, reason: str) -> Diagnostic:
@@ -298,7 +304,12 @@ class Reviewer:
             criterion["title"] = {"vi": row.cells[TITLE].text}
         try:
             assumptions = replace_rule(
-                self.covenant, criterion, box.text, span=box.span, keeps_words=True
+                self.covenant,
+                criterion,
+                box.text,
+                span=box.span,
+                keeps_words=True,
+                keeps_percents=keeps_percents([row]),
             )
         except SpecError as error:
             self.problems += error.diagnostics

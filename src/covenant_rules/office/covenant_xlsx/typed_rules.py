@@ -9,6 +9,8 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules.files.tabular.grid import Box
+from covenant_rules.office.rule_text.shared_rule import split_reading
+from covenant_rules.office.rule_text.short_forms import beside_reference
 from covenant_rules.office.rule_text.typed import replace_rule
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 
@@ -28,13 +30,15 @@ class TypedRule:
 
 def is_typed(box: Box) -> bool:
     """Say whether a cell states a rule in words, instead of naming one from the list."""
+    if split_reading(box.text) or beside_reference(box.text) is not None:
+        return True
     has_points = re.search(r"\d|điểm|t[ỷỉ] lệ|chấm|/", box.text, re.IGNORECASE)
     is_words = box.problem is None and re.search(r"[\s/]", box.text)
     return bool(has_points and is_words) and not _ENDS_WITH_ID.fullmatch(box.text)
 
 
 def apply_typed_rules(
-    covenant: dict[str, Any], rules: Sequence[TypedRule], *, keeps_words: bool
+    covenant: dict[str, Any], rules: Sequence[TypedRule], *, keeps_words: bool, keeps_percents: bool
 ) -> Iterator[Diagnostic]:
     """Give each criterion the lines of its typed rule; yield the errors and warnings."""
     for rule in rules:
@@ -48,6 +52,7 @@ def apply_typed_rules(
                 line=rule.line,
                 span=rule.box.span,
                 keeps_words=keeps_words,
+                keeps_percents=keeps_percents,
             )
         except SpecError as error:
             yield from error.diagnostics

@@ -12,7 +12,7 @@ from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Constant, arrange
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
-from covenant_rules.office.rule_text.plans import plan_left_out
+from covenant_rules.office.rule_text.plans import misses_in, plan_left_out
 from covenant_rules.office.rule_text.vocabulary import read_number
 from covenant_rules.rules.indicators import EACH, with_usual
 from covenant_rules.text.language import Text, number_text, word
@@ -34,11 +34,6 @@ _OF_A_SLOT = {
     EACH: rf"\b(?:cộng|thưởng)(?: thêm)?:? ({_NUMBER}) ?(?:điểm|đ)\b",
     "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
     "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
-}
-_MISS = r"\b(?:không|chưa) (?:đạt|hoàn thành)(?:(?!vượt|cộng)[^.;\n]){0,60}?"
-_MISSES = {
-    "proportion": rf"{_MISS}theo t[ỷỉ] lệ",
-    "nothing": rf"{_MISS}(?:không (?:được |tính |có |chấm )+điểm|(?<![\d,])0 điểm)",
 }
 
 
@@ -79,14 +74,18 @@ def changed_figure(criterion: Criterion) -> Text | None:
     return None
 
 
+def _changed_miss(words: str, below: str) -> Text | None:
+    misses = misses_in(words)
+    if not misses or below in (*misses, REGISTERED):
+        return None
+    ways = (word(f"choices.slot.below.{way}") for way in (misses[0], below))
+    return word("rule_review.miss_differs").filled(*ways)
+
+
 def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) -> Text | None:
     """Return what the *words* of a slot state of a miss or of the bonus, and its *rule* does otherwise."""
-    misses = [way for way, pattern in _MISSES.items() if re.search(pattern, words, re.IGNORECASE)]
-    if "proportion" in misses:
-        misses.append("ratio")  # Offices call both formulas `theo tỷ lệ`.
-    if misses and rule["below"] not in (*misses, REGISTERED):
-        ways = (word(f"choices.slot.below.{way}") for way in (misses[0], rule["below"]))
-        return word("rule_review.miss_differs").filled(*ways)
+    if difference := _changed_miss(words, rule["below"]):
+        return difference
     for name, pattern in _OF_A_SLOT.items():
         stated = set(_figures(pattern, words))
         applied = set(_figures(f"({_NUMBER})", rule.get(name, "")))

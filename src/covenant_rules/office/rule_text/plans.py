@@ -29,6 +29,19 @@ _COMPARED = (
 AGAINST_PLAN = rf"{PERCENT_OF_PLAN}|{_COMPARED} {TARGET}{_UNSTATED}|\btheo chỉ tiêu {_ASSIGNED}"
 # These rules pay for the size of their figure, which is wrong for any figure but a per cent of the plan.
 PAYING_BY_SIZE = ("core.percentage", "core.banded_share")
+_MISS = r"\b(?:không|chưa) (?:đạt|hoàn thành)(?:(?!vượt|cộng)[^.;\n]){0,60}?"
+_MISSES = {
+    "proportion": rf"{_MISS}theo t[ỷỉ] lệ",
+    "nothing": rf"{_MISS}(?:không (?:được |tính |có |chấm )+điểm|(?<![\d,])0 điểm)",
+}
+
+
+def misses_in(words: str) -> list[str]:
+    """Return the choices of `below` that an office's *words* name for a missed target."""
+    misses = [way for way, pattern in _MISSES.items() if find(pattern, words)]
+    if "proportion" in misses:
+        misses.append("ratio")  # Offices call both formulas `theo tỷ lệ`.
+    return misses
 
 
 def plan_left_out(words: str, rates: Sequence[str], others: Sequence[str]) -> str | None:

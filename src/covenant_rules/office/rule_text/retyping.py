@@ -120,11 +120,11 @@ class _Retyper:
                     lines.append(group)
                     members = next(iter(group.values()))
                 elif not _is_of_reading(sentence.text, self.language):
-                    if not self._take_term(sentence.text):
+                    # A short form in English is completed from the Vietnamese reading.
+                    languages: tuple[Language, ...] = (self.language, "en")
+                    if not any(self._take_term(sentence.text, one) for one in languages):
                         others.append(self._unquoted(sentence.text))
-                elif target := read_target(
-                    sentence.text, self.quotations, self.writer.points, self.language
-                ):
+                elif target := read_target(sentence.text, self.quotations, self.language):
                     self._take_target(target, sentence.number)
                 elif sentence.is_member and members is not None:
                     members += self._lines(sentence)
@@ -155,14 +155,14 @@ class _Retyper:
                 return {key: [], **caps}
         return None
 
-    def _take_term(self, text: str) -> bool:
+    def _take_term(self, text: str, language: Language) -> bool:
         """Take a limit or an exemption of the whole criterion; say whether *text* is one."""
         for key in LIMITS:
-            if gaps := match(f"limit_{key}", text, self.language):
-                self.writer.limits[key] = typed_number(gaps["points"], self.language)
+            if gaps := match(f"limit_{key}", text, language):
+                self.writer.limits[key] = typed_number(gaps["points"], language)
                 return True
         for key in EXEMPTIONS:
-            if match(f"exempt_{key}", text, self.language) is not None:
+            if match(f"exempt_{key}", text, language) is not None:
                 self.writer.not_applicable = NotApplicable(key)
                 return True
         return False

@@ -1,30 +1,29 @@
 """Which targets have the same rule, and their readings in parts, so that one part can be replaced.
 
-A covenant does not store that criteria share a rule: they do while the same words state it for each of them.
+A covenant does not store that criteria share a rule: they do while their stated settings are equal.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
 
-from attrs import frozen
+from attrs import evolve, frozen
 
+from covenant_rules.office.rule_text.plans import misses_in
 from covenant_rules.office.rule_text.reading import reading_of
 from covenant_rules.office.rule_text.reading_forms import NoSentenceError, number_of
-from covenant_rules.office.rule_text.scales import ALL
+from covenant_rules.office.rule_text.stated_bonuses import stated_bonuses
 from covenant_rules.office.rule_text.target_rule import read_rule, rule_text
-from covenant_rules.office.rule_text.vocabulary import find
 from covenant_rules.office.rule_text.writer import Body
-from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.percent_bonus import percents_in_points
 from covenant_rules.text.language import Language, say
 
 _LANGUAGES: tuple[Language, ...] = ("vi", "en")
-_SHARES = ((), (EACH,), ("most",), (EACH, "most"))
-_MAX_RULE = 1_000  # this bounds the time of the patterns
+MAX_RULE = 1_000  # this bounds the time of the patterns
 
 
 @frozen
@@ -45,10 +44,19 @@ class TargetReading:
 
 @frozen
 class SharedRule:
-    """The words of a rule, which are empty until somebody states it, and the positions of its criteria."""
+    """A rule that some criteria have, or wait for.
+
+    Attributes:
+        text: its words, which are empty until somebody states it.
+        members: the positions of its criteria.
+        paragraph: the office's words that most of them have.
+        is_exception: whether they depart from another rule, which is then "the shared rule" to them.
+    """
 
     text: str
     members: Sequence[int]
+    paragraph: str
+    is_exception: bool = False
 
 
 def split_reading(text: str) -> TargetReading | None:
@@ -80,13 +88,19 @@ def refers_to_shared(rule: str) -> bool:
     return any(words == say("reading.target_shared", language) for language in _LANGUAGES)
 
 
-def rule_in_points(rule: str, points: Fraction, language: Language) -> str | None:
-    """Return a rule in either language as the reading of a row of *points* words it; None for other words."""
-    if len(rule) > _MAX_RULE:
+def fixed_rule(rule: str, language: Language, points: Fraction | None = None) -> str | None:
+    """Return a rule in either language as a reading words it; None for other words.
+
+    With *points*, its per cents of them are worked out.
+    """
+    if len(rule) > MAX_RULE:
         return None
     for typed_in in _LANGUAGES:
         with suppress(NoSentenceError):
-            return rule_text(read_rule(_one_sentence(rule), points, typed_in), language)
+            settings = read_rule(_one_sentence(rule), typed_in)
+            if points is not None:
+                settings |= percents_in_points(settings, points)
+            return rule_text(settings, language)
     return None
 
 
@@ -103,40 +117,67 @@ def standard_points(criterion: Body) -> Fraction:
 
 
 def find_shared_rules(
-    criteria: Sequence[Body], readings: Sequence[TargetReading | None], language: Language
+    criteria: Sequence[Body],
+    readings: Sequence[TargetReading | None],
+    headings: Sequence[Hashable],
+    language: Language,
 ) -> list[SharedRule]:
-    """Return each rule that several of the *criteria* have, and each that some of them wait for."""
+    """Return each rule that several of the *criteria* have, and each that some of them wait for.
+
+    *headings* says under which heading or content each criterion stands.
+    """
     wordings = [str(criterion.get("wording") or "") for criterion in criteria]
     waiting: dict[str, list[int]] = {}
-    spellings: dict[int, list[str]] = {}
+    targets = {}
     for position, reading in enumerate(readings):
-        points = standard_points(criteria[position])
-        if reading is None or not points:
+        if reading is None or not standard_points(criteria[position]):
             continue
         if refers_to_shared(reading.rule):
             waiting.setdefault(wordings[position], []).append(position)
             continue
         with suppress(NoSentenceError):
-            settings = read_rule(reading.rule, points, reading.language)
-            spellings[position] = _spellings(settings, points, wordings[position], language)
+            settings = read_rule(reading.rule, reading.language)
+            targets[position] = {**criteria[position], "with": settings}
 
-    in_all = Counter(text for texts in spellings.values() for text in texts)
-    by_wording = Counter((wordings[row], text) for row in spellings for text in spellings[row])
     members: dict[str, list[int]] = {}
-    for position, texts in spellings.items():
-        # 1 point may also be 2 % of this row. The rows with the same words show which was meant.
-        support = [(by_wording[wordings[position], text], in_all[text]) for text in texts]
-        members.setdefault(texts[support.index(max(support))], []).append(position)
-    stated = [SharedRule(text, rows) for text, rows in members.items() if len(rows) > 1]
-    return [*stated, *(SharedRule("", rows) for rows in waiting.values())]
+    for position, amounts in zip(targets, stated_bonuses(targets.values()), strict=True):
+        text = rule_text(targets[position]["with"] | amounts, language)
+        members.setdefault(text, []).append(position)
+    rules = [
+        SharedRule(text, rows, _commonest([wordings[row] for row in rows]))
+        for text, rows in members.items()
+    ]
+    unstated = [SharedRule("", rows, paragraph) for paragraph, rows in waiting.items()]
+    return [*_with_exceptions(rules, headings, language), *unstated]
 
 
-def _spellings(settings: Body, points: Fraction, wording: str, language: Language) -> list[str]:
-    """Return a rule with its amounts in points and in per cent of them, first in the way of its *wording*."""
-    texts = []
-    for names in _SHARES:
-        shares = {name: settings[name] * ALL / points for name in names if name in settings}
-        texts.append(rule_text({**settings, **shares}, language, shares))
-    if find(r"(?:cộng|thưởng)(?: thêm)? [\d.,]+ ?%", wording):
-        texts.reverse()
-    return list(dict.fromkeys(texts))
+def _commonest(wordings: Sequence[str]) -> str:
+    counts = Counter(filter(None, wordings))
+    return max(counts, key=lambda wording: (counts[wording], -len(wording)), default="")
+
+
+def _with_exceptions(
+    rules: Sequence[SharedRule], headings: Sequence[Hashable], language: Language
+) -> Iterator[SharedRule]:
+    """Yield the rules that need a shared row.
+
+    An exception is one whose paragraph belongs to another rule, or that stands only beside a commoner one.
+    """
+
+    def fits_words(rule: SharedRule) -> bool:
+        return read_rule(rule.text, language)["below"] in misses_in(rule.paragraph)
+
+    def headings_of(rule: SharedRule) -> set[Hashable]:
+        return {headings[member] for member in rule.members}
+
+    owners: dict[str, SharedRule] = {}
+    for rule in sorted(rules, key=lambda rule: (not fits_words(rule), -len(rule.members))):
+        owners.setdefault(rule.paragraph, rule)
+    usual = [rule for rule in rules if not rule.paragraph or owners[rule.paragraph] is rule]
+    with_exceptions = {rule.paragraph for rule in rules if rule not in usual}
+    for rule in rules:
+        commoner = [other for other in usual if len(other.members) > len(rule.members)]
+        is_outnumbered = any(headings_of(rule) <= headings_of(other) for other in commoner)
+        is_exception = rule not in usual or is_outnumbered
+        if len(rule.members) > 1 or (rule.paragraph in with_exceptions and not is_exception):
+            yield evolve(rule, is_exception=is_exception)

@@ -6,8 +6,6 @@ It names no direction and may give amounts in per cent of the standard points, s
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
-from fractions import Fraction
 from typing import Any
 
 from covenant_rules.office.rule_text.reading_forms import (
@@ -20,16 +18,16 @@ from covenant_rules.office.rule_text.reading_forms import (
     typed_number,
 )
 from covenant_rules.office.rule_text.retyped_lines import split_riders
-from covenant_rules.office.rule_text.scales import ALL
 from covenant_rules.office.rule_text.writer import Body
 from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.percent_bonus import MOST, percent_of
 from covenant_rules.text.language import Language, say
 
 _MISSES = ("nothing", "proportion", "ratio")
 
 
-def rule_text(settings: Body, language: Language, shares: Collection[str] = ()) -> str:
-    """Return the words for an indicator's *settings*; those named in *shares* are per cents of the points.
+def rule_text(settings: Body, language: Language) -> str:
+    """Return the words for an indicator's *settings*.
 
     Raises:
         NoSentenceError: the words cannot state some setting.
@@ -38,15 +36,15 @@ def rule_text(settings: Body, language: Language, shares: Collection[str] = ()) 
         raise NoSentenceError
     miss = say(f"reading.target_{settings['below']}", language)
     text = say("reading.target_rule", language, miss=miss)
-    return f"{text}; {_bonus(settings, language, shares)}" if EACH in settings else text
+    return f"{text}; {_bonus(settings, language)}" if EACH in settings else text
 
 
-def _bonus(settings: Body, language: Language, shares: Collection[str]) -> str:
+def _bonus(settings: Body, language: Language) -> str:
     def amount(name: str) -> str:
-        number = number_of(settings[name])
-        if name in shares:
-            return f"{show_number(number, language)}% {say('reading.target_of_points', language)}"
-        return show_points(number, language)
+        percent = percent_of(settings[name])
+        if percent is None:
+            return show_points(number_of(settings[name]), language)
+        return f"{show_number(percent, language)}% {say('reading.target_of_points', language)}"
 
     per = str(settings["per"])
     step = show_number(number_of(per.rstrip("% ")), language)
@@ -63,34 +61,41 @@ def _bonus(settings: Body, language: Language, shares: Collection[str]) -> str:
     return text
 
 
-def read_rule(text: str, points: Fraction, language: Language) -> dict[str, Any]:
-    """Return the settings that *text* gives a criterion of so many standard *points*.
+def read_rule(text: str, language: Language) -> dict[str, Any]:
+    """Return the settings that *text* states.
 
     Raises:
         NoSentenceError: it is other words.
 
     >>> miss = "đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm"
     >>> bonus = "cứ tốt hơn chỉ tiêu đủ 5% thì cộng 2% điểm chuẩn"
-    >>> read_rule(f"{miss}; {bonus}", Fraction(30), "vi")["each"]
-    Fraction(3, 5)
+    >>> read_rule(f"{miss}; {bonus}", "vi")["each"]
+    '2%'
     """
-    rule, _, bonus = text.partition(";")
+    rule, _, bonus = re.sub("(?i)tỉ lệ", "tỷ lệ", text).partition(";")
     gaps = match("target_rule", rule.strip(), language)
     if gaps is None:
         raise NoSentenceError
     for below in _MISSES:
         if match(f"target_{below}", gaps["miss"].strip(), language) is not None:
-            bonus = _in_points(bonus.strip(), points, language)
-            return {"below": below, **_read_bonus(bonus, language)}
+            bonus, percents = _split_percents(bonus.strip(), language)
+            return {"below": below, **_read_bonus(bonus, language), **percents}
     raise NoSentenceError
 
 
-def _in_points(text: str, points: Fraction, language: Language) -> str:
-    def worked_out(share: re.Match[str]) -> str:
-        return show_points(typed_number(share[0], language) * points / ALL, language)
+def _split_percents(text: str, language: Language) -> tuple[str, dict[str, str]]:
+    """Return a bonus worded in points, as the fixed sentences are, and its amounts that are per cents."""
+    percents = {}
 
-    of_points = say("reading.target_of_points", language)
-    return re.sub(rf"(?<= )\d[\d.,/]{{0,30}} ?% {of_points}", worked_out, text, flags=re.IGNORECASE)
+    def set_aside(percent: re.Match[str]) -> str:
+        number = typed_number(percent[0], language)
+        points = show_points(number, language)
+        is_cap = match("with_at_most", text[: percent.start()] + points, language) is not None
+        percents[MOST if is_cap else EACH] = f"{show_number(number, 'en')}%"
+        return points
+
+    pattern = rf"(?<= )\d[\d.,/]{{0,30}} ?% {say('reading.target_of_points', language)}"
+    return re.sub(pattern, set_aside, text, flags=re.IGNORECASE), percents
 
 
 def _read_bonus(text: str, language: Language) -> dict[str, Any]:

@@ -7,7 +7,6 @@ what a miss earns, and the bonus. It stands for the key `indicator` with `target
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from fractions import Fraction
 from typing import Any
 
 from attrs import frozen
@@ -130,9 +129,7 @@ def traits_text(traits: Sequence[str], language: Language) -> str:
     return ", ".join(say(f"reading.target_{trait}", language) for trait in traits)
 
 
-def read_target(
-    text: str, quotations: Sequence[str], points: Fraction, language: Language
-) -> StatedTarget | None:
+def read_target(text: str, quotations: Sequence[str], language: Language) -> StatedTarget | None:
     """Return what *text* states, or None if it is another sentence. Its quotations stand as their numbers.
 
     Raises:
@@ -156,7 +153,7 @@ def read_target(
     if traits:
         raise NotUnderstoodError(Origin(), "target_merge", traits[0])
     rule = text.partition(gaps["traits"])[2].lstrip(" ,:")
-    settings = {TARGET: REGISTERED, **read_rule(rule, points, language)}
+    settings = {TARGET: REGISTERED, **read_rule(rule, language)}
     return StatedTarget(name, better, merge, settings)
 
 

@@ -29,6 +29,7 @@ from covenant_rules.office.rule_text.statements import (
 from covenant_rules.office.rule_text.unused import unused_plan, unused_words
 from covenant_rules.office.rule_text.vocabulary import read_number
 from covenant_rules.office.rule_text.writer import Writer
+from covenant_rules.rules.percent_bonus import percents_in_points
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 from covenant_rules.text.language import say
@@ -119,10 +120,12 @@ def replace_rule(
     line: Document | None = None,
     span: Span | None = None,
     keeps_words: bool = False,
+    keeps_percents: bool = False,
 ) -> list[Diagnostic]:
     """Put the lines that *text* says in place of one *line* of a criterion, or of all; return the warnings.
 
     *text* is a reading, or a rule in an office's words. It becomes the wording, unless the criterion *keeps_words*.
+    A target's bonus is worked out in points, unless it *keeps_percents*.
 
     Raises:
         SpecError: some of the text was not understood.
@@ -136,6 +139,9 @@ def replace_rule(
             RULE_NOT_READ, span, criterion=criterion.get("id"), reason=error.note.reason
         )
         raise SpecError(problem) from None
+    if writer.indicator and not keeps_percents:
+        settings = writer.indicator["with"]
+        settings.update(percents_in_points(settings, writer.points))
 
     before, after = _lines_around(criterion, line)
     kept = [*before, *after]

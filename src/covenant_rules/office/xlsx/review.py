@@ -93,27 +93,27 @@ def _rows(
 ) -> Iterator[ShownRow]:
     """Yield the row of each criterion, then those of shared rules, which so move no cell as they come and go."""
     readings = [target_reading(values, measures, _proposal(values)) for values in criteria]
-    rules = find_shared_rules(criteria, readings, language)
+    above = [_titles_above(criterion, covenant) for criterion in covenant.criteria]
+    rules = find_shared_rules(criteria, readings, [tuple(titles) for titles in above], language)
     rule_at = {position: rule for rule in rules for position in rule.members}
     rows = [
         _row(criterion, values, covenant, measures, language)
         for criterion, values in zip(covenant.criteria, criteria, strict=True)
     ]
     shared: dict[str, ShownRow] = {}
-    for position, criterion in enumerate(covenant.criteria):
+    for position, reading in enumerate(readings):
         row = rows[position]
-        more = {}
-        if (reading := readings[position]) is not None:
+        more = {layout.PERCENTS: "kept"}
+        if reading is not None:
             row = evolve(row, choices=[*_directions(reading, language), *row.choices])
             more[shared_rules.FOLLOWS] = ""
             if rule := rule_at.get(position):
                 name = f"shared rule {rule.members[0]}"
                 if name not in shared:
                     shared[name] = _shared_row(name, rule, rows, language)
-                row = _as_member(row, reading, shared[name], language)
+                row = _as_member(row, reading, rule, language)
                 more[shared_rules.FOLLOWS] = name
-        above = _titles_above(criterion, covenant)
-        key = layout.row_key(criteria[position], row.cells, above, **more)
+        key = layout.row_key(criteria[position], row.cells, above[position], **more)
         yield evolve(row, cells={**row.cells, layout.ROW_KEY: key})
     yield from shared.values()
 
@@ -136,34 +136,35 @@ def _shared_row(
 ) -> ShownRow:
     members = [rows[position].cells for position in rule.members]
     numbers = "; ".join(cells[layout.NUMBER] or cells[layout.TITLE] for cells in members)
-    wordings = {cells[layout.WORDING] for cells in members}
     is_waiting = any(cells[layout.CORRECTION] for cells in members)
-    state = "applied"
+    state = "exception" if rule.is_exception else "applied"
     if is_waiting:
         state = "proposed" if rule.text else "unstated"
     cells = {
         layout.TITLE: say("rule_review.shared_title", language, numbers),
-        layout.WORDING: wordings.pop() if len(wordings) == 1 else "",
+        layout.WORDING: rule.paragraph,
         layout.READING: say("rule_review.shared_model", language),
         layout.STATE: say(f"rule_review.shared_{state}", language),
         layout.CORRECTION: rule.text and f"{upper_first(rule.text)}.",
     }
     cells = {column: text(words) for column, words in cells.items()}
-    cells[layout.ROW_KEY] = shared_rules.shared_key(name, cells)
+    cells[layout.ROW_KEY] = shared_rules.shared_key(name, cells, is_exception=rule.is_exception)
     return ShownRow(cells, is_waiting, _state_labels(shared_rules.SHARED_CHOICES, language))
 
 
 def _as_member(
-    row: ShownRow, reading: TargetReading, shared: ShownRow, language: Language
+    row: ShownRow, reading: TargetReading, rule: SharedRule, language: Language
 ) -> ShownRow:
-    """Return *row* with a reference in place of what its *shared* row says."""
+    """Return *row* with a reference in place of what the row of its *rule* says."""
     cells = dict(row.cells)
     if cells[layout.CORRECTION]:
         proposal = evolve(reading, rule=say("reading.target_shared", reading.language))
         cells[layout.CORRECTION] = text(proposal.text)
+    elif rule.is_exception:  # typing the reference must be an edit, since it ends the exception
+        cells[layout.CORRECTION] = f"{upper_first(rule.text)}."
     else:
         cells[layout.CORRECTION] = upper_first(say("reading.target_shared", language))
-    if shared.cells[layout.WORDING]:
+    if rule.paragraph and cells[layout.WORDING] == text(rule.paragraph):
         cells[layout.WORDING] = say("rule_review.shared_words", language)
     return evolve(row, cells=cells)
 
