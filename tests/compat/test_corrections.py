@@ -26,34 +26,19 @@ RECORDS = {
     **{path.stem: path for path in HERE.glob("corrections/*.json")},
 }
 # These change what is taken from a source or a workbook. A record holds what was taken, so it verifies as it is: see tests/links.
-IN_SOURCES = {"short-form-keeps-target", 
-    "short-form-keeps-target",
-    "vetoes-follow-links",
-    "merged-label-is-no-unit",
-    "renumbering-is-followed",
-    "answers-keep-their-heading",
-}
+IN_SOURCES = {"short-form-keeps-target", "vetoes-follow-links", "merged-label-is-no-unit", "renumbering-is-followed", "answers-keep-their-heading"}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "correction",
-    [one for one in all_corrections() if one.name not in IN_SOURCES and not one.in_rules],
-    ids=lambda correction: correction.name,
-)
+@pytest.mark.parametrize("correction", [one for one in all_corrections() if one.name not in IN_SOURCES and not one.in_rules], ids=lambda correction: correction.name)
 def test_a_record_from_before_a_correction_names_it(correction):
     data = RECORDS[correction.name].read_bytes()
     verification = cr.verify(data)
     assert correction.name in verification.corrections
     recorded = verification.record.parts["results"]
-    for document in (
-        verification.standings.to_dict(),
-        json.loads(verification.standings.to_json()),
-    ):
+    for document in (verification.standings.to_dict(), json.loads(verification.standings.to_json())):
         for key in ("total", "awards"):
-            assert [unit[key] for unit in document["units"]] == [
-                unit[key] for unit in recorded["units"]
-            ]
+            assert [unit[key] for unit in document["units"]] == [unit[key] for unit in recorded["units"]]
 
     forged = read(data, "R.json")
     forged.parts["results"]["units"][-1]["total"] = "77.77"
@@ -64,13 +49,10 @@ def test_a_record_from_before_a_correction_names_it(correction):
 @pytest.mark.bulk
 def test_a_replay_lets_another_spelling_of_a_violation_escape_as_it_once_did():
     """The stored record of this correction shows only its other half, the word for no violation."""
-    standings = scored(
-        {"a": 90},
-        """
+    standings = scored({"a": 90}, """
 awards: [{id: co, title: Flag, when: [{not: {violation: ky-luat}}], quota: {at_most: none}}]
 facts: {violations: [{unit: a, kind: Kỉ luật}]}
-""",
-    )
+""")
     assert given(cr.conclude(standings), "co") == []
     with undoing(["violations-by-name"]):
         assert given(cr.conclude(standings), "co") == ["a"]
@@ -105,16 +87,9 @@ def test_verify_shows_the_correction_and_both_results(capsys):
 def test_a_replay_leaves_nothing_behind():
     """What was computed the old way must not be served from a cache afterwards."""
     old = cr.verify(RECORDS["rescale-keeps-bonus"].read_bytes())
-    parts = {
-        name: old.record.parts[name].encode()
-        for name in ("covenant.yaml", "registrations.yaml", "reports.csv")
-    }
+    parts = {name: old.record.parts[name].encode() for name in ("covenant.yaml", "registrations.yaml", "reports.csv")}
 
-    bloc = cr.load(
-        parts["covenant.yaml"],
-        registrations=parts["registrations.yaml"],
-        reports=parts["reports.csv"],
-    )
+    bloc = cr.load(parts["covenant.yaml"], registrations=parts["registrations.yaml"], reports=parts["reports.csv"])
 
     assert old.standings["xa-a"].total * 100 == 10313
     assert cr.score(bloc)["xa-a"].total == 102.5
