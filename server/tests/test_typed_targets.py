@@ -25,7 +25,7 @@ def test_a_vietnamese_page_reads_its_own_spelling(text, quantity, stored):
 
 @pytest.mark.parametrize(
     ("text", "quantity", "language"),
-    [("1.200", MONEY, "en"), ("1,200", MONEY, "vi"), ("1,200", cr.Quantity("number", decimals=3), "en"), ("1.200", RATE, "vi"), ("1.200 tỷ", MONEY, "vi"), ("1.200", cr.Quantity("number", decimals=3), "vi")],
+    [("1.200", MONEY, "en"), ("1,200", MONEY, "vi"), ("1,200", cr.Quantity("number", decimals=3), "en"), ("1.200", RATE, "vi"), ("1.200 tỷ", MONEY, "vi"), ("1.200", cr.Quantity("number", decimals=3), "en")],
 )
 def test_what_may_be_a_decimal_is_not_guessed(text, quantity, language):
     with translation.override(language), pytest.raises(ValidationError, match="200"):
@@ -64,6 +64,11 @@ def test_billions_are_typed_with_three_decimals(database):
     page = clerk.at(end).fill("a", {"ket-qua-2.1": "95,125"})
     assert " 4 / 8" in page.text
     assert "“95,125” được đọc là số thập phân, không phải 95125" in page.text
+    assert page.form("seen")[1]["value:ket-qua-2.1"] == "95,125"
+    assert "Không có gì thay đổi" in clerk.fill("a").text
+    page = clerk.fill("a", {"ket-qua-2.1": "1.200"})
+    assert "“1.200” được đọc là 1200" in page.text
+    assert page.form("seen")[1]["value:ket-qua-2.1"] == "1200"
 
 
 @pytest.mark.slow

@@ -11,8 +11,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from covenant_rules.compiled.bloc import Bloc
     from covenant_rules.compiled.covenant import Covenant
+    from covenant_rules.compiler.documents.in_memory import Given
     from covenant_rules.compiler.documents.problems import Document, Problems
     from covenant_rules.files.tabular.cells import Cell
     from covenant_rules.files.tabular.grid import Grid
@@ -47,6 +50,15 @@ def read_form(
     if not filled_forms.is_form(grids):
         return None
     return form_reader.read_form(grids, bloc, problems)
+
+
+def carry_reports(
+    bloc: Bloc, source: Path | Given, problems: list[Diagnostic]
+) -> tuple[Bloc, list[Cell]]:
+    """Return *bloc* with reports among which are Excel forms of an earlier edition, and their cells."""
+    from covenant_rules.office.forms import carrying
+
+    return carrying.carry_reports(bloc, source, problems)
 
 
 def read_scoring_tables(

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from contextlib import suppress
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
 import covenant_rules as cr
 from django import forms
+from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.state.reports import MAX_NOTE
@@ -60,21 +60,26 @@ class ValueField(forms.CharField):
         return number
 
     def _as_thousands(self, text: str) -> str:
-        """Return `1.200` as 1200 on a Vietnamese page, if the quantity cannot have three decimals; else nothing."""
+        """Return `1.200` as 1200 on a Vietnamese page, for a count or an amount; else nothing."""
         match = THOUSANDS.fullmatch(text)
         quantity = self.quantity
         # A stored decimal is shown with its point, and an untouched field sends it back.
         if not match or not quantity or language() != "vi" or text == str(self.initial):
             return ""
-        is_coarse = quantity.unit == "count" if quantity.decimals is None else quantity.decimals < GROUP
-        if not is_coarse or quantity.unit in ("percent", "percentage_point", "points", "level"):
+        is_amount = quantity.unit == "count" or quantity.decimals is not None
+        if not is_amount or quantity.unit in ("percent", "percentage_point", "points", "level"):
             return ""
         digits = match[1] + match[2]
-        with suppress(cr.CovenantError):
-            # In another scale than the field's, as in `1.200 tỷ` for đồng, three decimals are possible.
-            if cr.read_value(digits + match[3], quantity, title=self.unit_hint) == digits:
-                return digits
-        return ""
+        try:
+            number = cr.read_value(digits + match[3], quantity, title=self.unit_hint)
+        except cr.CovenantError:
+            return ""
+        if number != digits:  # in another scale than the field's, as `1.200 tỷ` for đồng, decimals are likely
+            return ""
+        if (quantity.decimals or 0) >= GROUP:
+            message = _("“{}” được đọc là {}. Nếu đó là số thập phân, hãy viết bằng dấu phẩy.")
+            self.warning = message.format(text, digits + match[3])
+        return digits
 
     def prepare_value(self, value: Any) -> Any:
         """Show a number with the reader's decimal mark."""

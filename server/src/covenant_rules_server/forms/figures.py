@@ -21,8 +21,9 @@ from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.reports import answers_in, is_no
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.targets import AMOUNT, WAYS, own_title, slot_key
-from covenant_rules_server.wording import written
+from covenant_rules_server.wording import language, unpadded, written
 
+OF_CARRYING = ("W940", "W941")
 COEFFICIENT = cr.Quantity("number", low=0, high=1_000, decimals=None)
 
 
@@ -96,12 +97,12 @@ class FiguresForm(RowsForm):
                 continue
             parsed = Key.parse(key)
             stored = answers.shown(stage, key)
-            shown = shown_value(question, stored.value)
+            shown = saved_value(question, stored.value)
             value = _typed_tasks(data, name, shown) if question.kind == "tasks" else data.get(f"value:{name}", shown)
             note = data.get(f"note:{name}", stored.note)
             if parsed.is_special and is_no(value) and not _is_same(value, shown):
                 value = ""
-            if _is_same(value, shown) or value == stored.value:
+            if _is_same(value, shown) or value in (stored.value, shown_value(question, stored.value)):
                 if _is_same(note, stored.note):
                     continue
                 value = stored.value
@@ -152,13 +153,19 @@ class ReportUploadForm(forms.Form):
         upload = self.cleaned_data["report"]
         name = f"{self.unit}.{upload.name.rpartition('.')[2]}"  # a table that names no unit is then this one's
         try:
-            entries = cr.read_entries(self.bloc, upload.read(), name=name)
+            entries = cr.read_entries(self.bloc, upload.read(), name=name, carry=True)
         except cr.CovenantError as error:
             raise forms.ValidationError(explain(error.diagnostics, located=True).replace(name, upload.name)) from error
-        self.warnings = explain(entries.warnings, located=True).replace(name, upload.name)
+        # No later page can name the answers that an edit touched, so their list is never cut short.
+        lines = [explain([warning], located=True) for warning in entries.warnings if warning.code in OF_CARRYING]
+        lines.append(
+            explain((warning for warning in entries.warnings if warning.code not in OF_CARRYING), located=True)
+        )
+        self.warnings = "\n".join(lines).strip().replace(name, upload.name)
         stages = [units[self.unit] for units in answers_in(entries, self.bloc).values() if self.unit in units]
         if not stages:
-            raise forms.ValidationError(_("Tệp không có số liệu nào của đơn vị này."))
+            problem = _("Tệp không có số liệu nào của đơn vị này.")
+            raise forms.ValidationError(f"{problem}\n{self.warnings}".strip())
         return stages[0] if self.stage == SELF else stages[-1]
 
 
@@ -185,6 +192,13 @@ def shown_value(question: Question, value: str) -> str:
             {**row, "task": " ".join(row["task"].split()), "coefficient": written(row["coefficient"])} for row in rows
         )
     return written(value) if question.quantity and not question.choices else " ".join(value.split())
+
+
+def saved_value(question: Question, value: str) -> str:
+    """Return a saved value as its field shows it. An untouched field is not read, so `38,116` needs no fourth digit."""
+    shown = shown_value(question, value)
+    # `38.116` would become thousands if its reader switched to Vietnamese in another tab.
+    return unpadded(shown) if question.quantity and language() == "vi" else shown
 
 
 def _value_field(question: Question) -> forms.Field:

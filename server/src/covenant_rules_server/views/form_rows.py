@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 from django.db.models import Prefetch
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.forms.figures import shown_value
+from covenant_rules_server.forms.figures import saved_value, shown_value
 from covenant_rules_server.models import Evidence, Figure, Opinion
 from covenant_rules_server.state import tasks
 from covenant_rules_server.state.answers import FINAL, Answer
@@ -70,7 +70,9 @@ class FormRow:
     @property
     def value(self) -> str:
         """The value in its field."""
-        return shown_value(self.question, self.answer.value)
+        if self.unsaved:
+            return shown_value(self.question, self.answer.value)
+        return saved_value(self.question, self.answer.value)
 
     @property
     def choices(self) -> tuple[tuple[str, str], ...]:

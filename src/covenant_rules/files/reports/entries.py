@@ -13,6 +13,7 @@ from attrs import frozen
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.documents.in_memory import Given
+from covenant_rules.files import office_input
 from covenant_rules.files.reports.absent_zeros import without_other_units
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.form_layout import NO, Kind, answers, kind_of
@@ -89,7 +90,11 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
 
 
 def read_entries(
-    bloc: Bloc, reports: str | PathLike[str] | bytes | None = None, *, name: str = "reports"
+    bloc: Bloc,
+    reports: str | PathLike[str] | bytes | None = None,
+    *,
+    name: str = "reports",
+    carry: bool = False,
 ) -> Entries:
     r"""Read a form, a table of figures or tasks, or a filled scoring table into rows to store.
 
@@ -98,6 +103,8 @@ def read_entries(
         reports: a file or its bytes, a folder of files, or the folder of a bloc-year. By default the reports
             that *bloc* has, in which lists of tasks are already sums.
         name: what bytes are called in diagnostics. Like a file name, it may say whose table it is.
+        carry: whether to read an Excel form that an edit of the covenant has outdated, as `form --prefill` does.
+            Show the warnings to a person: W940 names each answer that is left out, and W941 each to check.
 
     Raises:
         CovenantError: with every invalid cell.
@@ -116,6 +123,9 @@ def read_entries(
     problems = Findings()
     cells = list(unbundled(read_reports(source, bloc, problems, {})))
     filled = take_reports(bloc, cells, problems)
+    if carry and errors_among(problems):
+        problems = Findings()
+        filled, cells = office_input.carry_reports(bloc, source, problems)
     if errors := errors_among(problems):
         raise SpecError(errors)
     units = {report.unit for report in filled.reports}

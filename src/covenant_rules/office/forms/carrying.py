@@ -59,19 +59,7 @@ def with_carried_reports(
     An answer on an outdated form is left out if its question is gone, or no longer takes it.
     Whatever else is wrong with the reports is added to *problems*.
     """
-    cells: list[Cell] = []
-    carriers = []
-    files: Sequence[Path | Given] = [path]
-    if path.is_dir():
-        files = files_in(path, problems)
-    for file in files:
-        if form := _outdated_form(file, bloc):
-            carrier = _Carrier(form)
-            carrier.carry()
-            carriers.append(carrier)
-            problems += form.problems
-        else:
-            cells += read_reports(file, bloc, problems, {})
+    cells, carriers = _read_files(bloc, path, problems)
     reported = _take_what_fits(bloc, cells, carriers, problems)
     shown = (stage_key(stage), *corrected_stages(stage, bloc.covenant.corrects))
     to_check: list[Diagnostic] = []
@@ -81,11 +69,42 @@ def with_carried_reports(
     return reported, to_check
 
 
+def carry_reports(
+    bloc: Bloc, source: Path | Given, problems: list[Diagnostic]
+) -> tuple[Bloc, list[Cell]]:
+    """Return *bloc* with the reports in *source*, and their cells. The answers to check are among the *problems*."""
+    cells, carriers = _read_files(bloc, source, problems)
+    reported = _take_what_fits(bloc, cells, carriers, problems)
+    for carrier in carriers:
+        cells += carrier.form.cells
+        problems += carrier.warnings()
+    return reported, cells
+
+
+def _read_files(
+    bloc: Bloc, source: Path | Given, problems: list[Diagnostic]
+) -> tuple[list[Cell], list[_Carrier]]:
+    """Return the cells of the current files, and a carrier for each outdated form."""
+    cells: list[Cell] = []
+    carriers = []
+    files: Sequence[Path | Given] = [source]
+    if isinstance(source, Path) and source.is_dir():
+        files = files_in(source, problems)
+    for file in files:
+        if form := _outdated_form(file, bloc):
+            carrier = _Carrier(form)
+            carrier.carry()
+            carriers.append(carrier)
+            problems += form.problems
+        else:
+            cells += read_reports(file, bloc, problems, {})
+    return cells, carriers
+
+
 def _outdated_form(file: Path | Given, bloc: Bloc) -> FilledForm | None:
-    if not isinstance(file, Path):
-        return None
     try:
-        grids = read_grids(read_data(file, str(file)), str(file))
+        data = file.data if isinstance(file, Given) else read_data(file, str(file))
+        grids = read_grids(data, str(file))
         if not is_form(grids):
             return None
         form = open_form(grids, bloc)
