@@ -25,6 +25,7 @@ from covenant_rules_server.state.targets import repeated_keys
 from covenant_rules_server.wording import spoken
 
 MAX_ID = 50
+OUTDATED = "outdated"
 
 
 class DraftForm(forms.Form):
@@ -90,7 +91,7 @@ class DraftForm(forms.Form):
     def clean(self) -> None:
         """Make the edit, and turn what the library says against it into an error of the form."""
         if self.cleaned_data.get("seen") != self.draft.version:
-            raise forms.ValidationError(_("Giao ước vừa được sửa. Xin mở lại trang."))
+            raise forms.ValidationError(_("Giao ước vừa được sửa. Xin mở lại trang."), code=OUTDATED)
         if not self.errors:
             try:
                 self.edited = self.edit()
@@ -129,11 +130,17 @@ class RenamesForm(forms.Form):
     def __init__(self, data: Any, draft: Draft, doubts: list[Doubt]) -> None:
         self.draft = draft
         self.doubts = {f"{doubt.kind}:{doubt.old}": doubt for doubt in doubts}
-        super().__init__(data or {name: doubt.suggestion for name, doubt in self.doubts.items()})
+        super().__init__(data or {name: doubt.suggestion for name, doubt in self.doubts.items() if not doubt.is_sure})
+        # A page of an earlier version asked about sure pairs and offered the repeats, so such answers stay valid.
+        self.unasked = {
+            name: doubt.suggestion for name, doubt in self.doubts.items() if doubt.is_sure and name not in self.data
+        }
         repeats = repeated_keys(draft.rules) if doubts else set()
         for name, doubt in self.doubts.items():
-            # A page of an earlier version offered the repeats too, so one that is sent stays a valid answer.
-            hidden = repeats - {doubt.suggestion, self.data.get(name)}
+            if name in self.unasked:
+                continue
+            taken = {new for other, new in self.unasked.items() if self.doubts[other].kind == doubt.kind}
+            hidden = (repeats | taken) - {doubt.suggestion, self.data.get(name)}
             offered = {key: title for key, title in doubt.candidates.items() if key not in hidden}
             candidates = list(_told_apart(offered).items())
             self.fields[name] = forms.ChoiceField(
@@ -144,20 +151,24 @@ class RenamesForm(forms.Form):
 
     def clean(self) -> None:
         """Refuse two old things as one new one."""
+        self.cleaned_data |= self.unasked
         chosen = {name: (self.doubts[name].kind, new) for name, new in self.cleaned_data.items() if new != RETIRED}
         times = Counter(chosen.values())
         for name, choice in chosen.items():
-            if times[choice] > 1:
+            if times[choice] > 1 and name in self.fields:
                 self.add_error(name, _("Hai mục cũ không thể cùng thành một mục mới."))
 
     def renames(self) -> Renames:
         """Return the ids that change."""
         by_kind: dict[str, dict[str, str]] = {"units": {}, "keys": {}}
+        confirmed = []
         for name, doubt in self.doubts.items():
             new = self.cleaned_data[name]
             if new != doubt.old:
                 by_kind[doubt.kind][doubt.old] = retired_id(self.draft, doubt.old) if new == RETIRED else new
-        return Renames(**by_kind)
+            elif doubt.kind == "keys":
+                confirmed.append(new)
+        return Renames(by_kind["units"], by_kind["keys"], tuple(confirmed))
 
 
 def _told_apart(titles: Mapping[str, cr.Text]) -> dict[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from fractions import Fraction
 from itertools import chain, count
 from typing import Any
@@ -27,11 +27,13 @@ class Kept:
     Attributes:
         new_ids: the new id of each that stays.
         lost: the titles of those that the table lacks.
+        unsure: the old ids of those that only their order tells from namesakes; the head is asked about their targets.
         reworded: by new id, the titles of those for which the table says something else, while their rules stay.
     """
 
     new_ids: dict[str, str]
     lost: list[str]
+    unsure: set[str]
     reworded: dict[str, str] = field(factory=dict)
 
 
@@ -42,10 +44,13 @@ def keep_criteria(rules: Rules, imported: dict[str, Any]) -> Kept:
     new_nodes = {node["id"]: node for node, _siblings in outline(imported["contents"])}
     table = without_references(imported).bloc.covenant
     pairs = cr.pair_by_title(_descriptions(rules.bloc.covenant, of_table=False), _descriptions(table, of_table=True))
+    unsure = cr.pair_by_title(_in_order(rules.bloc.covenant, pairs), _in_order(table, set(pairs.values())))
+    pairs |= unsure
     targeted = [criterion for criterion in rules.bloc.covenant.criteria if _has_target(criterion)]
     kept = Kept(
         new_ids={criterion.id: pairs[criterion.id] for criterion in targeted if criterion.id in pairs},
         lost=[criterion.title.vi for criterion in targeted if criterion.id not in pairs],
+        unsure=set(unsure),
     )
 
     measures = imported.setdefault("measures", {})
@@ -101,9 +106,21 @@ def _descriptions(covenant: cr.Covenant, *, of_table: bool) -> dict[str, list[tu
             title = criterion.title.vi
             headings = " ".join(heading.title.vi for heading in criterion.headings)
             seen[title] += 1
-            descriptions[criterion.id] = [(title, content.title.vi, headings), (title,)]
+            descriptions[criterion.id] = [(title, content.title.vi, headings), (title, headings), (title,)]
             if of_table or criterion.slot:
                 descriptions[criterion.id].append((title, str(seen[title])))
+    return descriptions
+
+
+def _in_order(covenant: cr.Covenant, paired: Container[str]) -> dict[str, list[tuple[str, str]]]:
+    """Describe each criterion that is not yet *paired* by its title, and its position among those of that title."""
+    descriptions = {}
+    seen: Counter[str] = Counter()
+    for criterion in covenant.criteria:
+        if criterion.id not in paired:
+            title = criterion.title.vi
+            seen[title] += 1
+            descriptions[criterion.id] = [(title, str(seen[title]))]
     return descriptions
 
 

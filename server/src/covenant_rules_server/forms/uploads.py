@@ -16,7 +16,9 @@ from covenant_rules_server.forms.kept_contents import keep_content_settings
 from covenant_rules_server.forms.kept_criteria import keep_criteria
 from covenant_rules_server.forms.target_groups import rescale_bonuses
 from covenant_rules_server.services.editions import Draft
+from covenant_rules_server.state.kept_targets import with_targets_kept
 from covenant_rules_server.state.meanings import indicators
+from covenant_rules_server.state.renames import Renames, unit_partners
 from covenant_rules_server.state.rules import PARTS, Rules, load_rules
 from covenant_rules_server.wording import both_languages, open_question
 
@@ -125,8 +127,20 @@ class UploadForm(TableFields, DraftForm):
         if isinstance(parts.get("covenant"), dict):
             return self._with_table(parts, open_rows)
         edited = self.with_parts(**parts)
+        if "registrations" in parts:
+            edited = self._with_targets_kept(parts, edited)
         self.assumed += self.cell_warnings(edited.rules)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
+
+    def _with_targets_kept(self, parts: dict[str, Any], edited: Draft) -> Draft:
+        """Return the *edited* draft with the targets in force of which the uploaded *parts* say nothing."""
+        old = self.draft.rules
+        new = edited.rules
+        kept = with_targets_kept(old, new, Renames().between(old, new), unit_partners(old, new))
+        if kept is new:
+            return edited
+        # From the start again, since the links of a unit's own indicators went with these.
+        return self.with_parts(**parts | {"registrations": kept.definition("registrations")})
 
     def _with_table(self, parts: dict[str, Any], open_rows: list[dict[str, Any]]) -> Draft:
         """Return the draft with an imported table. What no table says follows its criteria to their new numbers."""
@@ -135,7 +149,8 @@ class UploadForm(TableFields, DraftForm):
         nodes = {node["id"]: node for node, _siblings in outline(parts["covenant"]["contents"])}
         self.notices += rescale_bonuses(old, {old_id: nodes[new_id] for old_id, new_id in kept.new_ids.items()})
         self.notices += keep_content_settings(old, parts["covenant"])
-        edited = self.with_covenant(moved=kept.new_ids, **parts)
+        sure = {old_id: new_id for old_id, new_id in kept.new_ids.items() if old_id not in kept.unsure}
+        edited = self.with_covenant(moved=sure, **parts)
         open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
         self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]
         for criterion, title in kept.reworded.items():

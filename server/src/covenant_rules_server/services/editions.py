@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Any
 
 import covenant_rules as cr
-from attrs import asdict, evolve, frozen
+from attrs import evolve, frozen
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
@@ -31,6 +31,7 @@ from covenant_rules_server.services import accounts, publishing, rounds
 from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.state.effects import Effects, effects
 from covenant_rules_server.state.facts import rename_units, violation_kinds
+from covenant_rules_server.state.kept_targets import with_renamed_targets
 from covenant_rules_server.state.keys import RETIRED, period_of
 from covenant_rules_server.state.levels import left_behind, with_levels_moved
 from covenant_rules_server.state.progress import Step
@@ -125,6 +126,8 @@ def review(year: Year, draft: Draft, renames: Renames) -> Review:
         stranded = left_behind(now.rules, draft.rules, renames.between(now.rules, draft.rules), renames.unit)
         moves = {key: new_key for key, new_key in renames.keys.items() if key in stranded}
         draft = evolve(draft, rules=with_levels_moved(draft.rules, moves))
+    if renames != Renames():
+        draft = evolve(draft, rules=with_renamed_targets(now.rules, draft.rules, renames))
     registered = {registration.unit for registration in draft.rules.bloc.registrations}
     gone = {unit for unit in now.rules.titles if renames.unit(unit) not in registered}
 
@@ -230,7 +233,7 @@ def _enact(actor: Actor, year: Year, reviewed: Review) -> None:
         year.save(update_fields=("rates_persons", "audience"))
     stamp = actor.stamp()
     renames = reviewed.renames
-    stored = {} if renames == Renames() else asdict(renames)
+    stored = {"units": renames.units, "keys": renames.keys} if renames.units or renames.keys else {}
     sheet = Sheet.objects.create(**stamp, year=year, renames=stored, **text_fields(reviewed.draft))
     if stored:
         _rename_acts(year, renames)

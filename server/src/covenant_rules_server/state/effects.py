@@ -185,8 +185,8 @@ def _settled_classes(standings: cr.Standings) -> dict[str, str | None]:
 
 
 def _result(card: cr.Scorecard) -> object:
-    """Return what an approval vouches for, without ids and order, which may change harmlessly."""
-    criteria = sorted(str(earned.points) for earned in card.criteria.values())
+    """Return what an approval vouches for. Ids, order and rows that give no points may change harmlessly."""
+    criteria = sorted(str(earned.points) for earned in card.criteria.values() if earned.points.exact != 0)
     return card.total, card.status, len(card.vetoes), criteria
 
 

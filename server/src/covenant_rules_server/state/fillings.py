@@ -49,7 +49,7 @@ def written_filling(covenant: cr.Covenant, entry: Mapping[str, Any], slot: str) 
     return {}
 
 
-def retarget(filling: dict[str, Any], setting: str, target: str) -> None:
+def retarget(filling: dict[str, Any], setting: str, target: str | Fraction) -> None:
     """Give a written filling another target, in its standard points and in the lines that repeat that target."""
     if "use" in filling or "lines" not in filling:
         settings = filling.get("with") or {}

@@ -15,7 +15,7 @@ from covenant_rules_server.wording import language
 
 
 @cached(MAX_YEARS)
-def _columns(rules: Rules) -> dict[str, dict[str, Fraction]]:
+def level_columns(rules: Rules) -> dict[str, dict[str, Fraction]]:
     """Return the level of each unit, by the field that asks for it. Those of slots go with their fillings."""
     covenant = rules.bloc.covenant
     lines = {line.id for line in covenant.lines}
@@ -52,8 +52,8 @@ def left_behind(old: Rules, new: Rules, partners: Mapping[str, str], rename: Cal
         partners: the new key of each old one.
         rename: gives the new id of a unit.
     """
-    before = _columns(old)
-    after = _columns(new)
+    before = level_columns(old)
+    after = level_columns(new)
 
     def is_found_under(key: str, new_key: str) -> bool:
         levels = {rename(unit): level for unit, level in before[key].items() if rename(unit) in new.titles}
@@ -71,10 +71,10 @@ def with_levels_moved(rules: Rules, moves: Mapping[str, str]) -> Rules:
     registrations = rules.definition("registrations")
     for entry in registrations["units"]:
         written = entry.pop("targets", None) or {}
-        asked = _targets_by_field(rules, entry["unit"])
+        asked = targets_by_field(rules, entry["unit"])
         taken = {key: _take_level(rules, written, asked[key]) for key in moves}
         for key, new_key in moves.items():
-            has_own_level = new_key not in moves and entry["unit"] in _columns(rules).get(new_key, {})
+            has_own_level = new_key not in moves and entry["unit"] in level_columns(rules).get(new_key, {})
             if taken[key] is not None and not has_own_level:
                 for target in asked[new_key]:
                     written.setdefault(target.line, {})[target.setting] = taken[key]
@@ -96,7 +96,8 @@ def renumbered_levels(rules: Rules, written: Mapping[str, Any], new_ids: Mapping
     return levels
 
 
-def _targets_by_field(rules: Rules, unit: str) -> dict[str, list[Target]]:
+def targets_by_field(rules: Rules, unit: str) -> dict[str, list[Target]]:
+    """Return the open targets of a unit, by the field that asks for them."""
     covenant = rules.bloc.covenant
     registration = rules.registrations[unit]
     targets = defaultdict(list)
@@ -105,12 +106,21 @@ def _targets_by_field(rules: Rules, unit: str) -> dict[str, list[Target]]:
     return targets
 
 
+def written_level(rules: Rules, written: Mapping[str, Any], targets: list[Target]) -> Any:
+    """Return the level that a unit has *written* for one field, under its lines or their criterion, or None."""
+    for target in targets:
+        for name in (target.line, _criteria_of_lines(rules)[target.line]):
+            if target.setting in (written.get(name) or {}):
+                return written[name][target.setting]
+    return None
+
+
 def _take_level(rules: Rules, written: dict[str, Any], targets: list[Target]) -> Any:
-    """Remove one level from what a unit has *written*, under its lines or their criterion, and return it."""
-    level = None
-    for target in reversed(targets):  # the first line's own level counts, so it is taken last
-        for name in (_criteria_of_lines(rules)[target.line], target.line):
-            level = (written.get(name) or {}).pop(target.setting, level)
+    """Remove the level of one field from what a unit has *written*, and return it."""
+    level = written_level(rules, written, targets)
+    for target in targets:
+        for name in (target.line, _criteria_of_lines(rules)[target.line]):
+            (written.get(name) or {}).pop(target.setting, None)
     return level
 
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping
+from hashlib import blake2s
 
 import covenant_rules as cr
 from attrs import evolve, frozen
 
 from covenant_rules_server.state.caching import MAX_YEARS, cached
-from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.keys import Key, Mark, split_period
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.targets import SLOT_PARTS, Target, lines_of, open_targets, slot_key, typed_measure
 from covenant_rules_server.state.tasks import task_key
@@ -22,23 +23,29 @@ TARGET_OF = cr.Text(vi="Chỉ tiêu về {}", en="Target for {}")
 class Meaning:
     """What a row asks, under which criteria it stands, and what it is counted in.
 
-    Its *place*, from its line up to its content, only tells it from rows that are alike in the rest.
+    Its *line* and its *place*, from its heading up to its content, only tell it from rows that are alike in the rest.
+    It *has_namesake* if such a row stands in another place.
     """
 
     title: cr.Text
     owners: tuple[cr.Text, ...] = ()
     counted_in: tuple[str, ...] = ()
     place: tuple[str, ...] = ()
+    line: tuple[str, ...] = ()
+    has_namesake: bool = False
 
     @property
     def label(self) -> cr.Text:
-        """Its title, after that of its first owner where that says more."""
-        if not self.owners or self.owners[0].vi in self.title.vi:
-            return self.title
-        return cr.Text.joined(": ", [self.owners[0], self.title])
+        """Its title, after its place and its first owner where these say more."""
+        above = [cr.Text.same(title) for title in reversed(self.place)] if self.has_namesake else []
+        if self.owners and self.owners[0].vi not in self.title.vi:
+            above.append(self.owners[0])
+        return cr.Text.joined(": ", [*above, self.title])
 
     def stands_with(self, other: Meaning) -> bool:
-        """Say whether both have an owner in common, as far as they have any."""
+        """Say whether both have an owner in common, if they have any, and the place that tells namesakes apart."""
+        if (self.has_namesake or other.has_namesake) and self.place != other.place:
+            return False
         if not self.owners or not other.owners:
             return True
         return any(own.vi == theirs.vi for own in self.owners for theirs in other.owners)
@@ -71,6 +78,7 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
     of_measures = defaultdict(list)
     of_lines = defaultdict(list)
     places: dict[str, tuple[str, ...]] = {}
+    line_names: dict[str, tuple[str, ...]] = {}
     line_places: dict[str, tuple[str, ...]] = {}
     measure_places: dict[str, tuple[str, ...]] = {}
     for content in covenant.contents:
@@ -79,7 +87,8 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
             places[criterion.id] = place
             for line in criterion.lines:
                 of_lines[line.id].append(criterion.title)
-                line_places[line.id] = (line.effect, line.title.vi, *place)
+                line_names[line.id] = (line.effect, line.title.vi)
+                line_places[line.id] = place
                 for name in line.measures:
                     of_measures[name].append(criterion.title)
                     measure_places[name] = place
@@ -90,14 +99,36 @@ def meanings(rules: Rules) -> Mapping[str, Meaning]:
             counted_in = _counted_in(covenant.measures[key.name].quantity, title)
             by_key[subject] = Meaning(title, tuple(of_measures[key.name]), counted_in, measure_places.get(key.name, ()))
         elif key.mark in (Mark.TARGET, Mark.WAIVER):
-            by_key[subject] = Meaning(title, tuple(of_lines[key.name]), place=line_places.get(key.name, ()))
+            by_key[subject] = Meaning(
+                title, tuple(of_lines[key.name]), place=line_places.get(key.name, ()), line=line_names.get(key.name, ())
+            )
         else:
             by_key[subject] = Meaning(title, place=places.get(key.name, ()))
     # A target of the covenant is a level of its indicator, which may be replaced under the same criterion.
     for target in _shared_targets(rules):
         title = TARGET_OF.filled(target.unit_hint)
         by_key[target.key] = evolve(by_key[target.key], title=title, counted_in=_counted_in(target.quantity, title))
-    return by_key
+    return _with_namesakes(by_key)
+
+
+def _with_namesakes(by_key: Mapping[str, Meaning]) -> dict[str, Meaning]:
+    names = {key: (sort_of(key), meaning.label) for key, meaning in by_key.items()}
+    places = defaultdict(set)
+    for key, meaning in by_key.items():
+        if meaning.place:
+            places[names[key]].add(meaning.place)
+    return {key: evolve(meaning, has_namesake=len(places[names[key]]) > 1) for key, meaning in by_key.items()}
+
+
+def question_id(rules: Rules, key: str) -> str:
+    """Return what a browser knows a question by: unlike its *key*, it is the same under any number."""
+    subject, period = split_period(key)
+    meaning = meanings(rules).get(subject)
+    if meaning is None:
+        return key
+    titles = [title.vi for title in (meaning.title, *meaning.owners)]
+    words = (sort_of(subject), period, titles, meaning.counted_in, meaning.line, meaning.place)
+    return blake2s(repr(words).encode(), digest_size=8).hexdigest()
 
 
 def _shared_targets(rules: Rules) -> list[Target]:
@@ -118,10 +149,11 @@ def _descriptions(by_key: Mapping[str, Meaning]) -> dict[str, list[tuple[str, ..
     descriptions: dict[str, list[tuple[str, ...]]] = {}
     for key, meaning in by_key.items():
         kind = " ".join([*sort_of(key), *meaning.counted_in])
+        place = (*meaning.line, *meaning.place)
         descriptions[key] = []
         for owner in [title.vi for title in meaning.owners] or [""]:
             asks = (kind, meaning.title.vi, owner)
-            descriptions[key] += [(*asks, *meaning.place[:depth]) for depth in range(len(meaning.place) + 1)]
+            descriptions[key] += [(*asks, *place[:depth]) for depth in range(len(place) + 1)]
     return descriptions
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping
 from typing import Any
 
@@ -11,17 +12,21 @@ from attrs import field, frozen
 from covenant_rules_server.models import Evidence, Figure, Membership, Signature, Year
 from covenant_rules_server.state.answers import Answer, Answers
 from covenant_rules_server.state.keys import RETIRED, in_period, split_period
-from covenant_rules_server.state.levels import left_behind
+from covenant_rules_server.state.levels import left_behind, level_columns
 from covenant_rules_server.state.meanings import Meaning, meanings, moved_periods, partners, sort_of
 from covenant_rules_server.state.rules import Rules
 
 
 @frozen
 class Renames:
-    """New ids by old ones, of units and of keys without their period. What is given up gets a `RETIRED` id."""
+    """New ids by old ones, of units and of keys without their period. What is given up gets a `RETIRED` id.
+
+    The *confirmed* keys were in doubt, and stay as they are; they are not stored.
+    """
 
     units: Mapping[str, str] = field(factory=dict)
     keys: Mapping[str, str] = field(factory=dict)
+    confirmed: tuple[str, ...] = ()
 
     def unit(self, unit: str) -> str:
         """Return the new id of a unit."""
@@ -58,6 +63,7 @@ class Doubt:
     title: cr.Text
     candidates: Mapping[str, cr.Text]
     suggestion: str
+    is_sure: bool  # it has only moved, so nobody is asked
 
 
 def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
@@ -69,11 +75,22 @@ def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
     stored = [split_period(key) for key in _distinct("measure", figures, files)]
     moved = moved_periods(old, new)
     redated = {subject for subject, period in stored if period in moved}
-    used = {subject for subject, _period in stored} | left_behind(old, new, Renames().between(old, new))
+    pairs = Renames().between(old, new)
+    used = {subject for subject, _period in stored} | left_behind(old, new, pairs)
+    # Levels that came from a file have no acts, and would be lost with a reworded heading.
+    unpaired = {meanings(new)[key].title for key in meanings(new).keys() - pairs.values()}
+    used |= {key for key in level_columns(old) if key not in pairs and meanings(old)[key].title in unpaired}
     return [
         *_doubts("units", units, _unit_meanings(old), _unit_meanings(new), ()),
         *_doubts("keys", used, meanings(old), meanings(new), redated),
     ]
+
+
+def unit_partners(old: Rules, new: Rules) -> dict[str, str]:
+    """Return the new id of each unit that keeps its name, or else its id."""
+    by_name = partners(_unit_meanings(old), _unit_meanings(new))
+    unpaired = new.titles.keys() - by_name.values()
+    return {unit: unit for unit in old.titles if unit in unpaired} | by_name
 
 
 def _unit_meanings(rules: Rules) -> dict[str, Meaning]:
@@ -90,6 +107,10 @@ def _doubts(
     pairs = {name: other for name, other in partners(old, new).items() if name not in redated}
     kept = {name for name, other in pairs.items() if name == other}
     unpaired = new.keys() - pairs.values()
+    labels: dict[tuple[str, ...], dict[str, cr.Text]] = defaultdict(dict)
+    for name, meaning in new.items():
+        if name not in kept:
+            labels[sort_of(name)][name] = meaning.label
     for name, meaning in old.items():
         if name not in used or name in kept:
             continue
@@ -98,5 +119,7 @@ def _doubts(
         # Two cases are not two points, so only the head may say that such figures stay.
         if is_reworded and name not in redated and meaning.counted_in == new[name].counted_in:
             suggestion = name
-        candidates = {other: new[other].label for other in new if other not in kept and sort_of(other) == sort_of(name)}
-        yield Doubt(kind, name, meaning.label, candidates, suggestion)
+        offered = labels[sort_of(name)]
+        likeliest_first = sorted(offered, key=lambda other: (new[other].title != meaning.title, other != name))
+        candidates = {other: offered[other] for other in likeliest_first}
+        yield Doubt(kind, name, meaning.label, candidates, suggestion, is_sure=name in pairs)
