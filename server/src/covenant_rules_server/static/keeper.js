@@ -1,4 +1,6 @@
 // Keep what is typed until the server has it: send only when it answers, and hold a draft in the browser.
+import { describe, questionsIn } from "./questions.js";
+
 const PREFIX = "draft:";
 const SENT = "sent-draft";
 const MAX_FILES = 60 * 2 ** 20; // bytes; the server ends a longer request before any page can explain
@@ -33,38 +35,55 @@ export function forgetSavedDraft() {
   });
 }
 
-function holdDraft(form, key, notice) {
-  const stored = withStorage(() => JSON.parse(localStorage.getItem(key))) ?? {};
-  const draft = new Map(Object.entries(stored).filter(([name, text]) => form.elements[name]?.value !== text));
+function holdDraft(form, key, keeper) {
+  const offer = keeper.querySelector(".draft");
+  const unplaced = keeper.querySelector(".unplaced");
+  const draft = new Map(Object.entries(withStorage(() => JSON.parse(localStorage.getItem(key))) ?? {}));
   const store = () => withStorage(() => localStorage.setItem(key, JSON.stringify(Object.fromEntries(draft))));
   const answersOurForm = document.querySelector(".message.error, .entry .problem") !== null;
-  if (answersOurForm) { // what was refused is in the fields again, and the rest is saved
-    draft.clear();
-    for (const { name, value } of form.querySelectorAll(":is(.unsaved, .entry) [name]")) {
-      if (name in stored) draft.set(name, value);
-    }
-    store();
+  const questionOf = questionsIn(form);
+  const fields = () => [...form.querySelectorAll("[name]")];
+  for (const field of fields()) {
+    const question = questionOf(field);
+    if (!draft.has(question)) continue;
+    // What was refused is in the fields again, and the rest is saved.
+    if (answersOurForm && field.closest(".unsaved, .entry")) draft.get(question).text = field.value;
+    else if (answersOurForm || draft.get(question).text === field.value) draft.delete(question);
   }
-  notice.hidden = answersOurForm || draft.size === 0;
+  if (answersOurForm) store();
+  offer.hidden = answersOurForm || draft.size === 0;
+
   form.addEventListener("input", ({ target }) => {
     if (["file", "password", "checkbox"].includes(target.type)) return;
-    draft.set(target.name, target.value);
+    draft.set(questionOf(target), { text: target.value, description: describe(target) });
     store();
   });
-  notice.querySelector(".recover").addEventListener("click", () => {
-    for (const [name, text] of draft) {
-      const field = form.elements[name];
-      if (!field) continue;
-      field.value = text;
-      field.closest("details")?.setAttribute("open", "");
-      field.dispatchEvent(new Event("input", { bubbles: true }));
+  offer.querySelector(".recover").addEventListener("click", () => {
+    const list = unplaced.querySelector("ul");
+    for (const [question, typed] of draft) {
+      const field = fields().find((one) => questionOf(one) === question); // a list of tasks grows as it is filled
+      if (field) {
+        field.value = typed.text;
+        field.closest("details")?.setAttribute("open", "");
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+      } else if (typed.text !== "") {
+        // Earlier versions kept the bare text under the name of its field.
+        list.appendChild(document.createElement("li")).textContent = typed.description ?? `${question}: ${typed}`;
+      }
     }
-    notice.hidden = true;
+    offer.hidden = true;
+    unplaced.hidden = !list.hasChildNodes();
   });
-  notice.querySelector(".forget").addEventListener("click", () => {
+  offer.querySelector(".forget").addEventListener("click", () => {
     draft.clear();
     store();
-    notice.hidden = true;
+    offer.hidden = true;
+  });
+  unplaced.querySelector(".forget").addEventListener("click", () => {
+    const asked = new Set(fields().map(questionOf));
+    for (const question of draft.keys()) if (!asked.has(question)) draft.delete(question);
+    store();
+    unplaced.hidden = true;
   });
 }
 
@@ -82,7 +101,9 @@ export function keepTyping(keeper) {
   const key = `${PREFIX}${keeper.dataset.member}:${form.action.split("#")[0]}`;
   let hasUnsaved = form.querySelector(".unsaved") !== null;
   let isCleared = false;
-  holdDraft(form, key, keeper.querySelector(".draft"));
+  holdDraft(form, key, keeper);
+  // After Back, the browser itself would fill the fields in by their names.
+  if (document.querySelector("[data-question]")) form.autocomplete = "off";
 
   form.addEventListener("input", () => { hasUnsaved = true; });
   window.addEventListener("beforeunload", (event) => { if (hasUnsaved) event.preventDefault(); });

@@ -2,6 +2,9 @@
 import { forgetAllDrafts, forgetSavedDraft, keepTyping } from "./keeper.js";
 import { showPoints } from "./points.js";
 
+const PATIENCE = 15_000; // milliseconds, after which somebody who stopped a request may send it again
+const sentAt = new Map();
+
 // A list of tasks always ends with an empty row.
 function extendTasks({ target }) {
   const row = target.closest(".task:last-child");
@@ -40,6 +43,17 @@ function offerSelectAll(button) {
   });
 }
 
+// A double click must not open two blocs. No posted form answers with a file, so its page is about to be left.
+function sendOnce(event) {
+  const form = event.target;
+  if (event.defaultPrevented || form.method !== "post") return;
+  if (Date.now() - (sentAt.get(form) ?? 0) < PATIENCE) event.preventDefault();
+  else sentAt.set(form, Date.now());
+}
+
+document.addEventListener("submit", sendOnce);
+document.addEventListener("input", () => sentAt.clear());
+window.addEventListener("pageshow", ({ persisted }) => { if (persisted) sentAt.clear(); }); // Back revives the page
 document.addEventListener("input", extendTasks);
 document.addEventListener("input", describeIndicator);
 document.addEventListener("change", showFileNames);

@@ -9,7 +9,10 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from covenant_rules_server import wording
+from covenant_rules_server.state.keys import Key, Mark
+from covenant_rules_server.state.meanings import question_id
 from covenant_rules_server.state.questions import key_title
+from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.tasks import value_text
 
 register = template.Library()
@@ -19,7 +22,14 @@ register.filter(wording.printed_number)
 register.filter(wording.spoken)
 register.filter(wording.written)
 register.filter(key_title)
+register.filter(question_id)
 register.filter(value_text)
+
+
+@register.filter
+def criterion_id(rules: Rules, number: str) -> str:
+    """Return what a browser knows a criterion by, under any *number*."""
+    return question_id(rules, str(Key(Mark.POINTS, number)))
 
 
 @register.filter

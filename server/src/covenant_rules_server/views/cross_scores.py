@@ -57,7 +57,8 @@ def cross_scores(request: Request) -> HttpResponse:
         for row in rows
         if row.problem
     ]
-    return render(request, "cross_scores.html", {"groups": groups, "errors": errors, "version": snapshot.version})
+    context = {"groups": groups, "errors": errors, "version": snapshot.version, "rules": snapshot.rules}
+    return render(request, "cross_scores.html", context)
 
 
 def _save(request: Request, seen: Snapshot) -> tuple[int, Refused]:

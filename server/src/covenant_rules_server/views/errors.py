@@ -38,14 +38,14 @@ def is_api(request: HttpRequest) -> bool:
     return request.path_info.startswith("/api/") or request.content_type == "application/json"
 
 
-def error_response(request: HttpRequest, status: HTTPStatus, message: str) -> HttpResponse:
+def error_response(request: HttpRequest, status: HTTPStatus, message: str, back: str = "") -> HttpResponse:
     """Return an error as JSON or as a page. Where trying again can help, the page sends the same form again."""
     if is_api(request):
         return JsonResponse({"detail": status.phrase}, status=status)
     fields: list[tuple[str, str]] = []
     with suppress(SuspiciousOperation, BadRequest, MultiPartParserError, OSError):
         fields = [(name, text) for name, texts in request.POST.lists() for text in texts if "password" not in name]
-    referrer = request.headers.get("Referer", "")
+    referrer = back or request.headers.get("Referer", "")
     context = {
         "back": referrer if url_has_allowed_host_and_scheme(referrer, request.headers.get("Host")) else "",
         "message": message,

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
+from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
@@ -13,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.assigned_target import proposed
-from covenant_rules_server.forms.drafts import DraftForm, RenamesForm, outline
+from covenant_rules_server.forms.drafts import OUTDATED, DraftForm, RenamesForm, outline
 from covenant_rules_server.forms.links import LinkingForm
 from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.open_rows import is_row_of, open_rows
@@ -33,7 +35,7 @@ from covenant_rules_server.state.rounds_due import due_round
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures, linkable_publications, newer_publications
-from covenant_rules_server.views.errors import shown_as_message
+from covenant_rules_server.views.errors import error_response, shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
 SHOWN_ELSEWHERE = ("W306", "W410", "W906")  # no units yet; targets that are not registered yet; open rows
@@ -67,6 +69,8 @@ def edit(request: Request, form_class: Callable[..., DraftForm], **subject: obje
     """Change the draft with one of the forms for that."""
     year = request.round.year
     form = form_class(posted(request), request.FILES or None, editions.draft_of(year), **subject)
+    if form.has_error(NON_FIELD_ERRORS, OUTDATED):  # its fields may belong to other rows by now
+        return error_response(request, HTTPStatus.OK, str(form.non_field_errors()[0]), back=request.get_full_path())
     if form.is_valid():
         with shown_as_message(request):
             is_in_force = editions.propose(actor(request), year, form.edited)

@@ -164,6 +164,7 @@ def render_form(
         "unit": unit,
         "periods": list(_periods(request, snapshot, unit)),
         "sends_back": access.sends_back(unit),
+        "rules": snapshot.rules,
         "titles": snapshot.rules.titles,
         "version": snapshot.version,
         "progress": progress,
