@@ -557,3 +557,74 @@ def test_the_head_states_the_rule_of_twenty_targets_once(enter, installation):
     head.see("Các lựa chọn ít dùng").look("criterion").press("Lưu")
     expect(head.page.get_by_role("link", name="Việc được giao P")).to_be_in_viewport()
     expect(head.page.get_by_text("Đã lưu.")).to_be_in_viewport()
+
+
+def deductions(*titles):
+    rows = [f"{number};{title};20;Mỗi trường hợp trừ 1 điểm" for number, title in enumerate(titles, 1)]
+    return "\n".join(["TT;Nội dung;Điểm;Cách chấm", *rows]).encode()
+
+
+def test_unsaved_text_comes_back_under_its_own_question_or_is_only_shown(enter, installation):
+    head = enter(installation().start().first_run_link(), "thu-ky")
+    head.open_bloc("Cụm", "bang.csv", deductions("Giờ giấc", "Báo cáo", "Hội họp", "Khác", "Khác"))
+    head.write("Tên các đơn vị", "Xã A").press("Lưu")
+    clerk = enter(head.invite()[0], "xa-a").press("Bảng chung", "Tổng kết", "Phiếu của mình")
+
+    def fields(part):
+        return clerk.page.locator(f"#figures [name^='{part}:']:visible").all()
+
+    def shown(part):
+        return [field.input_value() for field in fields(part)]
+
+    for field, cases in zip(fields("value"), "12345", strict=True):
+        field.fill(cases)
+    fields("note")[1].fill("theo sổ")
+    clerk.page.reload()
+    clerk.page.locator("#figures .recover").click()
+    assert shown("value") == list("12345")
+
+    table = deductions("Báo cáo", "Hội họp", "Khác", "Khác")
+    head.press("Thiết lập", "Tải bảng điểm khác").attach("Bảng điểm", "bang.csv", table).press("Lưu")
+    clerk.press("Lưu").see("Giao ước vừa được sửa").page.go_back()
+    clerk.page.locator("#figures .recover").click()
+    assert (shown("value"), shown("note")) == (["2", "3", "", ""], ["theo sổ", "", "", ""])
+    expect(clerk.page.locator(".unplaced li")).to_have_text([*map(re.compile, ("Giờ giấc.*: 1", "Khác.*: 4", "Khác.*: 5"))])
+    clerk.look("unplaced").press("Lưu").see("Đã lưu 2 mục")
+
+    head.press("1 Báo cáo").write("Điểm chuẩn", "35")
+    other_tab = Person(head.page.context.new_page(), keyboard=False, pictures=None)
+    other_tab.page.goto(head.page.url)
+    other_tab.press("Thiết lập", "Tải bảng điểm khác").attach("Bảng điểm", "bang.csv", deductions("Hội họp", "Báo cáo"))
+    other_tab.press("Lưu", "Áp dụng")
+    head.press("Lưu").see("Giao ước vừa được sửa").press("Quay lại").click("Điền lại").see("Điểm chuẩn: 35")
+    assert (head.field("Tên").input_value(), head.field("Điểm chuẩn").input_value()) == ("Hội họp", "20")
+
+
+def test_a_double_click_sends_a_form_once(enter, installation):
+    head = enter(installation().start().first_run_link(), "thu-ky")
+    page = head.page
+    posts = []
+    page.on("request", lambda request: request.method == "POST" and posts.append(request.url))
+
+    def double_click(name):
+        """Click again once the first request is under way; a slow line leaves time for that."""
+        posts.clear()
+        line = page.context.new_cdp_session(page)
+        line.send("Network.enable")
+        speed = {"offline": False, "latency": 400, "downloadThroughput": -1, "uploadThroughput": -1}
+        line.send("Network.emulateNetworkConditions", speed)
+        with page.expect_navigation():
+            page.get_by_role("button", name=name).evaluate("one => { one.click(); setTimeout(() => one.click(), 150) }")
+        line.detach()
+        assert len(posts) == 1
+
+    head.press("Mở khối mới").write("Tên khối", "Cụm").write("Năm", "2026").attach("Bảng điểm", "bang.docx", word_table())
+    double_click("Đọc bảng điểm")
+    head.press("Thêm đơn vị").write("Tên các đơn vị", "Xã A").press("Lưu", "Bảng chung", "Tổng kết", "Xã A")
+    head.click("Điền từ tệp Excel hoặc Word").download("Tải biểu mẫu Excel")
+    head.write("Cải cách", "25").write("Lý do: Cải cách", "theo sổ").press("Lưu").see("Đã lưu 1 mục")
+    head.press("Thiết lập", "1.1 Thu ngân sách").write("Điểm chuẩn", "45").press("Lưu")
+    double_click("Áp dụng")
+    head.see("Đã áp dụng bản sửa").press("Thêm đơn vị").write("Tên các đơn vị", "Xã B").press("Lưu")
+    page.go_back()
+    head.write("Tên các đơn vị", "Xã C").press("Lưu").see("Đã lưu bản sửa")

@@ -1,5 +1,7 @@
 """A saved figure follows what it is about, or the head is asked."""
 
+import json
+
 import pytest
 
 from covenant_rules_server.models import Round
@@ -69,3 +71,25 @@ def test_the_result_of_one_target_is_not_that_of_the_next():
     assert "“Tuần tra”, không phải cho “Hòa giải”" in head.approve("xa-a").text
     head.at(bloc.round).fill("xa-a", {"ket-qua-1": ""}, "xóa")
     assert "Đã phê duyệt: 1" in head.at(targets).approve("xa-a").text
+
+
+@pytest.mark.parametrize(
+    ("indicator", "typed", "question"),
+    [("Lúa", "Lương thực", "Lương thực (tấn)"), ("Lúa", "Thóc (tấn)", "Thóc (tấn)"), ("Sản lượng", "Thóc", "Sản lượng (tấn)")],
+)
+def test_a_corrected_title_reaches_the_question_that_repeated_it(indicator, typed, question):
+    head, bloc = open_table("Lúa;100;", HOURS)
+    rule = {"way": "assigned", "counted_in": "tấn", "better": "higher", "adds_up": "sum", "below": "nothing"}
+    head.change("setup/criteria/1", rule | {"indicator": indicator})
+    head.change("setup/criteria/1", {"name": typed})
+    assert question in [measure.title.vi for measure in draft_of(bloc.year).rules.bloc.covenant.measures.values()]
+
+
+def test_a_row_without_points_revokes_no_approval():
+    head, bloc = open_table(HOURS, TRAFFIC)
+    head.fill("xa-a", dict.fromkeys(draft_of(bloc.year).rules.bloc.covenant.measures, "1"), "theo sổ")
+    head.approve("xa-a")
+    covenant = draft_of(bloc.year).rules.definition("covenant")
+    covenant["contents"][0]["criteria"].append({"id": "3", "title": "Quy định khác", "points": 0, "rule": "core.full"})
+    head.change("setup/texts", {"covenant": json.dumps(covenant)})
+    assert bloc.statuses() == ["approved"]

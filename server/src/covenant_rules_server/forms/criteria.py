@@ -34,8 +34,9 @@ from covenant_rules_server.forms.sums import sum_fields, write_sums
 from covenant_rules_server.forms.target_groups import rescale_bonuses
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import written_lines
+from covenant_rules_server.state.meanings import SCALED_UNITS
 from covenant_rules_server.state.questions import rule_sentences
-from covenant_rules_server.state.targets import ADDS_UP
+from covenant_rules_server.state.targets import ADDS_UP, own_title
 from covenant_rules_server.wording import both_languages, label, labels, open_question, spoken
 
 WAYS = {
@@ -64,6 +65,7 @@ LIMITS = {
     "ceiling": _("Điểm cao nhất của mục này, nếu cần chặn."),
 }
 SELDOM = ("words_only", "combine", "not_applicable", "floor", "ceiling")
+STATED_POINTS = re.compile(r"\d++(?:[.,]\d++)?+(?! ?%)")
 READING = re.compile(r'\b(Hỏi|Ask) [“"]')  # a sentence as the worksheet Review writes it
 
 
@@ -234,7 +236,7 @@ class CriterionForm(DraftForm):
         rule_before = _rule_of(self.node)
         proposal = proposal_of(self.node)
         if "name" in self.changed_data:
-            self.node["title"] = retitled(self.shown_title, typed["name"])
+            self._set_title(typed["name"])
         for prefix, line in self.lines.items():
             write_numbers(
                 line, {name.removeprefix(prefix): typed[name] for name in self.changed_data if name.startswith(prefix)}
@@ -263,6 +265,19 @@ class CriterionForm(DraftForm):
         if typed["words_only"] and not any(is_marked_by(row, self.node) for row in remaining):
             settled.add(self.node["id"])
         return evolve(with_confirmed(edited, settled), open_rows=remaining)
+
+    def _set_title(self, title: str) -> None:
+        """Change the title, and that of each question which merely repeated it."""
+        before = vietnamese(self.shown_title)
+        self.node["title"] = retitled(self.shown_title, title)
+        if READING.search(self.node.get("wording") or ""):  # those words state the question
+            return
+        for measure in self._own_measures().values():
+            if question := _retitled_question(measure, before, title):
+                measure["title"] = retitled(measure["title"], question)
+        assigned = assigned_target.in_force(self.covenant, self.node)
+        if assigned and self.cleaned_data["indicator"] == self.assigned.name:
+            self.cleaned_data["indicator"] = assigned.name
 
     def _take_way(self, way: str | None) -> None:
         """Score the criterion in the chosen way, if one was chosen."""
@@ -317,7 +332,8 @@ class CriterionForm(DraftForm):
         is_first_rule = has_slot_rule and self.slot_rule is None
         if typed["way"] == "assigned" and not self.was_assigned:  # and so is the first rule of assigned levels
             is_first_rule = True
-        if is_reworded or is_first_rule or typed["words_only"] or "name" in self.changed_data:
+        words_hold = is_first_rule or self._changes_only_unstated_points()
+        if is_reworded or words_hold or typed["words_only"] or "name" in self.changed_data:
             self._drop_fingerprints()
         if typed["words_only"] or not (is_reworded or is_rule_changed):
             return self.with_covenant(self.covenant)
@@ -328,12 +344,18 @@ class CriterionForm(DraftForm):
             return self.with_covenant(self._scored_by(wording))
         edited = self.with_covenant(self.covenant)
         unseen = ""
-        if wording and not (is_reworded or is_first_rule):
+        if wording and not (is_reworded or words_hold):
             unseen = str(_("Cách tính đã đổi, còn lời quy định vẫn như cũ."))
         elif wording and has_target_rule and not is_rule_changed:
             unseen = str(_("Lời quy định đã đổi, còn cách tính ở các ô bên dưới vẫn như cũ."))
         self._check_wording(edited, unseen)
         return self.with_covenant(self.covenant) if self._drop_fingerprints() else edited
+
+    def _changes_only_unstated_points(self) -> bool:
+        """Say whether the standard points are all that changes in the rule, and its words do not state them."""
+        stated = [number.replace(",", ".") for number in STATED_POINTS.findall(self.cleaned_data["wording"])]
+        changed = set(self.changed_data) - {"name", "wording", *self.row_boxes}
+        return changed == {"points"} and Fraction(self.initial["points"]) not in map(Fraction, stated)
 
     def _drop_fingerprints(self) -> bool:
         """Forget what was read or confirmed, since a person now answers for the criterion; say whether anything was."""
@@ -493,6 +515,20 @@ class CriterionForm(DraftForm):
         name = new_id(f"{unit} {self.node['id'].replace('.', ' ')}", self.covenant["measures"])
         self.covenant["measures"][name] = {"title": self.node["title"], "unit": unit, **limits}
         return name
+
+
+def _retitled_question(measure: Mapping[str, Any], old: str, new: str) -> str:
+    """Return the title of a measure under the *new* title of its criterion; nothing if it has one of its own."""
+    title = vietnamese(measure.get("title", ""))
+    name, unit = assigned_target.name_and_unit(title)
+    if title == old and unit and measure.get("unit") in SCALED_UNITS:  # a title changes no unit of measure
+        new_name, _new_unit = assigned_target.name_and_unit(new)
+        return own_title(new_name, unit)
+    if title == old or title.startswith(f"{old}: "):
+        return new + title.removeprefix(old)
+    if name == old:
+        return own_title(new.removesuffix(f" ({unit})"), unit)
+    return ""
 
 
 def _rule_of(node: dict[str, Any]) -> dict[str, Any]:
