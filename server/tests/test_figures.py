@@ -29,7 +29,7 @@ def test_values_are_read_as_people_write_them(bloc, key, typed, total):
 
 
 def test_two_readings_are_asked_about(database, folder):
-    edit(folder / "covenant.yaml", "unit: count, low: 0,", "unit: number, decimals: 3, low: 0,")
+    edit(folder / "covenant.yaml", "unit: count, low: 0,", "unit: number, decimals: 4, low: 0,")
     page = Bloc.from_folder(folder).enter("xa-a").fill("xa-a", {"rate": "60.5", "trees": "1.234"})
     assert "“1234”" in page.text
     assert "“1,2340”" in page.text

@@ -66,7 +66,7 @@ class ValueField(forms.CharField):
         # A stored decimal is shown with its point, and an untouched field sends it back.
         if not match or not quantity or language() != "vi" or text == str(self.initial):
             return ""
-        is_amount = quantity.unit == "count" or quantity.decimals is not None
+        is_amount = quantity.unit == "count" if quantity.decimals is None else quantity.decimals <= GROUP
         if not is_amount or quantity.unit in ("percent", "percentage_point", "points", "level"):
             return ""
         digits = match[1] + match[2]
@@ -76,7 +76,7 @@ class ValueField(forms.CharField):
             return ""
         if number != digits:  # in another scale than the field's, as `1.200 tỷ` for đồng, decimals are likely
             return ""
-        if (quantity.decimals or 0) >= GROUP:
+        if quantity.decimals == GROUP:
             message = _("“{}” được đọc là {}. Nếu đó là số thập phân, hãy viết bằng dấu phẩy.")
             self.warning = message.format(text, digits + match[3])
         return digits
