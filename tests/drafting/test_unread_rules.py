@@ -51,3 +51,17 @@ def test_the_advised_header_is_read():
 
 def test_remarks_without_points_are_not_named():
     assert named(imported("Đơn vị tự đánh giá", ["Đã nộp đủ", "Dự đầy đủ"])) == []
+
+
+def test_classes_under_the_total_do_not_make_scores_a_column_of_rules():
+    rows = [
+        ["STT", "Tiêu chí", "Điểm chuẩn", "Điểm tự chấm"],
+        ["1", "Báo cáo", "60", "55"],
+        ["2", "Hội họp", "40", "38"],
+        ["", "Tổng cộng", "100", "93"],
+        ["", "Tự xếp loại", "", "Xuất sắc: từ 90 điểm trở lên"],
+    ]
+
+    draft = cr.import_table(as_csv(rows))
+
+    assert [row.questions for row in draft.rows if row.row in ("2", "3")] == [(), ()]

@@ -19,6 +19,7 @@ from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES, read_grids
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.model.caps import Limits
+from covenant_rules.office.drafting.added_bands import question_added_bands
 from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
 from covenant_rules.office.drafting.heading import document_title, lists_results, year_of
@@ -38,7 +39,7 @@ from covenant_rules.office.readers.pdf_reader import read_pdf
 from covenant_rules.office.rule_text.statements import Note, Origin
 from covenant_rules.office.rule_text.writer import Body
 from covenant_rules.office.scoring_tables.columns import TableColumns
-from covenant_rules.office.scoring_tables.header import ABOUT_POINTS
+from covenant_rules.office.scoring_tables.header import ABOUT_POINTS, Hint
 from covenant_rules.office.scoring_tables.table import NO_CHOICE, ScoringTable, find_scoring_tables
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.cards import score_units
@@ -246,7 +247,8 @@ def _draft(
     stem = PurePath(name).stem.strip() or name
     title = document_title(candidate.tables[0].preamble) or stem
     loads = _loads if checks_each else None
-    builder = DefinitionBuilder(outline.root, title, rules, [*outline.questions], loads)
+    questions = [*outline.questions, *question_added_bands(outline.root)]
+    builder = DefinitionBuilder(outline.root, title, rules, questions, loads)
     contents = builder.contents()
     is_scored = builder.asks_anything
     contents += builder.further_content([*_passages(candidate, builder, outside)])
@@ -320,7 +322,11 @@ def _unread_columns(candidate: Candidate) -> dict[ScoringTable, list[int]]:
     """Return the columns of each table that hold points, weights or rules, and are not read."""
     unread = {table: set(table.unread_columns) for table in candidate.tables}
     for row in candidate.rows.values():
-        unread[row.table].update(unread_rules(row))
+        for column in unread_rules(row):
+            # A filled table may end with its classes, which stand in the columns of scores.
+            is_score = row.table.hint(column) is Hint.SCORE
+            if row.points is not None or not is_score:
+                unread[row.table].add(column)
     return {table: sorted(columns) for table, columns in unread.items()}
 
 

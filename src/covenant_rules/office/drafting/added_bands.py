@@ -1,0 +1,36 @@
+"""Rows that are added up, although they look like the bands of one scale.
+
+They are only questioned: children aged 3 to 5 and those aged 6 to 10 may well earn points side by side.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import groupby
+
+from covenant_rules.office.drafting.items import Item, Question, ask
+from covenant_rules.office.rule_text.thresholds import read_threshold
+from covenant_rules.text.language import unmarked
+
+
+def question_added_bands(root: Item) -> Iterator[Question]:
+    """Yield a question for each run of rows that differ only in their ranges, where no printed sum decides."""
+    for heading in root.walk():
+        if any(item.points == item.parts_sum for item in (*heading.ancestry(), root)):
+            continue
+        if heading.points is not None:
+            continue
+        for words, run in groupby(heading.items, key=_words_around_range):
+            first, *others = run
+            if words is not None and others:
+                yield ask(first, "added_bands", 1 + len(others))
+
+
+def _words_around_range(row: Item) -> str | None:
+    """Return the title of a row with points without its range; None if it has no range."""
+    if not row.points or row.scoring:
+        return None
+    threshold = read_threshold(row.title)
+    if threshold is None or threshold.band.low == threshold.band.high:
+        return None
+    return unmarked(threshold.words).rstrip(".;: ")
