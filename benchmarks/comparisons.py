@@ -15,6 +15,7 @@ from attrs import evolve
 import covenant_rules as cr
 from benchmarks import workloads
 from benchmarks.agencies import agencies
+from benchmarks.explanations import explanations
 from benchmarks.in_excel import in_excel
 from benchmarks.officials import officials
 from benchmarks.on_spark import spark
@@ -202,6 +203,7 @@ GROUPS = {
     for group in (
         own_covenants,
         in_excel,
+        explanations,
         own_targets,
         families,
         criterion,
@@ -217,4 +219,4 @@ GROUPS = {
     )
 }
 LEAD = ("own_covenants", "in_excel")
-ON_THE_PAGE = (*LEAD, "own_targets", "families", "criterion", "agencies", "officials", "spark")
+ON_THE_PAGE = (*LEAD, "explanations", "own_targets", "families", "criterion", "agencies", "officials", "spark")

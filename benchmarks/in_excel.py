@@ -11,7 +11,17 @@ from pathlib import Path
 from benchmarks.drawn_blocs import draw_bloc
 from benchmarks.own_covenants import by_command, by_script, write_folder
 from benchmarks.own_targets import ROOT
-from benchmarks.timing import Comparison, Timing, scaled, time_once, time_process, verdict
+from benchmarks.timing import (
+    Comparison,
+    Timing,
+    middle_of,
+    rounds_for,
+    scaled,
+    time_folders,
+    time_once,
+    time_process,
+    verdict,
+)
 from covenant_rules.cli import run
 
 BLOCS = 40
@@ -28,18 +38,24 @@ def in_excel(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
         plain = folder / str(number)
         write_folder(bloc.arguments, plain)
         writing += _write_in_excel(plain, years / str(number))
-    _, ours = by_command(years, count)
-    peer_seconds, _ = time_process([sys.executable, ROOT / "benchmarks/peers/with_openpyxl.py", years])
-    differing = sum(own.results != by_script(bloc).results for own, bloc in zip(ours, blocs, strict=True))
     forms = sum(len(bloc.figures) for bloc in blocs)
-    yield Comparison(
-        f"`covenant-rules score` of {count} such blocs in Excel, from {count + forms} workbooks",
-        sum(own.seconds for own in ours),
-        PEER,
-        peer_seconds,
-        verdict(differing),
-        megabytes=ours[0].megabytes,
-    )
+
+    def measure() -> Comparison:
+        ours = by_command(years, count)
+        peer_seconds, _ = time_process([sys.executable, ROOT / "benchmarks/peers/with_openpyxl.py", years])
+        differing = sum(own.results != by_script(bloc).results for own, bloc in zip(ours, blocs, strict=True))
+        return Comparison(
+            f"`covenant-rules score` of {count} such blocs in Excel, from {count + forms} workbooks",
+            sum(own.seconds for own in ours),
+            PEER,
+            peer_seconds,
+            verdict(differing),
+            megabytes=ours[0].megabytes,
+        )
+
+    yield middle_of(measure, rounds_for(scale))
+    waited, _, _ = time_folders(years, years / "table.csv")
+    yield Timing("the command on the blocs in Excel by the clock, on all cores", waited)
     yield Timing(f"`form --prefill` for the {forms} units of those in Excel", writing)
 
 

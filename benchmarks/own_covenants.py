@@ -1,16 +1,15 @@
 """Blocs that each signed a covenant of their own, to awards: by the command, and from dicts.
 
-The dicts and the peers take turns bloc by bloc, so a machine that changes its pace slows them alike.
-The command follows, on the same blocs as folders.
+Each side does the whole job in one process, and the sides take turns over three rounds.
 """
 
 from __future__ import annotations
 
 import csv
+import gc
 import json
 import subprocess
 import sys
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from decimal import Decimal
@@ -30,6 +29,7 @@ from benchmarks.peers import drawn_rules
 from benchmarks.timing import (
     Comparison,
     Timing,
+    middle,
     rounds_for,
     scaled,
     time_folders,
@@ -53,30 +53,32 @@ class Answer:
 
 
 def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
-    """The command and the dicts beside each installed peer, a tenth of the blocs, and the start of a process."""
+    """The command and the dicts beside each installed peer, and the start of a process."""
     count = scaled(BLOCS, scale)
-    answers = defaultdict(list)
+    blocs = [draw_bloc(number) for number in range(count)]
+    for number, bloc in enumerate(blocs):
+        write_folder(bloc.arguments, folder / str(number))
+    gc.freeze()  # or the peers in this process would pay for collections over all the drawn blocs
+    rounds = [list(_one_round(blocs, folder)) for _ in range(rounds_for(scale))]
+    gc.unfreeze()
+    yield from map(middle, zip(*rounds, strict=True))
+    waited, _, _ = time_folders(folder, folder / "table.csv")
+    yield Timing("the command on the blocs in YAML and CSV by the clock, on all cores", waited)
+    starts = [_first_total(folder / "1") for _ in range(rounds_for(scale))]
+    yield Timing("a new process to the first total of one bloc with slots", median(starts))
+
+
+def _one_round(blocs: Sequence[DrawnBloc], folder: Path) -> Iterator[Comparison]:
+    from_folders = by_command(folder, len(blocs))
     with ExitStack() as stack:
-        worker = _start(stack, sys.executable, "-m", "benchmarks.bloc_worker")
         peers = _peers(stack)
-        for number in range(count):
-            bloc = draw_bloc(number)
-            write_folder(bloc.arguments, folder / str(number))
-            answers["dicts"].append(Answer(**_ask(worker, bloc.arguments)))
-            for peer, score in peers.items():
-                answers[peer].append(score(bloc))
-    waited, from_folders = by_command(folder, count)
-    command = f"`covenant-rules score` of {count} blocs in YAML and CSV, from folders to one table"
+        answers = {peer: list(map(score, blocs)) for peer, score in peers.items()}
+        worker = _start(stack, sys.executable, "-m", "benchmarks.bloc_worker")
+        answers["dicts"] = [Answer(**_ask(worker, bloc.arguments)) for bloc in blocs]
+    command = f"`covenant-rules score` of {len(blocs)} blocs in YAML and CSV, from folders to one table"
     for peer in peers:
         yield _compare(command, from_folders, peer, answers[peer])
     yield from _compare_dicts(answers, [peer for peer in peers if not peer.endswith(FROM_FILES)])
-    yield Timing("that command by the clock, on all cores", waited)
-    tenth = scaled(count, 0.1)
-    yield Timing(
-        f"the first {tenth} of these blocs, from dicts", _seconds(answers["dicts"][:tenth])
-    )
-    starts = [_first_total(folder / "1") for _ in range(rounds_for(scale))]
-    yield Timing("a new process to the first total of one bloc with slots", median(starts))
 
 
 def _compare_dicts(answers: Mapping[str, Sequence[Answer]], peers: Sequence[str]) -> Iterator[Comparison]:
@@ -89,17 +91,17 @@ def _compare_dicts(answers: Mapping[str, Sequence[Answer]], peers: Sequence[str]
     yield _compare("those of them with slots", ours[1::2], peers[0], theirs[1::2])
 
 
-def by_command(folder: Path, count: int) -> tuple[float, list[Answer]]:
-    """Return the seconds on the clock, and each bloc's answer with an even share of all processes' time."""
+def by_command(folder: Path, count: int) -> list[Answer]:
+    """Return each bloc's answer, with an even share of the time that one process takes for all."""
     table = folder / "table.csv"
-    waited, seconds, megabytes = time_folders(folder, table)
+    _, seconds, megabytes = time_folders(folder, table, "--jobs", "1")
     results = [{} for _ in range(count)]
     with table.open(encoding="utf-8", newline="") as file:
         for row in csv.DictReader(file):
             hundredths = Decimal(row["total"]) * 100
             has_flag = "flag" in row["awards"].split()
             results[int(row["folder"])][row["unit"]] = [hundredths, int(row["rank"]), has_flag]
-    return waited, [Answer(seconds / count, bloc, megabytes) for bloc in results]
+    return [Answer(seconds / count, bloc, megabytes) for bloc in results]
 
 
 def _compare(call: str, ours: Sequence[Answer], peer: str, theirs: Sequence[Answer]) -> Comparison:

@@ -73,13 +73,14 @@ def _timings_row(timings: Sequence[Timing]) -> str:
 def _families_row(comparisons: Sequence[Comparison]) -> str:
     worst = max(comparisons, key=attrgetter("ratio"))
     differing = [f"{own.family}: {own.results}" for own in comparisons if own.results != EQUAL]
+    rounds = zip(*(own.ratios for own in comparisons), strict=True)
     cells = (
         worst.call,
         _duration(median(own.seconds for own in comparisons)),
         worst.peer,
         _duration(median(own.peer_seconds for own in comparisons)),
-        f"**{median(own.ratio for own in comparisons):.2f}**",
-        f"{worst.ratio:.2f}",
+        f"**{median(own.ratio for own in comparisons):.2f} ×**" + _range([median(ratios) for ratios in rounds]),
+        f"{worst.ratio:.2f} ×",
         worst.family,
         "; ".join(differing) or EQUAL,
     )
@@ -95,10 +96,16 @@ def table_row(comparison: Measurement) -> str:
         _duration(comparison.seconds) + _memory(comparison),
         comparison.peer,
         _duration(comparison.peer_seconds),
-        f"{comparison.ratio:.2f}",
+        f"{comparison.ratio:.2f} ×" + _range(comparison.ratios),
         comparison.results,
     )
     return f"| {' | '.join(cells)} |"
+
+
+def _range(ratios: Sequence[float]) -> str:
+    if len(ratios) <= 1:
+        return ""
+    return f" ({min(ratios):.2f} to {max(ratios):.2f})"
 
 
 def _memory(measurement: Measurement) -> str:

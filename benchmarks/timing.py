@@ -14,7 +14,7 @@ from statistics import median
 from time import monotonic, process_time
 from typing import TypeVar
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 Result = TypeVar("Result")
 EQUAL = "equal"
@@ -40,6 +40,7 @@ class Comparison:
     results: str
     family: str = ""
     megabytes: float | None = None  # at the peak of our process, where the call had one of its own
+    ratios: tuple[float, ...] = ()  # of all rounds, where this is the median one
 
     @property
     def ratio(self) -> float:
@@ -77,8 +78,10 @@ def middle_of(measure: Callable[[], Comparison], rounds: int) -> Comparison:
 
 
 def middle(rounds: Sequence[Comparison]) -> Comparison:
-    """Return the round with the median ratio."""
-    return sorted(rounds, key=attrgetter("ratio"))[len(rounds) // 2]
+    """Return the round with the median ratio, with the ratios of all, and any results that differed."""
+    median_round = sorted(rounds, key=attrgetter("ratio"))[len(rounds) // 2]
+    results = "; ".join(dict.fromkeys(own.results for own in rounds))
+    return evolve(median_round, ratios=tuple(own.ratio for own in rounds), results=results)
 
 
 def time_call(call: Callable[..., Result], *arguments: object) -> tuple[float, Result]:
@@ -107,9 +110,9 @@ def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]
     return median(rounds), megabytes
 
 
-def time_folders(folder: Path, table: Path) -> tuple[float, float, float]:
+def time_folders(folder: Path, table: Path, *options: str) -> tuple[float, float, float]:
     """Score many folders; return the seconds on the clock and of all processes, and the largest one's megabytes."""
-    command = [sys.executable, "-m", "covenant_rules", "score", folder, "--out", table]
+    command = [sys.executable, "-m", "covenant_rules", "score", folder, "--out", table, *options]
     started = monotonic()
     seconds, megabytes = time_process(command)
     return monotonic() - started, seconds, megabytes

@@ -8,7 +8,7 @@ from benchmarks.comparisons import folders
 from benchmarks.own_covenants import own_covenants
 from benchmarks.peers import script
 from benchmarks.results import compare
-from benchmarks.timing import Comparison, Timing
+from benchmarks.timing import Comparison, Timing, middle
 from benchmarks.workloads import ROOT
 
 pytestmark = pytest.mark.slow
@@ -41,13 +41,25 @@ def test_the_families_lead_with_their_median_and_worst():
     families = [Comparison("call", seconds, "peer", 2, "equal", name) for name, seconds in times.items()]
 
     first_row = report.tables([Comparison("other", 3, "peer", 1, "equal"), *families]).splitlines()[2]
-    assert first_row == "| call | 6 s | peer | 2 s | **3.00** | 10.00 | c | equal |"
+    assert first_row == "| call | 6 s | peer | 2 s | **3.00 ×** | 10.00 × | c | equal |"
+
+
+def test_three_rounds_give_their_median_their_range_and_any_difference():
+    rounds = [Comparison("call", 8, "peer", 2, "1 differ"), Comparison("call", 3, "peer", 3, "equal"), Comparison("call", 9, "peer", 3, "equal")]
+
+    assert report.table_row(middle(rounds)) == "| call | 9 s | peer | 3 s | 3.00 × (1.00 to 4.00) | 1 differ; equal |"
+
+
+def test_the_report_has_its_row(capsys):
+    main(["--only", "explanations", "--scale", "0"])
+
+    assert "| the HTML report of 3 communes with 20 targets" in capsys.readouterr().out
 
 
 def test_our_time_stands_once_for_all_its_peers():
     rows = [Comparison("call", 6, "a", 2, "equal"), Comparison("call", 6, "b", 3, "equal"), Comparison("other", 6, "b", 3, "equal")]
 
-    assert report.tables(rows).splitlines()[3:] == ["||| b | 3 s | 2.00 | equal |", "| other | 6 s | b | 3 s | 2.00 | equal |"]
+    assert report.tables(rows).splitlines()[3:] == ["||| b | 3 s | 2.00 × | equal |", "| other | 6 s | b | 3 s | 2.00 × | equal |"]
 
 
 def test_a_time_without_a_peer_has_its_median_and_longest():
@@ -79,5 +91,5 @@ def test_the_page_gets_the_table(tmp_path):
     page.write_bytes((ROOT / "docs/benchmarks.md").read_bytes())
     report.update_page(page, "measured", [Comparison("ours", 3, "theirs", 1, "equal")])
     report.update_page(page, "lead", [Comparison("first", 1, "theirs", 2, "equal")])
-    assert "| first | 1 s | theirs | 2 s | 0.50 | equal |\n\n" in page.read_text(encoding="utf-8")
-    assert "| ours | 3 s | theirs | 1 s | 3.00 | equal |\n\n" in page.read_text(encoding="utf-8")
+    assert "| first | 1 s | theirs | 2 s | 0.50 × | equal |\n\n" in page.read_text(encoding="utf-8")
+    assert "| ours | 3 s | theirs | 1 s | 3.00 × | equal |\n\n" in page.read_text(encoding="utf-8")
