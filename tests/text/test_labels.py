@@ -6,6 +6,8 @@ from pathlib import Path
 import pytest
 
 import covenant_rules as cr
+from covenant_rules.rules.indicators import CHOICES
+from covenant_rules.text.language import word
 
 SCHEMAS = Path(__file__).parents[2] / "specs/schema/v1"
 
@@ -61,6 +63,21 @@ def test_what_the_files_do_not_have_has_no_label():
 
 def test_every_setting_of_a_core_rule_or_an_indicator_has_a_label():
     settings = [(one.name, one.choices) for rule in cr.Registry.of().rules.values() for one in rule.settings]
-    settings += [("below", ["nothing", "proportion"]), ("counted", ["points", "relative"]), ("against", ["best", "mean", "leader"])]
+    settings += CHOICES.items()
     asked = [(f"with.{name}", choice) for name, choices in settings for choice in (None, *choices)]
     assert [one for one in asked if cr.label(*one) is None] == []
+
+
+@pytest.mark.parametrize("setting", ["below", "counted", "steps_of"])
+def test_every_choice_of_a_targets_rule_has_its_words(setting):
+    for choice in CHOICES[setting]:
+        assert word(f"slots.{setting}_{choice}").vi
+        assert word(f"choices.slot.{setting}.{choice}").vi
+        about = word(f"ready.about_{setting}")
+        assert f"`{choice}`" in about.vi
+        assert f"`{choice}`" in about.en
+
+
+@pytest.mark.parametrize("choice", CHOICES["below"])
+def test_every_way_to_score_a_miss_has_its_sentence_on_review(choice):
+    assert word(f"reading.target_{choice}").vi

@@ -19,11 +19,9 @@ from covenant_rules.office.rule_text.reading_forms import (
 )
 from covenant_rules.office.rule_text.retyped_lines import split_riders
 from covenant_rules.office.rule_text.writer import Body
-from covenant_rules.rules.indicators import EACH
+from covenant_rules.rules.indicators import CHOICES, EACH
 from covenant_rules.rules.percent_bonus import MOST, percent_of
 from covenant_rules.text.language import Language, say
-
-_MISSES = ("nothing", "proportion", "ratio")
 
 
 def rule_text(settings: Body, language: Language) -> str:
@@ -32,7 +30,7 @@ def rule_text(settings: Body, language: Language) -> str:
     Raises:
         NoSentenceError: the words cannot state some setting.
     """
-    if settings["below"] not in _MISSES:
+    if settings["below"] not in CHOICES["below"]:
         raise NoSentenceError
     miss = say(f"reading.target_{settings['below']}", language)
     text = say("reading.target_rule", language, miss=miss)
@@ -76,7 +74,7 @@ def read_rule(text: str, language: Language) -> dict[str, Any]:
     gaps = match("target_rule", rule.strip(), language)
     if gaps is None:
         raise NoSentenceError
-    for below in _MISSES:
+    for below in CHOICES["below"]:
         if match(f"target_{below}", gaps["miss"].strip(), language) is not None:
             bonus, percents = _split_percents(bonus.strip(), language)
             return {"below": below, **_read_bonus(bonus, language), **percents}
