@@ -162,7 +162,7 @@ def test_a_gap_between_bands_of_a_ratio_is_found_with_round_figures():
         (EXCLUSIVE, "Lines disagree on:\n  “Rate” (x): more gains in 1.1/1, and loses in 1.2/1"),
         (
             [criterion(5, banded("x", {"40 .. 60": 5, "otherwise": 0}))],
-            "neither more nor less better: “Rate” (x)",
+            "“Rate” (x): the points of 1.1/1 rise and fall",
         ),
     ],
 )
@@ -233,7 +233,12 @@ def test_steps_of_days_late_as_a_penalty_favour_no_worse_result():
 def test_a_core_rule_of_a_bare_amount_calls_no_side_better():
     """It shares out no standard, so only its line says whether the amount is a gain or a loss."""
     rules = cr.Registry.of().rules.values()
-    amounts = [rule for rule in rules if may_move_either_way(rule) and "points" not in {parameter.name for parameter in rule.parameters}]
+    amounts = [
+        rule
+        for rule in rules
+        if may_move_either_way(rule)
+        and "points" not in {parameter.name for parameter in rule.parameters}
+    ]
 
     assert {rule.better for rule in amounts} == {None}
 

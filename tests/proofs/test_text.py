@@ -27,12 +27,14 @@ def test_a_sound_covenant_is_told_in_full():
 
     text = cr.prove(covenant([item], {"x": SHARE, "n": COUNT}), total=(0, 10)).text("en")
 
-    assert text.split("\n\n")[1:3] == [
+    assert text.split("\n\n")[:4] == [
+        "Proved: “Own” keeps the claims below.",
         """Proved:
   the total is at least 0, counting exemptions, waivers and missing figures
   the total is at most 10, counting exemptions, waivers and missing figures
   doing better in one of the figures below never loses points, in reports without exemptions, waivers or missing figures
   the standard points of each criterion can be earned""",
+        "The least total is 0.\nThe greatest total is 10.",
         """More is taken to be better in:
   “Rate” (x)
 Less is taken to be better in:

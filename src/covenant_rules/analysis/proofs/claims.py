@@ -2,22 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from enum import StrEnum
 
 from attrs import frozen
 
+from covenant_rules.analysis.proofs.best_values import Best, best_values
 from covenant_rules.analysis.proofs.reports import measures_of
-from covenant_rules.analysis.proofs.space import thresholds_in
-from covenant_rules.compiled.covenant import Covenant, Effect, Line
+from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
+from covenant_rules.compiled.switches import role_of
+from covenant_rules.formula import tree
 from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol, rewrite, symbols
-from covenant_rules.rules.indicators import TARGET_RATIO
+from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
 from covenant_rules.rules.rule import Better
 
 SIGNS = {Better.HIGHER: 1, Better.LOWER: -1}
 _ONE_WAY = (Direction.RISING, Direction.FALLING)
+
+Moves = Mapping[Node, Mapping[str, Direction]]
+
+
+class NoDirection(StrEnum):
+    """Why a line calls neither more nor less of a figure better; the likeliest slip comes first."""
+
+    MIDDLE = "middle"
+    BOTH_ENDS = "both_ends"
+    VARYING = "varying"
+    LEVELS = "levels"
+    COMPARED = "compared"  # it counts only through the bloc's mean, a rank or the like
+    DIVISOR_AND_RESULT = "divisor_and_result"
+    DIVISOR = "divisor"
 
 
 @frozen
@@ -27,11 +43,15 @@ class Claim:
     Attributes:
         sign: 1 if more is better, -1 if less is, 0 if neither.
         is_yardstick: whether other figures are measured against it, such as a whole. They may then lose by it.
+        reason: why the sign is 0.
+        is_tentative: whether any line may dispute it. The figure may be a plan, whose ambition a bonus rewards.
     """
 
     sign: int
     is_award: bool
     is_yardstick: bool = False
+    reason: NoDirection | None = None
+    is_tentative: bool = False
 
 
 def better_of(claims: Iterable[Claim]) -> Better | None:
@@ -39,8 +59,10 @@ def better_of(claims: Iterable[Claim]) -> Better | None:
     claims = list(claims)
     if any(claim.is_yardstick for claim in claims):
         return None
-    signs = {claim.sign for claim in claims if claim.is_award} - {0}
-    signs = signs or {claim.sign for claim in claims} - {0}
+    deciding = [claim for claim in claims if claim.is_award and claim.sign]
+    if all(claim.is_tentative for claim in deciding):
+        deciding = claims
+    signs = {claim.sign for claim in deciding} - {0}
     if len(signs) != 1:
         return None
     return Better.HIGHER if signs == {1} else Better.LOWER
@@ -50,62 +72,108 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     """Return the claim of *line* on each figure that bears on its points."""
     if line.effect is Effect.VETO:
         return {}
-    is_award = line.effect is Effect.AWARD
     sources = [source.node for source in line.sources.values()]
-    limits = ranges([line.formula, *sources])
-    moves = directions(limits)
-    wholes = _divisors(limits)
-    if line.rule.id == TARGET_RATIO:  # it divides by its result, which is no whole for that
-        result = line.sources["actual"].node
-        wholes -= moves[result].keys() - _divisors(ranges([result]))
+    moves = directions(ranges([line.formula, *sources]))
+    wholes = _wholes_in([line.formula, *sources])
+    if sources and _stated_sign(line):  # such a rule may divide by its result, as in plan ÷ result
+        wholes -= moves[sources[0]].keys() - _wholes_in(sources)
 
-    yardstick = Claim(0, is_award, is_yardstick=True)
-    claims = dict.fromkeys(measures_of(line, covenant), yardstick)
+    claims = dict.fromkeys(measures_of(line, covenant), _yardstick(line, NoDirection.COMPARED))
     for figure in line.measures:
-        sign = None if figure in wholes else _sign(line, figure, moves)
-        claims[figure] = yardstick if sign is None else Claim(sign, is_award)
+        if figure not in wholes:
+            claims[figure] = _claim(line, figure, moves, covenant)
+        elif len({figure in _wholes_in([one]) for one in sources if figure in moves[one]}) > 1:
+            claims[figure] = _yardstick(line, NoDirection.DIVISOR_AND_RESULT)
+        else:
+            claims[figure] = _yardstick(line, NoDirection.DIVISOR)
     return claims
 
 
-def _divisors(nodes: Iterable[Node]) -> set[str]:
-    """Return the figures by which any of *nodes* divides."""
-    quotients = (node for node in nodes if isinstance(node, Apply))
-    divisors = symbols(*(node.args[1] for node in quotients if node.op in (Op.DIVIDE, Op.RATIO)))
-    return {symbol.name for symbol in divisors}
+def _yardstick(line: Line, reason: NoDirection) -> Claim:
+    return Claim(0, line.effect is Effect.AWARD, is_yardstick=True, reason=reason)
 
 
-def _sign(line: Line, figure: str, moves: Mapping[Node, Mapping[str, Direction]]) -> int | None:
-    """Return which way *line* calls *figure* better, 0 for neither, or None if that depends on other figures."""
+def _wholes_in(formulas: Sequence[Node]) -> set[str]:
+    """Return the figures by which *formulas* divide another figure; `10 / days` has none."""
+    wholes: set[str] = set()
+    for node in tree.arrange(formulas):
+        if isinstance(node, Apply) and node.op in (Op.DIVIDE, Op.RATIO):
+            divisors = _figures_in(node.args[1])
+            if _figures_in(node.args[0]) - divisors:
+                wholes |= divisors
+    return wholes
+
+
+def _figures_in(formula: Node) -> set[str]:
+    return {symbol.name for symbol in symbols(formula) if role_of(symbol.name)[0] is None}
+
+
+def _stated_sign(line: Line) -> int:
+    """Return 1 or -1 if *line* states that more or less of its first evidence is better, else 0."""
+    stated: object = line.rule.better
+    # In a penalty this setting names the side that is counted, such as the steps under a target.
+    if stated is None and line.effect is not Effect.PENALTY:
+        stated = line.bound.get("better")
+    return SIGNS[Better(str(stated))] if stated in tuple(Better) else 0
+
+
+def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
+    """Return what *line* states of a figure that is no whole, or else what its points show."""
+    is_award = line.effect is Effect.AWARD
     sources = [moves[source.node].get(figure) for source in line.sources.values()]
     is_first_alone = bool(sources) and sources[0] in _ONE_WAY and not any(sources[1:])
-    into_first: int = sources[0].value if sources and sources[0] and is_first_alone else 0
-
-    declared: object = line.rule.better
-    # In a penalty this setting names the side that is counted, such as the steps under a target.
-    if declared is None and line.effect is not Effect.PENALTY:
-        declared = line.bound.get("better")
-    if is_first_alone and declared in tuple(Better):
-        return into_first * SIGNS[Better(str(declared))]
+    if is_first_alone and _stated_sign(line):
+        into_first = 1 if sources[0] is Direction.RISING else -1
+        return Claim(into_first * _stated_sign(line), is_award)
 
     gain = -1 if line.effect is Effect.PENALTY else 1
     move = moves[line.formula][figure]
-    if move is not Direction.UNKNOWN:
-        return gain * int(move.value)
-    if is_first_alone and len(sources) == 1:
-        return into_first * _best_end(line, gain)
-    return None
+    if move in _ONE_WAY:
+        return Claim(gain if move is Direction.RISING else -gain, is_award)
+    if any(_whole_of(part, covenant) == figure for part in line.measures) and not is_first_alone:
+        return _yardstick(line, NoDirection.DIVISOR)
+
+    formula, evidence, into_evidence = _by_evidence(line, figure, moves, covenant)
+    if move is Direction.STEADY:
+        reason = NoDirection.BOTH_ENDS
+    elif evidence.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
+        reason = NoDirection.LEVELS
+    else:
+        best = best_values(tree.multiply(tree.constant(gain), formula), evidence)
+        if best in (Best.HIGHEST, Best.LOWEST):
+            sign = into_evidence if best is Best.HIGHEST else -into_evidence
+            return Claim(sign, is_award, is_tentative=not is_first_alone)
+        reason = NoDirection[best.name]
+    if reason is NoDirection.BOTH_ENDS or (is_first_alone and len(sources) == 1):
+        return Claim(0, is_award, reason=reason)  # other lines may still give it a direction
+    return _yardstick(line, reason)
 
 
-def _best_end(line: Line, gain: int) -> int:
-    """Return 1 or -1 if a line of one evidence gives its best at the upper or the lower end alone, else 0."""
-    (source,) = line.sources.values()
-    evidence = Symbol("", source.quantity)
-    held = (source.clamped, source.node)
-    formula = rewrite(line.formula, lambda node: evidence if node in held else node)
-    # Levels may be mere kinds, in any order.
-    if symbols(formula) != (evidence,) or source.quantity.unit is Unit.LEVEL:
-        return 0
-    calculation = Calculation.of([formula])
-    values = source.quantity.probes(thresholds_in(formula))
-    points = [gain * calculation({"": value})[0] for value in values]
-    return int(points[-1] == max(points)) - int(points[0] == max(points))
+def _by_evidence(
+    line: Line, figure: str, moves: Moves, covenant: Covenant
+) -> tuple[Node, Symbol, int]:
+    """Return the formula of *line*, the symbol in it that moves with *figure*, and 1 or -1 for which way.
+
+    A computed source, such as a rate, becomes one symbol if the figure counts through it alone.
+    """
+    named = {symbol.name: symbol for symbol in symbols(line.formula)}
+    whole = _whole_of(figure, covenant)
+    for source in line.sources.values():
+        move = moves[source.node].get(figure)
+        if move in _ONE_WAY:
+            evidence = Symbol("", source.quantity)
+            formula = _with_symbol(line.formula, source, evidence)
+            if whole in named and source.node == named[figure]:
+                # A part above its whole is not examined, so its points say nothing.
+                formula = tree.substitute(formula, {"": tree.minimum(evidence, named[whole])})
+            if figure not in {symbol.name for symbol in symbols(formula)}:
+                return formula, evidence, 1 if move is Direction.RISING else -1
+    return line.formula, named[figure], 1
+
+
+def _whole_of(figure: str, covenant: Covenant) -> str | None:
+    return covenant.measures[figure].part_of if figure in covenant.measures else None
+
+
+def _with_symbol(formula: Node, source: Source, symbol: Symbol) -> Node:
+    return rewrite(formula, lambda node: symbol if node in (source.clamped, source.node) else node)

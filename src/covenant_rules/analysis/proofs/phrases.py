@@ -51,3 +51,8 @@ def figure_title(name: str, covenant: Covenant) -> Text:
     """Return the title and the id of a figure, perhaps in one period."""
     measure = covenant.measures[name.partition("@")[0]]
     return phrase("named", title=measure.title, id=name)
+
+
+def indented(line: Text) -> Text:
+    """Return *line* as an item under a heading."""
+    return Text.joined("", [Text.same(INDENT), line])

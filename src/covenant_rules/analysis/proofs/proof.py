@@ -84,8 +84,9 @@ class Proof:
         return Interval(least(lows or [None]), greatest(highs or [None]))
 
     def text(self, language: Language = "vi") -> str:
-        """Return the totals, what is refuted, undecided and proved, and what was assumed, in plain sentences."""
-        return proof_text(self._bloc, self.answers, self.undirected, self.supposed).in_(language)
+        """Return the verdict and what it leaves out, then the answers and what was assumed, in plain sentences."""
+        text = proof_text(self._bloc, self.verdict, self.answers, self.undirected, self.supposed)
+        return text.in_(language)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the proof as plain data, with exact numbers as text."""

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from covenant_rules.analysis.proofs.claims import Claim, NoDirection
 from covenant_rules.analysis.proofs.improvements import claims_by_line
 from covenant_rules.analysis.proofs.parties import SUPPOSED_BLOC, is_open_to_all
-from covenant_rules.analysis.proofs.phrases import INDENT, figure_title, listed, number, phrase
+from covenant_rules.analysis.proofs.phrases import figure_title, indented, listed, number, phrase
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
 from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.compiled.covenant import Covenant
@@ -35,7 +36,7 @@ def proved_claims(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
         claims.append(claim)
     if claims:
         yield phrase("claims")
-        yield from (_indented(claim) for claim in claims)
+        yield from (indented(claim) for claim in claims)
 
 
 def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
@@ -65,9 +66,8 @@ def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
 
 def directions(answers: Sequence[Answer], undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
     """Yield which way each figure was taken as better. No list is cut short, since a reader is to check each."""
-    covenants = _signed_covenants(bloc)
-    homes = {measure: covenant for covenant in covenants for measure in covenant.measures}
-    disputed = _disputed(covenants)
+    homes = homes_of(bloc)
+    disputed = _disputed(_signed_covenants(bloc))
 
     for way, parts in sorted(_parts_by_way(answers, homes).items()):
         yield phrase(way)
@@ -75,17 +75,43 @@ def directions(answers: Sequence[Answer], undirected: Sequence[str], bloc: Bloc)
             title = figure_title(measure, homes[measure])
             if None not in subjects:
                 title = phrase("only_within", figure=title, criteria=", ".join(map(str, subjects)))
-            yield _indented(title)
+            yield indented(title)
 
     if disputed:
         yield phrase("disputed")
     for measure, (rising, falling) in disputed.items():
         title = figure_title(measure, homes[measure])
         sides = phrase("sides", figure=title, more=", ".join(rising), less=", ".join(falling))
-        yield _indented(sides)
-    others = [figure_title(name, homes[name]) for name in undirected if name not in disputed]
-    if others:
-        yield phrase("undirected", figures=listed(others))
+        yield indented(sides)
+    claims = claims_by_measure(bloc)
+    divisors = [name for name in undirected if is_plain_divisor(claims[name])]
+    if divisors:
+        titles = [figure_title(name, homes[name]) for name in divisors]
+        yield phrase("divisors", figures=listed(titles))
+
+
+def homes_of(bloc: Bloc) -> dict[str, Covenant]:
+    """Return, for each measure, a signed covenant that has it."""
+    return {
+        measure: covenant for covenant in _signed_covenants(bloc) for measure in covenant.measures
+    }
+
+
+def claims_by_measure(bloc: Bloc) -> dict[str, dict[str, Claim]]:
+    """Return the claims on each measure, by line. Where units filled a slot differently, a doubt counts."""
+    found: dict[str, dict[str, Claim]] = {}
+    for covenant in _signed_covenants(bloc):
+        for line, claims in claims_by_line(covenant).items():
+            for measure, claim in claims.items():
+                by_line = found.setdefault(measure, {})
+                if line not in by_line or claim.reason not in (None, NoDirection.DIVISOR):
+                    by_line[line] = claim
+    return found
+
+
+def is_plain_divisor(claims: Mapping[str, Claim]) -> bool:
+    """Say whether the lines with these *claims* use their figure only as a whole."""
+    return all(claim.reason is NoDirection.DIVISOR for claim in claims.values())
 
 
 def _parts_by_way(
@@ -153,7 +179,3 @@ def _signed_covenants(bloc: Bloc) -> list[Covenant]:
     return [fill(bloc.covenant, registration) for registration in fillings.values()] or [
         bloc.covenant
     ]
-
-
-def _indented(line: Text) -> Text:
-    return Text.joined("", [Text.same(INDENT), line])

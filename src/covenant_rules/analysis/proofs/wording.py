@@ -6,10 +6,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 
+from covenant_rules.analysis.proofs.opening import opening
 from covenant_rules.analysis.proofs.phrases import (
     INDENT,
     MOST_NAMED,
     figure_title,
+    indented,
     listed,
     number,
     phrase,
@@ -29,19 +31,25 @@ EXTREMES = (Question.LEAST, Question.GREATEST)
 
 
 def proof_text(
-    bloc: Bloc, answers: Sequence[Answer], undirected: Sequence[str], supposed: Sequence[str]
+    bloc: Bloc,
+    verdict: Verdict,
+    answers: Sequence[Answer],
+    undirected: Sequence[str],
+    supposed: Sequence[str],
 ) -> Text:
-    """Return the totals, what is refuted or undecided, what is proved, and how the covenant was understood."""
+    """Return the verdict, what is refuted, undecided and proved, the totals, and how the covenant was understood."""
     covenant = bloc.covenant
     totals = [answer_text(answer, bloc) for answer in _telling_extremes(answers)]
     shown = findings(answers)
     refuted = sum(answer.verdict is Verdict.REFUTED for answer in answers)
     repeated = refuted - sum(answer.verdict is Verdict.REFUTED for answer in shown)
 
-    paragraphs = [[covenant.title, *totals], *([answer_text(answer, bloc)] for answer in shown)]
+    paragraphs = [list(opening(verdict, undirected, bloc))]
+    paragraphs += [[answer_text(answer, bloc)] for answer in shown]
     if repeated:
         paragraphs.append([phrase("repeated", count=repeated)])
     paragraphs.append(list(proved_claims(answers, bloc)))
+    paragraphs.append(totals)
     paragraphs.append(list(directions(answers, undirected, bloc)))
     scope = list(reports_meant(answers, bloc))
     if supposed:
@@ -114,7 +122,7 @@ def _ending_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:
     elif answer.ended_by:
         yield phrase(key_for_count("ended_by", len(answer.ended_by)))
         for name, limit in answer.ended_by.items():
-            yield Text.joined("", [Text.same(INDENT), _figure_line(name, limit, covenant)])
+            yield indented(_figure_line(name, limit, covenant))
 
 
 def _endless_figures(answer: Answer) -> list[str]:
@@ -206,7 +214,7 @@ def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) ->
         }
         yield phrase("others" if differing else "others_alike")
         for name, reported in differing.items():
-            yield Text.joined("", [Text.same(INDENT), _figure_line(name, reported, covenant)])
+            yield indented(_figure_line(name, reported, covenant))
 
 
 def _figure_lines(figures: Mapping[str, Reported], covenant: Covenant) -> Iterable[Text]:

@@ -11,6 +11,7 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from covenant_rules import model
+from covenant_rules.analysis.proofs.opening import TABLE_OUT_OF_ORDER
 from covenant_rules.analysis.proofs.proof import limits_of, loaded
 from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
@@ -39,7 +40,6 @@ INVARIANTS = (
     "accounts_add_up",
     "routes_agree",
 )
-TABLE_OUT_OF_ORDER = "W331"
 NO_SOLVER = "nothing was proved, and reports were only tried"
 
 Law = Callable[[Trial, st.DataObject], laws.Faults]

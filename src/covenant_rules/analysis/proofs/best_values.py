@@ -1,0 +1,133 @@
+"""Where a formula gives its best points for one figure: at an end of its values, or in the middle.
+
+A dip hides a figure's direction from the direction fold, but leaves its best end in place. Values are only tried
+here, and so nothing is proved: the result decides which question the solver is asked.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum, auto
+from fractions import Fraction
+from functools import lru_cache
+from itertools import pairwise, product
+from math import prod
+from random import Random
+
+from covenant_rules.analysis.proofs.space import ROUND_NUMBERS
+from covenant_rules.formula import tree
+from covenant_rules.formula.table import Table
+from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
+
+MOST_COMBINATIONS = 64
+MOST_REFINEMENTS = 6
+_COMPARING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.MINIMUM, Op.MAXIMUM)
+
+
+class Best(Enum):
+    """The values of a figure that earn the most."""
+
+    HIGHEST = auto()
+    LOWEST = auto()
+    MIDDLE = auto()
+    BOTH_ENDS = auto()
+    VARYING = auto()  # one end or the other, as the other figures decide
+
+
+@lru_cache(maxsize=1024)
+def best_values(formula: Node, figure: Symbol) -> Best:
+    """Return where *formula* is greatest along *figure*, at many values of its other symbols."""
+    curve = _Curve(formula, figure)
+    tops: dict[Best, Fraction] = {}
+    for others in _backgrounds(formula, figure):
+        points = list(curve.points(others).values())
+        top = max(points)
+        place = _place_of_top(points)
+        tops[place] = max(top, tops.get(place, top))
+
+    ends = tops.keys() & {Best.HIGHEST, Best.LOWEST}
+    # A peak that is lower than the best end is what a dip leaves behind. One as high may be meant.
+    if Best.MIDDLE in tops and all(tops[Best.MIDDLE] >= tops[end] for end in ends):
+        return Best.MIDDLE
+    if len(ends) > 1:
+        return Best.VARYING
+    return ends.pop() if ends else Best.BOTH_ENDS
+
+
+def _place_of_top(points: Sequence[Fraction]) -> Best:
+    if max(points) > max(points[0], points[-1]):
+        return Best.MIDDLE
+    if points[0] == points[-1]:
+        return Best.BOTH_ENDS
+    return Best.LOWEST if points[0] > points[-1] else Best.HIGHEST
+
+
+def _backgrounds(formula: Node, figure: Symbol) -> Iterator[dict[str, Fraction]]:
+    """Yield values for all symbols but *figure*: at their ends, and at the formula's thresholds."""
+    usual = {}
+    for symbol in tree.symbols(formula):
+        values = symbol.quantity.probes(map(Fraction, ROUND_NUMBERS))
+        usual[symbol.name] = values[len(values) // 2]
+    others = [symbol for symbol in tree.symbols(formula) if symbol != figure]
+    axes = [list(_Curve(formula, symbol).points(usual)) for symbol in others]
+    ends = [[axis[0], axis[-1]] for axis in axes]
+    for chosen in dict.fromkeys([*_combinations(ends), *_combinations(axes)]):
+        yield {symbol.name: value for symbol, value in zip(others, chosen, strict=True)}
+
+
+def _combinations(axes: Sequence[Sequence[Fraction]]) -> list[tuple[Fraction, ...]]:
+    """Return all combinations of the values of *axes* if they are few, and else always the same sample."""
+    if prod(map(len, axes)) <= MOST_COMBINATIONS:
+        return list(product(*axes))
+    chance = Random(0)  # noqa: S311
+    return [tuple(chance.choice(axis) for axis in axes) for _ in range(MOST_COMBINATIONS)]
+
+
+class _Curve:
+    """The values of a formula along one figure."""
+
+    def __init__(self, formula: Node, figure: Symbol) -> None:
+        self._figure = figure
+        nodes = tree.arrange([formula])
+        margins = [margin for margin in _margins(nodes) if figure in tree.symbols(margin)]
+        self._calculation = Calculation.of([formula, *dict.fromkeys(margins)])
+        self._constants = [node.value for node in nodes if isinstance(node, Constant)]
+
+    def points(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
+        """Return the points by rising value of the figure: at its ends, and on both sides of each threshold."""
+        quantity = self._figure.quantity
+        marks = [*map(Fraction, ROUND_NUMBERS), *self._constants, *others.values()]
+        points = {}
+        margins = {}
+        for _ in range(MOST_REFINEMENTS):
+            new = set(quantity.probes(marks)) - points.keys()
+            if not new:
+                break
+            for value in new:
+                results = self._calculation({**others, self._figure.name: value})
+                points[value] = results[0]
+                margins[value] = results[1:]
+            marks = list(_crossings(margins))
+        return dict(sorted(points.items()))
+
+
+def _margins(nodes: Sequence[Node]) -> Iterator[Node]:
+    """Yield, for each comparison among *nodes*, a formula that is 0 at its threshold."""
+    for node in nodes:
+        if isinstance(node, Apply) and node.op in _COMPARING:
+            yield from (tree.subtract(one, other) for one, other in pairwise(node.args))
+        elif isinstance(node, Apply) and isinstance(node.data, Table):
+            for row in node.data.rows:
+                for column, band in zip(node.args, row.bands, strict=True):
+                    yield from (tree.subtract(column, Constant(limit)) for limit in band.limits)
+
+
+def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fraction]:
+    """Yield the values at which a margin may be 0, given the *margins* at some values."""
+    for low, high in pairwise(sorted(margins)):
+        for before, after in zip(margins[low], margins[high], strict=True):
+            if before.numerator * after.numerator <= 0 and before != after:
+                yield low + (high - low) * before / (before - after)
+                # That is exact for a straight margin. A curved one is closed in on, even from a far end.
+                if before and after:
+                    yield min((low + high) / 2, low + 10 * abs(low))

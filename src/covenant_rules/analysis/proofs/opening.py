@@ -1,0 +1,44 @@
+"""The opening of a proof's text: the verdict, and the figures that it does not cover."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from covenant_rules.analysis.proofs.claims import Claim, NoDirection
+from covenant_rules.analysis.proofs.phrases import figure_title, indented, phrase
+from covenant_rules.analysis.proofs.results import Verdict
+from covenant_rules.analysis.proofs.summary import claims_by_measure, homes_of, is_plain_divisor
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.text.language import Text
+
+TABLE_OUT_OF_ORDER = "W331"
+
+
+def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
+    """Yield the verdict, the tables that rise and fall, and each figure that was not examined, with the reason."""
+    claims = claims_by_measure(bloc)
+    homes = homes_of(bloc)
+    unexamined = [name for name in undirected if not is_plain_divisor(claims[name])]
+    is_partial = verdict is Verdict.PROVED and unexamined
+    yield phrase(
+        "opening_partial" if is_partial else f"opening_{verdict}", title=bloc.covenant.title
+    )
+
+    for warning in bloc.warnings:
+        if warning.code == TABLE_OUT_OF_ORDER:
+            yield phrase("warning", code=warning.code, message=Text.each(warning.message))
+    if unexamined:
+        yield phrase("unexamined")
+        for name in unexamined:
+            title = figure_title(name, homes[name])
+            yield indented(Text.joined(": ", [title, _reason(claims[name])]))
+        yield phrase("state_direction")
+
+
+def _reason(claims: Mapping[str, Claim]) -> Text:
+    """Return why the *claims* of some lines give their figure no direction."""
+    for reason in NoDirection:
+        lines = [line for line, claim in claims.items() if claim.reason is reason]
+        if lines:
+            return phrase(f"because_{reason}", lines=", ".join(lines))
+    return phrase("because_disputed", lines=", ".join(claims))

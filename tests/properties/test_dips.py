@@ -1,0 +1,276 @@
+"""A dip is refuted however it is written, and a fair rule never is. The draw alone knows which way is better."""
+
+from fractions import Fraction
+from itertools import pairwise
+from random import Random
+from typing import Annotated
+
+import pytest
+
+import covenant_rules as cr
+from covenant_rules import model as m
+from covenant_rules.plugin import Number, Points, Quantity, Sector
+from covenant_rules.testing import invariants
+
+Figure = Annotated[Number, Quantity("number", low=0, high=1000, decimals=1)]
+Target = Annotated[Number, Quantity("number", low=1, high=1000, decimals=1)]
+Count = Annotated[Number, Quantity("count", low=0, high=50)]
+MEASURES = {
+    "x": m.Measure("Result", "number", low=0, high=1000, decimals=1),
+    "due": m.Measure("Due", "number", low=0, high=1000, decimals=1),
+    "faults": m.Measure("Faults", "count", low=0, high=50),
+}
+WAYS = ("lines", "table", "grid", "decision", "function")
+
+
+def declared(function, **more):
+    return Sector("office", vi="Văn phòng", en="Office").rule(vi="Quy tắc", en="Rule", **more)(
+        function
+    )
+
+
+class Draw:
+    """Bands of the figure `x`, fair or with one flaw; each method named in WAYS writes them as lines."""
+
+    def __init__(self, seed, *, is_flawed):
+        self.chance = chance = Random(seed)
+        self.is_flawed = is_flawed
+        self.sign = chance.choice([1, -1])
+        self.is_declared = chance.random() < 0.5
+        self.limits = sorted(chance.sample(range(5, 96, 3), chance.randint(3, 5)))
+        self.bands = [
+            f"< {self.limits[0]}",
+            *(f"{a} ..< {b}" for a, b in pairwise(self.limits)),
+            f">= {self.limits[-1]}",
+        ]
+        worst_first = [*sorted(chance.sample(range(10), len(self.limits))), 10]
+        self.fair = worst_first[:: self.sign]
+        place = chance.randrange(len(self.limits))
+        if is_flawed:
+            worst_first[place : place + 2] = worst_first[place + 1], worst_first[place]
+        self.points = worst_first[:: self.sign]
+        self.is_best_in_middle = worst_first[-1] != 10
+        self.value = chance.choice(
+            [
+                "x",
+                "x",
+                {"ratio": {"of": "x", "to": "due", "if_zero": 0}, "low": 0, "high": 100},
+            ]
+        )
+        self.target = None
+        self.written = getattr(self, WAYS[seed % len(WAYS)])()
+
+    def bloc(self):
+        names = str([line.from_ for line in self.written])
+        measures = {
+            name: measure
+            for name, measure in MEASURES.items()
+            if f"'{name}'" in names and self.is_declared
+        }
+        covenant = cr.covenant_of(
+            "Covenant",
+            [m.Criterion("1", "Task", 10, lines=self.written)],
+            source="made up",
+            measures=measures,
+        )
+        if self.target is None:
+            return cr.load(covenant)
+        unit = m.Registration("a", "A", targets={"1/1": {"target": self.target}})
+        return cr.load(covenant, registrations=m.Registrations(covenant.covenant, [unit]))
+
+    def banded(self, effect, points):
+        return m.Line(
+            **{effect: "core.banded"},
+            with_={"table": dict(zip(self.bands, points, strict=True))},
+            from_={"value": self.value},
+        )
+
+    def lines(self):
+        self.is_best_in_middle = False
+        if self.chance.random() < 0.5:
+            return [
+                self.banded("award", self.fair),
+                self.banded(
+                    "penalty",
+                    [2 * max(a - b, 0) for a, b in zip(self.fair, self.points, strict=True)],
+                ),
+            ]
+        self.target = self.chance.choice([None, 40, 85])
+        settings = {"target": "registered", "better": "higher" if self.sign > 0 else "lower"}
+        award = m.Line(
+            award=self.chance.choice(["core.towards_target", "core.target_ratio"]),
+            with_=settings,
+            from_={"actual": "x"},
+        )
+        return [
+            award,
+            m.Line(
+                penalty="core.per_case",
+                with_={"each": 0.25},
+                from_={"count": "faults"},
+                only_if="full" if self.is_flawed else None,
+            ),
+        ]
+
+    def table(self):
+        return [self.banded("award", self.points)]
+
+    def grid(self):
+        share = self.chance.choice([1, Fraction(1, 2)])
+        self.is_best_in_middle &= share == 1
+        # A flaw may also turn the direction of `faults`, which must not hide it.
+        table = {
+            "< 3": dict(zip(self.bands, self.fair, strict=True)),
+            ">= 3": {band: share * p for band, p in zip(self.bands, self.points, strict=True)},
+        }
+        return [
+            m.Line(
+                award="core.grid",
+                with_={"table": table},
+                from_={"row": "faults", "column": self.value},
+            )
+        ]
+
+    def decision(self):
+        forgets_a_case = self.chance.random() < 0.5
+        self.is_best_in_middle &= not forgets_a_case
+        best_first = list(
+            zip(self.bands, self.fair if forgets_a_case else self.points, strict=True)
+        )[:: -self.sign]
+        rows = [{"when": {"x": band}, "points": points} for band, points in best_first]
+        rows[0]["when"]["faults"] = "<= 1"
+        rows.append(
+            {
+                "otherwise": 0
+                if forgets_a_case and self.is_flawed
+                else min(rows[0]["points"], rows[1]["points"])
+            }
+        )
+        return [
+            m.Line(
+                award="core.decision",
+                with_={"rows": rows},
+                from_={"x": self.value, "faults": "faults"},
+            )
+        ]
+
+    def function(self):
+        steps = tuple(zip(self.limits, self.points, strict=False))
+        last = self.points[-1]
+
+        def share(value, whole=100):
+            return (
+                next((points for limit, points in steps if 100 * value < limit * whole), last) / 10
+            )
+
+        def fined(x: Figure, faults: Count, /, *, points: Points) -> Points:
+            return max(points * share(x) - faults / 4, 0)
+
+        def of_a_whole(due: Figure, x: Figure, /, *, points: Points) -> Points:
+            return points * share(100 * x / due) if due else 0
+
+        def of_two_parts(x: Figure, faults: Count, /, *, points: Points) -> Points:
+            return points * share(100 * x / (x + faults + 1))
+
+        def of_a_target(x: Figure, /, *, target: Target, points: Points) -> Points:
+            return points * share(x, target)
+
+        function = self.chance.choice([fined, of_a_whole, of_two_parts, of_a_target])
+        settings = {}
+        if function is of_a_target:
+            settings = {"target": "registered"}
+            self.target = self.chance.choice([None, 90, 640])
+        figures = {name: name for name in function.__annotations__ if name in MEASURES}
+        return [m.Line(award=declared(function), with_=settings, from_=figures)]
+
+
+def opening_of(proof):
+    return proof.text("en").split("\n\n")[0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(25))
+def test_a_dip_is_refuted_and_its_fair_twin_is_not(seed):
+    flawed = Draw(seed, is_flawed=True)
+    proof = cr.prove(flawed.bloc())
+    fair = cr.prove(Draw(seed, is_flawed=False).bloc())
+
+    assert not fair.refuted
+    assert {answer.better for answer in fair.answers if answer.figure == "x"} == {
+        "higher" if flawed.sign > 0 else "lower"
+    }
+    if flawed.is_best_in_middle:
+        assert "(x): the points of 1/1 rise and fall" in opening_of(proof)
+        return
+    worse, better = next(answer for answer in proof.refuted if answer.figure == "x").witnesses
+    assert flawed.sign * (better.figures["x"] - worse.figures["x"]) > 0
+    assert opening_of(proof).startswith("Refuted")
+    with pytest.raises(AssertionError, match="Refuted"):
+        invariants(flawed.bloc())("better_never_scores_less")
+
+
+def near_the_target(x: Figure, /, *, target: Target, points: Points) -> Points:
+    return max(points - abs(x - target), 0)
+
+
+def a_narrow_share(x: Figure, due: Figure, /, *, points: Points) -> Points:
+    return points if 0.37 * due <= x <= 0.39 * due else 0
+
+
+def not_overspent(x: Figure, due: Figure, /, *, points: Points) -> Points:
+    if x > 1.1 * due:
+        return points / 2
+    return points if x >= due else points * x / due
+
+
+def balanced(x: Figure, due: Figure, /, *, points: Points) -> Points:
+    return points if x + due == 0 or 0.3 <= x / (x + due) <= 0.35 else 0
+
+
+def ceiling_over_result(x: Figure, /, *, points: Points) -> Points:
+    return points if x <= 10 else points * 10 / x
+
+
+def short_of_the_plan(x: Figure, due: Figure, /, *, points: Points) -> Points:
+    return points if x >= due else max(points - (due - x), 0)
+
+
+def proof_of(function, *lines):
+    figures = {name: name for name in function.__annotations__ if name in MEASURES}
+    settings = {"target": "registered"} if "target" in function.__annotations__ else {}
+    award = m.Line(award=declared(function), with_=settings, from_=figures)
+    return cr.prove(
+        cr.covenant_of("Covenant", [m.Criterion("1", "Task", 10, lines=[award, *lines])])
+    )
+
+
+@pytest.mark.parametrize("function", [near_the_target, a_narrow_share, not_overspent, balanced])
+def test_a_middle_value_may_be_best_and_the_opening_says_so(function):
+    proof = proof_of(function)
+
+    assert proof
+    assert opening_of(proof).startswith("Proved, but not for every figure")
+    assert "(x): the points of 1/1 rise and fall" in opening_of(proof)
+    assert 'better="higher"' in opening_of(proof)
+
+
+def test_any_rule_may_divide_by_its_result():
+    fine = m.Line(
+        penalty="core.per_case", with_={"each": 1}, from_={"count": "faults"}, only_if="full"
+    )
+
+    assert opening_of(proof_of(ceiling_over_result)) == "Proved: “Covenant” keeps the claims below."
+    assert {
+        (answer.figure, answer.better) for answer in proof_of(ceiling_over_result, fine).refuted
+    } == {("x", "lower")}
+
+
+def test_a_bonus_for_an_ambitious_plan_is_no_flaw():
+    bonus = m.Line(
+        bonus="core.banded", with_={"table": {">= 500": 1, "otherwise": 0}}, from_={"value": "due"}
+    )
+
+    proof = proof_of(short_of_the_plan, bonus)
+
+    assert proof
+    assert "(due): no common direction was found in 1/1, 1/2" in opening_of(proof)
