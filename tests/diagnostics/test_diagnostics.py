@@ -88,6 +88,8 @@ ELSEWHERE = {
     ),
     "W357": "needs a rule of a program: made in tests/rules/test_hosts.py",
     "W358": "needs a rule without its source: made in tests/rules/test_hosts.py",
+    "W350": "needs a rule of a program: made in tests/rules/test_branches_never_taken.py",
+    "W351": "needs a rule of a program: made in tests/rules/test_branches_never_taken.py",
     "W359": "needs a rule of a program: made in tests/rules/test_days_and_other_types.py",
     "W344": "needs a record of an earlier release and its plugin: made in tests/compat",
     "E106": "needs a file of over 2 MB: made below",

@@ -100,6 +100,7 @@ class Copier:
             is_in_fixed=stand_ins.is_in_fixed,
             yes=stand_ins.TruthPattern(truth=True),
             no=stand_ins.TruthPattern(truth=False),
+            none=stand_ins.TruthPattern(truth=None),
         )
         return names
 

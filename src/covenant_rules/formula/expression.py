@@ -26,7 +26,7 @@ from covenant_rules.formula.facts import is_whole
 from covenant_rules.formula.floats import SHORT_DIGITS, is_infinite, number_meant
 from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.formula.levels import Level, RespellError, number_of_level
-from covenant_rules.formula.paths import MAX_DECISIONS, current_trace, required_trace
+from covenant_rules.formula.paths import MAX_DECISIONS, NoneTest, current_trace, required_trace
 from covenant_rules.formula.places import author_frame, author_place, is_authors, is_tool_asking
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import range_of
@@ -104,6 +104,23 @@ def note_unknown_type(name: str) -> None:
     trace = current_trace()
     if trace is not None and not is_tool_asking():
         trace.warnings.append(diagnostic(UNKNOWN_TYPE, author_place(), used=name))
+
+
+def note_none_test(value: object) -> None:
+    """Note that the rule asks whether *value* is None, if that is a parameter or is None indeed."""
+    trace = current_trace()
+    frame = None if trace is None else author_frame()
+    if trace is None or frame is None or is_tool_asking():
+        return
+    if isinstance(value, Level):
+        parameter = value.parameter
+    elif isinstance(value, Expression) and isinstance(value.node, Symbol):
+        parameter = value.node.name
+    elif value is None:
+        parameter = None
+    else:
+        return
+    trace.none_tests.append(NoneTest(parameter, frame.f_code.co_name, author_place()))
 
 
 def _is_literal() -> bool:
@@ -236,7 +253,9 @@ class Expression(MayBeDays):
         if not _is_number(other):
             # An integer of NumPy, or our own stand-in for `case True`, asks the symbol in turn.
             is_ours = type(other).__module__ == f"{__package__}.stand_ins"
-            if other is not None and not is_ours and not hasattr(type(other), "__index__"):
+            if other is None:
+                note_none_test(self)
+            elif not is_ours and not hasattr(type(other), "__index__"):
                 note_unknown_type(type(other).__name__)
             return NotImplemented
         trace = current_trace()

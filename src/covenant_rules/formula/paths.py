@@ -58,6 +58,15 @@ class Path:
     result: Node
 
 
+@frozen
+class NoneTest:
+    """A comparison with None in *function*: of a rule's *parameter*, or without one of None itself."""
+
+    parameter: str | None
+    function: str
+    place: Span | None
+
+
 class _Stop(BaseException):
     """Ends a call past the rule's own `except Exception`."""
 
@@ -88,6 +97,7 @@ class Trace:
     doubts: list[Diagnostic] = field(factory=list)
     suspicions: list[Diagnostic] = field(factory=list)
     warnings: list[Diagnostic] = field(factory=list)
+    none_tests: list[NoneTest] = field(factory=list)
     has_decisions: bool = False
     has_int_paths: bool = False
     numpy_place: Span | None = None

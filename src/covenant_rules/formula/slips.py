@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
 
 from covenant_rules.formula import tree
 from covenant_rules.formula.floats import MAX_BINARY_DENOMINATOR, SHORT_DIGITS
+from covenant_rules.formula.paths import NoneTest
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table, coverage
@@ -19,6 +20,8 @@ IDLE_FIGURE = "W345"
 HIDDEN_BAND = "W347"
 REVERSED_CLAMP = "W348"
 INEXACT_CONSTANT = "W349"
+NEVER_NONE = "W350"
+IDLE_CHOICE = "W351"
 
 
 def slips_in(formulas: Sequence[Node], consulted: Sequence[str], place: Span) -> list[Diagnostic]:
@@ -30,6 +33,27 @@ def slips_in(formulas: Sequence[Node], consulted: Sequence[str], place: Span) ->
         *_reversed_clamps(nodes),
         *_inexact_constants(nodes, place),
     ]
+
+
+def vain_none_tests(
+    tests: Sequence[NoneTest], rule: str, evidence: Sequence[str]
+) -> Iterator[Diagnostic]:
+    """Yield a warning for each branch that waits for a parameter of the function *rule* to be None."""
+    taken = {test.place for test in tests if test.parameter is None}
+    for test in tests:
+        # A setting that fills a helper's optional argument is no slip.
+        if test.place not in taken and (test.parameter in evidence or test.function == rule):
+            yield diagnostic(NEVER_NONE, test.place, name=test.parameter)
+
+
+def is_idle_choice(formulas: Mapping[tuple[str, ...], Node], position: int) -> bool:
+    """Say whether the *formulas*, by the words of all choices, are the same for each word at *position*."""
+    by_other_words: dict[tuple[str, ...], set[Node]] = {}
+    for words, formula in formulas.items():
+        others = words[:position] + words[position + 1 :]
+        by_other_words.setdefault(others, set()).add(formula)
+    has_several_words = len(by_other_words) < len(formulas)
+    return has_several_words and all(len(found) == 1 for found in by_other_words.values())
 
 
 def _idle_figures(

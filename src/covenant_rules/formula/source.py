@@ -124,10 +124,6 @@ def _call(name: str, at: ast.expr, *arguments: ast.expr) -> ast.expr:
     return ast.copy_location(ast.Call(_helper(name), list(arguments), []), at)
 
 
-def _is_none(node: ast.expr) -> bool:
-    return isinstance(node, ast.Constant) and node.value is None
-
-
 class _AsWritten(ast.NodeTransformer):
     """Rewrites what Python would compute in floats, or decide without asking a symbol."""
 
@@ -181,7 +177,7 @@ class _AsWritten(ast.NodeTransformer):
     ) -> ast.expr:
         if isinstance(op, ast.In | ast.NotIn):
             name = "is_in_fixed" if is_fixed else "is_in"
-        elif isinstance(op, ast.Is | ast.IsNot) and not _is_none(left) and not _is_none(right):
+        elif isinstance(op, ast.Is | ast.IsNot):
             name = "is_same"
         else:
             return ast.copy_location(ast.Compare(left, [op], [right]), at)
@@ -200,9 +196,8 @@ class _AsWritten(ast.NodeTransformer):
 
 
 class _TruthPatterns(ast.NodeTransformer):
-    """Rewrites `case True`, which compares by `is`."""
+    """Rewrites `case True` and `case None`, which compare by `is`."""
 
     def visit_MatchSingleton(self, node: ast.MatchSingleton) -> ast.pattern:
-        if node.value is None:
-            return node
-        return ast.copy_location(ast.MatchValue(_helper("yes" if node.value else "no")), node)
+        name = {True: "yes", False: "no", None: "none"}[node.value]
+        return ast.copy_location(ast.MatchValue(_helper(name)), node)

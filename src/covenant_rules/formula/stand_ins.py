@@ -31,6 +31,7 @@ from covenant_rules.formula.expression import (
     Kind,
     note_doubt,
     note_fault,
+    note_none_test,
     note_unknown_type,
     refusal,
 )
@@ -297,6 +298,9 @@ def formatted(template: str, values: Any) -> str:
 
 def is_same(left: Any, right: Any) -> bool:
     """Return `left is right`, where an answer is `True` or `False` and a level is the member of an enum."""
+    if left is None or right is None:
+        note_none_test(right if left is None else left)
+        return left is right
     if not isinstance(left, Expression | Level):
         left, right = right, left
     if isinstance(left, Level):
@@ -315,9 +319,9 @@ def is_same(left: Any, right: Any) -> bool:
 
 @frozen(eq=False)
 class TruthPattern:
-    """Stands for `True` or `False` after `case`."""
+    """Stands for `True`, `False` or `None` after `case`."""
 
-    truth: bool
+    truth: bool | None
 
     def __eq__(self, subject: object) -> bool:
         return is_same(subject, self.truth)
