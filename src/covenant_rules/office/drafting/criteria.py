@@ -12,6 +12,7 @@ from attrs import define, evolve, field
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.drafting.arithmetic import is_proved
 from covenant_rules.office.drafting.guesses import (
+    disordered_bands,
     entered_instead,
     left_unused,
     lone_bands,
@@ -89,6 +90,7 @@ class CriterionReader:
             for words in points_in_words(item):
                 writer.notes.append(Note(Origin(item.row), "requirement", (words,)))
         writer.notes += lone_bands(writer)
+        writer.notes += disordered_bands(writer)
         writer.notes += unread_exemptions(item, writer)
         if writer.notes and not writer.lines and not item.is_how:
             self.is_left = True

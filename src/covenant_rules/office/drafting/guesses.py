@@ -10,7 +10,7 @@ from attrs import evolve
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.words import PATTERNS, says
-from covenant_rules.office.rule_text.scales import values_around
+from covenant_rules.office.rule_text.scales import rises_and_falls, values_around
 from covenant_rules.office.rule_text.sentences import figures_about_points
 from covenant_rules.office.rule_text.statements import Cap, Clause, Note, Origin, Statement
 from covenant_rules.office.rule_text.thresholds import comparison_in, per_cents_in
@@ -51,6 +51,13 @@ def lone_bands(writer: Writer) -> Iterator[Note]:
         is_asked = any(rule in line.body.values() for rule in ("core.yes_no", "core.levels"))
         if is_asked and (values := values_around(line.clauses)):
             yield Note(line.clauses[0].origin, "gap", (values,))
+
+
+def disordered_bands(writer: Writer) -> Iterator[Note]:
+    """Yield a note for bands whose points rise and fall; as levels they are sorted, which hides that."""
+    for line in writer.lines:
+        if "core.levels" in line.body.values() and rises_and_falls(line.clauses, writer.title):
+            yield Note(line.clauses[0].origin, "rise_and_fall")
 
 
 def unread_exemptions(item: Item, writer: Writer) -> list[Note]:

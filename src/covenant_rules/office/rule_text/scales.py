@@ -87,8 +87,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         return None
     quantity = quantity_of(thresholds)
     bands = _unnested([(threshold.band, clause) for threshold, clause in banded])
-    points = [clause.points for _, clause in sorted(bands, key=_position)]
-    if not has_share and sorted(points) not in (points, points[::-1]):
+    if not has_share and not _is_in_order(bands):
         return None  # the best band in the middle: the figures are likely of different things
     rest = None
     for clause in part:
@@ -99,6 +98,21 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         elif not _add_nothing_done(bands, clause, quantity):
             return None
     return Scale(quantity, tuple(bands), rest, _prove(bands, quantity, rest))
+
+
+def rises_and_falls(part: Sequence[Clause], title: str) -> bool:
+    """Say whether *part* has bands of one figure whose points are out of order, as after a typing mistake."""
+    thresholds = [clause.threshold for clause in part if clause.threshold]
+    if not thresholds or len({clause.lead for clause in part}) > 1:
+        return False
+    bands = _unnested([(clause.threshold.band, clause) for clause in part if clause.threshold])
+    is_one_figure = _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=True)
+    return is_one_figure and not _is_in_order(bands)
+
+
+def _is_in_order(bands: Sequence[tuple[Band, Clause]]) -> bool:
+    points = [clause.points for _, clause in sorted(bands, key=_position)]
+    return sorted(points) in (points, points[::-1])
 
 
 def _position(pair: tuple[Band, Clause]) -> tuple[Fraction, bool]:
