@@ -51,12 +51,9 @@ class Draw:
         self.points = worst_first[:: self.sign]
         self.is_best_in_middle = worst_first[-1] != 10
         self.value = chance.choice(
-            [
-                "x",
-                "x",
-                {"ratio": {"of": "x", "to": "due", "if_zero": 0}, "low": 0, "high": 100},
-            ]
+            ["x", "x", {"ratio": {"of": "x", "to": "due", "if_zero": 0}, "low": 0, "high": 100}]
         )
+        self.is_declared |= self.value != "x"  # a ratio takes only declared figures
         self.target = None
         self.written = getattr(self, WAYS[seed % len(WAYS)])()
 
@@ -274,3 +271,14 @@ def test_a_bonus_for_an_ambitious_plan_is_no_flaw():
 
     assert proof
     assert "(due): no common direction was found in 1/1, 1/2" in opening_of(proof)
+
+
+def test_only_a_plain_divisor_stays_out_of_the_opening():
+    def plain(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        return points if due == 0 or x >= due else points * x / due
+
+    def by_workload(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        return 0 if 50 < due < 60 else plain(x, due, points=points)
+
+    assert "(due)" not in opening_of(proof_of(plain))
+    assert "(due): it is both a divisor and scored" in opening_of(proof_of(by_workload))

@@ -15,7 +15,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.ranges import ranges
-from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
+from covenant_rules.formula.tree import ONE, ZERO, Apply, Node, Op, Symbol, rewrite, symbols
 from covenant_rules.rules.rule import Better
 
 SIGNS = {Better.HIGHER: 1, Better.LOWER: -1}
@@ -82,7 +82,7 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     for figure in line.measures:
         if figure not in wholes:
             claims[figure] = _claim(line, figure, moves, covenant)
-        elif len({figure in _wholes_in([one]) for one in sources if figure in moves[one]}) > 1:
+        elif _has_own_threshold(line.formula, figure):
             claims[figure] = _yardstick(line, NoDirection.DIVISOR_AND_RESULT)
         else:
             claims[figure] = _yardstick(line, NoDirection.DIVISOR)
@@ -102,6 +102,17 @@ def _wholes_in(formulas: Sequence[Node]) -> set[str]:
             if _figures_in(node.args[0]) - divisors:
                 wholes |= divisors
     return wholes
+
+
+def _has_own_threshold(formula: Node, figure: str) -> bool:
+    """Say whether a table or a test looks at *figure* alone, other than to guard a division."""
+    for node in tree.arrange([formula]):
+        if not isinstance(node, Apply) or node.op not in (Op.TABLE, Op.AT_LEAST, Op.MORE, Op.EQUAL):
+            continue
+        has_limit = any(not _figures_in(arg) and arg not in (ZERO, ONE) for arg in node.args)
+        if (has_limit or node.op is Op.TABLE) and {figure} in map(_figures_in, node.args):
+            return True
+    return False
 
 
 def _figures_in(formula: Node) -> set[str]:
