@@ -3,6 +3,7 @@
 from typing import Annotated
 
 import pytest
+from tests.support.own_rules import declare, function_of
 from tests.support.small_covenants import COUNT, SHARE, covenant, criterion
 
 import covenant_rules as cr
@@ -72,3 +73,34 @@ def test_a_form_names_a_row_without_points_only_for_an_award(effect, names_zero)
 
     assert "7" in text
     assert ("13" in text) is names_zero
+
+
+def words_of(body, *figures):
+    function, _ = declare(function_of(body, figures))
+    zone = cr.Measure("Zone", "level", names=("kém", "khá", "tốt"))
+    task = cr.Criterion("t", "Task", 10, rule=function, from_={name: name for name in figures})
+    return cr.rule_in_words(
+        cr.covenant_of("Covenant", [task], measures={"level": zone}), "t", language="en"
+    )
+
+
+@pytest.mark.parametrize("first", ["", "if n > 3:\n    return 0\n"])
+@pytest.mark.parametrize("limits", [(15, 20, 28), (28, 15, 20), (20, 28, 20)])
+def test_each_limit_stands_beside_its_own_zones(first, limits):
+    by_zone = dict(zip(("kém", "khá", "tốt"), limits, strict=True))
+    body = f"{first}top = {by_zone}[level]\nif x <= top:\n    return 10\nreturn 5 if x <= top + 3 else 0"
+
+    cases = words_of(body, "x", "n", "level").split(";")
+
+    for limit in limits:
+        (case,) = [case for case in cases if f"{limit} % or less: 10 points" in case]
+        assert [word for word in case.split() if word in by_zone] == [
+            zone for zone in by_zone if by_zone[zone] == limit
+        ]
+
+
+@pytest.mark.parametrize(("test", "can_be_zero"), [("x >= n", False), ("x > n", True)])
+def test_a_divisor_of_zero_is_named_only_where_it_can_occur(test, can_be_zero):
+    words = words_of(f"10 if {test} else ratio(10 * x, n, if_zero=3)", "x", "n")
+
+    assert ("where the divisor is 0" in words) is can_be_zero

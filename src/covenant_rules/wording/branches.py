@@ -156,7 +156,7 @@ def _ladder(formula: Node, *, is_inner: bool) -> Clause:
 
 def _with_levels_left(condition: Condition, passed: Sequence[Condition]) -> Condition:
     """Return *condition* with the levels that the *passed* ones leave, since these would be named nowhere."""
-    level = _level_of(passed[0]) if passed else None
+    level = next(filter(None, map(_level_of, passed)), None)
     if level is None or _level_of(condition) == level:
         return condition
     on_level = [earlier for earlier in passed if _level_of(earlier) == level]
@@ -340,6 +340,16 @@ def _folded(node: Node) -> Node:
     return tree.apply(node.op, *node.args, data=node.data)
 
 
+def _decided(node: Node) -> Node:
+    """Return *node* folded, or its truth if it is a condition that the limits of its figures decide."""
+    node = _folded(node)
+    if isinstance(node, Apply) and node.op in CONDITIONS:
+        truth = range_of(node).exact
+        if truth is not None:
+            return Constant(truth)
+    return node
+
+
 def _with_guards_marked(formula: Node) -> Node:
     """Return *formula* with each ratio marked whose value at a divisor of zero never counts."""
 
@@ -349,7 +359,7 @@ def _with_guards_marked(formula: Node) -> Node:
             return True
         marked = rewrite(formula, lambda node: _AT_ZERO if node == ratio else node)
         try:
-            at_zero = rewrite(marked, lambda node: ZERO if node == divisor else _folded(node))
+            at_zero = rewrite(marked, lambda node: ZERO if node == divisor else _decided(node))
         except ZeroDivisionError:
             return False
         return _AT_ZERO not in arrange([at_zero])

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import islice
+from itertools import combinations, islice
 
 from attrs import frozen
 
@@ -42,6 +42,8 @@ def as_chain(formula: Node, fold: Fold) -> Node:
     if is_choice and not _is_nested(formula):
         condition, result, rest = formula.args
         return _with_first_case(condition, result, as_chain(rest, fold))
+    if is_choice and (by_level := _level_by_level(formula, fold)) is not None:
+        return by_level
     if is_choice or sum(bool(_choices_in(arg)) for arg in formula.args) > 1:
         chain = _chain_of(formula, choices, fold)
         if _count_of_choices(chain) < _count_of_choices(formula):
@@ -49,6 +51,35 @@ def as_chain(formula: Node, fold: Fold) -> Node:
     if is_choice:
         return formula
     return Apply(formula.op, tuple(as_chain(arg, fold) for arg in formula.args), formula.data)
+
+
+def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
+    """Return a case for each level, if *formula* first chooses a level and two levels have tests of their own.
+
+    Cases that are grouped by their result would put one zone's limit beside another zone.
+    """
+    figures = symbols(formula.args[0])
+    if len(figures) != 1 or figures[0].quantity.grain != 1:
+        return None
+    (level,) = figures
+    cases: dict[Node, list[Node]] = {}
+    for value in map(tree.constant, range(len(level.quantity.names))):
+        try:
+            result = rewrite(tree.substitute(formula, {level.name: value}), fold)
+        except ZeroDivisionError:
+            return None
+        cases.setdefault(result, []).append(tree.apply(Op.EQUAL, level, value))
+    tests = [
+        {test for choice in _choices_in(result) for test in _tests_in(choice.args[0])}
+        for result in cases
+    ]
+    if not any(one - other and other - one for one, other in combinations(tests, 2)):
+        return None
+    *earlier, last = cases
+    chain = as_chain(last, fold)
+    for result in reversed(earlier):
+        chain = tree.when(tree.any_of(*cases[result]), as_chain(result, fold), chain)
+    return chain
 
 
 def _with_first_case(condition: Node, result: Node, rest: Node) -> Node:
