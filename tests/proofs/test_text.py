@@ -203,3 +203,19 @@ def test_the_stand_in_for_no_limit_is_never_printed(effect, side):
     assert proof.refuted
     assert f"The total has no {side} limit.\n  Nothing caps the effect of" in proof.text("en")
     assert not re.search(r"[\d,]{8}", proof.text("en"))
+
+
+def test_the_opening_shows_the_warning_of_a_table_in_short_numbers():
+    task = cr.Criterion(
+        "1",
+        "Task",
+        10,
+        rule="core.banded",
+        with_={"table": {"90 .. 100": 10, "70 ..< 90": 6, "otherwise": 0}},
+    )
+
+    verdict, warning, *_ = cr.prove(cr.covenant_of("Covenant", [task])).text("en").splitlines()
+
+    assert verdict == "Proved, but not for every figure of “Covenant”."
+    assert warning.startswith("Warning W331")
+    assert warning.endswith("10 at 100, 0 at 100.01.")

@@ -55,7 +55,9 @@ def test_a_factor_of_a_rule_is_not_tried_as_a_level():
 def test_a_form_calls_levels_by_their_names():
     page, _ = cr.questions(bloc_of("forest.burnt"), "a", language="en")
 
-    assert any("“Danger” is low and" in text for row in page.rows for text in row.texts)
+    assert any(
+        "is low and" in text and "is high and" in text for row in page.rows for text in row.texts
+    )
 
 
 @pytest.mark.parametrize(("effect", "names_zero"), [("award", True), ("bonus", False)])

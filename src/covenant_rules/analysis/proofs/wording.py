@@ -21,9 +21,10 @@ from covenant_rules.analysis.proofs.results import Answer, Question, Reported, V
 from covenant_rules.analysis.proofs.summary import directions, proved_claims, reports_meant
 from covenant_rules.compiled.bloc import Bloc, every_measure, fill
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.printed_numbers import ENDLESS_FIGURE, ENDLESS_POINTS, format_figure
+from covenant_rules.compiled.printed_numbers import ENDLESS_POINTS, format_figure
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.formula.quantity import ENDLESS_FIGURE
 from covenant_rules.formula.tree import symbols
 from covenant_rules.text.language import Text, key_for_count
 
