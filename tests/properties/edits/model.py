@@ -5,7 +5,6 @@ Criteria and units have an identity apart from number and title. Targets and fig
 
 from dataclasses import dataclass, field
 from fractions import Fraction
-from itertools import count
 
 ASSIGNED = "assigned"
 DEDUCTION = "deduction"
@@ -16,13 +15,20 @@ PERCENT = "%"
 MILLIONS = "triệu đồng"
 BILLIONS = "tỷ đồng"
 FINAL = "final"
-AWARD_FROM = 17  # points of one criterion
+FLAG = "co"
+COMMENDATION = "giay-khen"
 
 
 @dataclass(eq=False)
 class Unit:
     title: str
     id: str
+
+
+@dataclass(eq=False)
+class Heading:
+    title: str
+    number: str = ""
 
 
 @dataclass(eq=False)
@@ -39,7 +45,12 @@ class Criterion:
     targets: dict = field(default_factory=dict)  # by unit
     figures: dict = field(default_factory=dict)  # by stage and unit
     last_year: dict = field(default_factory=dict)  # by unit
-    last_title: str = ""
+    last_titles: tuple = ()
+    heading: Heading | None = None
+
+    @property
+    def titles(self):
+        return (self.heading.title, self.title) if self.heading else (self.title,)
 
     @property
     def has_targets(self):
@@ -63,7 +74,10 @@ class Criterion:
 
 
 class Year:
-    """Two criteria of each kind, with equal points, and three things that name a criterion by its number."""
+    """Two criteria of each kind, with equal points, and three things that name a criterion by its number.
+
+    After them come two headings with equal rows.
+    """
 
     def __init__(self):
         self.edition = 2026
@@ -81,6 +95,18 @@ class Year:
             Criterion(SLOT, "Việc trọng tâm", question="Trồng rừng", counted_in="ha"),
             Criterion(SLOT, "Việc đột phá", question="Khai hoang", counted_in="ha"),
         ]
+        self.headings = [Heading("Cây lúa"), Heading("Cây mía")]
+        for each, heading in enumerate(self.headings, 1):
+            self.criteria += [
+                Criterion(
+                    ASSIGNED, "Sản lượng", question="Sản lượng", counted_in="tấn", heading=heading
+                ),
+                Criterion(DEDUCTION, "Ổ dịch", each=each, heading=heading),
+            ]
+        self.merged = []  # the units that no longer exist
+        self.votes = 2  # that each unit got for the flag
+        self.flag_excludes_commendation = False
+        self.award_from = 17  # points of one criterion
         self.award_of = self.criteria[3]
         self.waiver_of = self.criteria[4]
         self.waiver_for = self.units[0]
@@ -91,13 +117,22 @@ class Year:
     def of_kind(self, *kinds):
         return [criterion for criterion in self.criteria if criterion.kind in kinds]
 
+    def under(self, heading):
+        return [criterion for criterion in self.criteria if criterion.heading is heading]
+
+    def without_heading(self, *kinds):
+        return [one for one in self.under(None) if not kinds or one.kind in kinds]
+
     def new_name(self, start):
         self.serial += 1
         return f"{start} {self.serial}"
 
     def number_in_order(self):
-        for number, criterion in zip(count(1), self.criteria):
-            criterion.number = str(number)
+        for number, row in enumerate([*self.without_heading(), *self.headings], 1):
+            row.number = str(number)
+        for heading in self.headings:
+            for number, criterion in enumerate(self.under(heading), 1):
+                criterion.number = f"{heading.number}.{number}"
 
     def new_amount(self, criterion):
         """Return a number that differs from the latest ones, so that an exchange shows."""
@@ -124,16 +159,29 @@ class Year:
             return criterion.points
         return criterion.earned(stage, unit)
 
+    def leaders(self):
+        standing = {}
+        for unit in self.units:
+            total = sum(self.points(criterion, FINAL, unit) for criterion in self.criteria)
+            hundredths = int(100 * total + Fraction(1, 2))
+            standing[unit] = (hundredths, self.points(self.tie_breaker_of, FINAL, unit))
+        return [unit for unit in self.units if standing[unit] == max(standing.values())]
+
     def awarded(self):
-        return {
-            unit.id for unit in self.units if self.points(self.award_of, FINAL, unit) >= AWARD_FROM
-        }
+        """The leader gets the flag with the votes of more than half of the bloc."""
+        flagged = self.leaders() if 2 * self.votes > len(self.units) else []
+        awards = {(FLAG, unit.id) for unit in flagged}
+        for unit in self.units:
+            is_excluded = self.flag_excludes_commendation and unit in flagged
+            if not is_excluded and self.points(self.award_of, FINAL, unit) >= self.award_from:
+                awards.add((COMMENDATION, unit.id))
+        return awards
 
     def begin_next(self):
         self.edition += 1
         self.stages = [FINAL]
         for criterion in self.criteria:
             criterion.last_year = {unit: criterion.figures[FINAL, unit] for unit in self.units}
-            criterion.last_title = criterion.title
+            criterion.last_titles = criterion.titles
             criterion.targets = {}
             criterion.figures = {}

@@ -3,6 +3,7 @@
 import os
 from contextlib import contextmanager
 from functools import cache
+from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
@@ -23,6 +24,13 @@ WAYS_TO_REPORT = {"forms": fill_forms, "table": fill_table}
 
 NUMBER_MOVED = "W985"
 OTHER_QUESTION = "W986"
+COLUMN_MOVED = "W981"
+COPIED_ROW = "W982"
+OTHER_HEADING = "W983"
+STILL_LISTED = "W441"
+OUTDATED_BALLOT = "W687"
+UNTIL_REWRITTEN = (NUMBER_MOVED, OTHER_QUESTION, COLUMN_MOVED, COPIED_ROW, OTHER_HEADING)
+MUST_END = (*UNTIL_REWRITTEN, STILL_LISTED, OUTDATED_BALLOT)
 
 
 class SilentlyWrongError(AssertionError):
@@ -76,6 +84,15 @@ class Office:
         self.unanswered = set()
         self.retitled = set()
 
+    def withdraw_reports(self):
+        year = self.year
+        for path in [
+            *self.book.folder.glob("reports/*.xlsx"),
+            *self.book.folder.glob("reports.csv"),
+        ]:
+            path.unlink()
+        self.unanswered = set(product(year.criteria, year.stages, year.units))
+
     def settle(self, *excuses):
         """Follow the messages with one of these codes, and compare all results. Return whether there were any."""
         bloc, outcome = self.follow_messages(*excuses)
@@ -85,7 +102,7 @@ class Office:
 
     def follow_messages(self, *excuses):
         if self.book.is_renumbered:
-            excuses = (*excuses, NUMBER_MOVED)
+            excuses = (*excuses, NUMBER_MOVED, COLUMN_MOVED)
         done = []
         while True:
             bloc, messages = self._load()
@@ -93,7 +110,7 @@ class Office:
             remedies = [one for one in dict.fromkeys(map(self._remedy, told)) if one not in done]
             # Forms are made from the workbook, so that is mended first.
             remedies = [one for one in remedies if one != self.report] or remedies
-            is_to_rewrite = any(one.code in (NUMBER_MOVED, OTHER_QUESTION) for one in told)
+            is_to_rewrite = any(one.code in UNTIL_REWRITTEN for one in told)
             if not remedies and is_to_rewrite and self.book.rewrite not in done:
                 remedies = [self.book.rewrite]
             if not remedies:
@@ -101,11 +118,7 @@ class Office:
             for remedy in remedies:
                 remedy()
             done += remedies
-        left = [
-            one
-            for one in messages
-            if one.code[0] == "E" or one.code in (NUMBER_MOVED, OTHER_QUESTION)
-        ]
+        left = [one for one in messages if one.code[0] == "E" or one.code in MUST_END]
         if left:
             raise WronglyRefusedError([(one.code, one.message("en")) for one in left])
         return bloc, TOLD if done else EQUAL
@@ -125,6 +138,15 @@ class Office:
         book = self.book
         if Path(message.span.file) != book.path:
             return self.report
+        by_code = {
+            COPIED_ROW: self._type_copy_anew,
+            OTHER_HEADING: self._type_targets_and_figures,
+            STILL_LISTED: self.delete_merged_units,
+        }
+        if message.code in by_code:
+            return by_code[message.code]
+        if message.code == NUMBER_MOVED and message.span.sheet.name == book.name_of(workbook.UNITS):
+            return book.type_numbers_of_headers
         remedies = {
             book.name_of(workbook.AWARDS): book.type_award,
             book.name_of(workbook.GENERAL): book.type_tie_breaker,
@@ -133,6 +155,23 @@ class Office:
             book.name_of(workbook.UNITS): self._type_targets,
         }
         return remedies[message.span.sheet.name]
+
+    def _type_copy_anew(self):
+        (copy,) = [one for one in self.year.criteria if one not in self.book.written]
+        row = self.book.row_of(copy)
+        self.book.cut_criterion(copy)
+        self.book.insert_criterion(row, copy, workbook.sentence_of(copy))
+
+    def delete_merged_units(self):
+        units = self.book[workbook.UNITS]
+        for unit in self.year.merged:
+            for row in units.rows("id", unit.id):
+                units.cut(row, 1)
+
+    def _type_targets_and_figures(self):
+        self._type_targets()
+        if self.way == "table":  # a form must speak for itself
+            self.report()
 
     def _type_targets(self):
         self.book.type_targets(
@@ -153,7 +192,8 @@ class Office:
             expect(card.unrounded.exact, total, "total", unit)
             expect(card.ties[0].exact, year.points(year.tie_breaker_of, stage, unit), "tie-breaker")
         if stage == FINAL:
-            expect({award.unit for award in cr.conclude(standings).awards}, year.awarded(), "award")
+            winners = {(award.name, award.unit) for award in cr.conclude(standings).awards}
+            expect(winners, year.awarded(), "award")
             if self.previous is not None:
                 self._compare_last_year(standings)
 
@@ -180,7 +220,7 @@ class Office:
                 measure = measure_of(standings[unit.id].card.filled, criterion)
                 found = last_year.figure(unit.id, Symbol(measure.id, measure.quantity), None)
                 # The question of entered points is the title that the criterion had when it was imported.
-                is_retitled = criterion.title != criterion.last_title or criterion.kind == JUDGED
+                is_retitled = criterion.titles != criterion.last_titles or criterion.kind == JUDGED
                 if found is None and (is_retitled or unit.id not in last_year.predecessors):
                     continue  # no comparison is printed where the partner is unsure
                 before = criterion.last_year.get(unit)

@@ -26,7 +26,7 @@ def fill_table(office):
     covenant = cr.load(book.folder, reports=[]).covenant
     rows = [["unit", "stage", "measure", "value", "note"]]
     for criterion in year.criteria:
-        if criterion.has_targets:
+        if criterion.has_targets and not criterion.heading:
             name = f"{criterion.question} ({criterion.counted_in})"
         else:
             name = measure_of(covenant, criterion).id
@@ -59,12 +59,15 @@ def fill_forms(office):
             continue
         form = openpyxl.load_workbook(path)
         for criterion, unit in asked:
-            page, row = _row(form, unit, f"#{criterion.number}")
-            figure = criterion.typed(criterion.figures[stage, unit])
-            page.type(row + 1, {"cr:value": float(figure)})
+            type_figure(form, criterion, stage, unit)
         if stage == FINAL and (is_new or year.waiver_of in left):
             _waive(form, year)
         form.save(path)
+
+
+def type_figure(form, criterion, stage, unit):
+    page, row = _row(form, unit, f"#{criterion.number}")
+    page.type(row + 1, {"cr:value": float(criterion.typed(criterion.figures[stage, unit]))})
 
 
 def _waive(form, year):

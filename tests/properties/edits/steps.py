@@ -1,5 +1,8 @@
 """What an office does to its year. Each step changes the model, types the same, and names the codes that excuse it."""
 
+from dataclasses import replace
+
+import openpyxl
 from tests.properties.edits.model import (
     ASSIGNED,
     BILLIONS,
@@ -12,14 +15,27 @@ from tests.properties.edits.model import (
     Criterion,
     Unit,
 )
-from tests.properties.edits.office import NUMBER_MOVED, OTHER_QUESTION, expect
+from tests.properties.edits.office import (
+    COPIED_ROW,
+    NUMBER_MOVED,
+    OTHER_HEADING,
+    OTHER_QUESTION,
+    OUTDATED_BALLOT,
+    STILL_LISTED,
+    expect,
+)
+from tests.properties.edits.reports import type_figure
 from tests.properties.edits.workbook import (
+    AWARDS,
     CRITERIA,
     FIRST_ROW,
     MEASURES,
     UNITS,
     Workbook,
+    WronglyRefusedError,
     command,
+    question_of,
+    rule_of,
     sentence_of,
     words_of,
 )
@@ -27,7 +43,11 @@ from tests.properties.edits.workbook import (
 import covenant_rules as cr
 
 OLD_FORM = "E907"
+REWORDED_FORM = "W621"
+SHARED = "theo quy tắc chung."
+EXEMPTION = " Đơn vị không áp dụng được đủ điểm."
 UNKNOWN_FIGURE = ("E513",)
+TARGET_OUT_OF_RANGE = ("E160",)
 UNKNOWN_UNIT = ("E510", "E216")
 UNKNOWN_NUMBER = ("E216", "E254", "E516", "E870")
 RENUMBERED = (NUMBER_MOVED, OLD_FORM, *UNKNOWN_NUMBER, *UNKNOWN_FIGURE)
@@ -48,7 +68,7 @@ def change_points(office, random):
 
 @step
 def change_title(office, random):
-    criterion = random.choice(office.year.criteria)
+    criterion = random.choice(office.year.without_heading())
     title = office.year.new_name("Nhiệm vụ")
     office.book.type_criterion(criterion, {"title.vi": title})
     criterion.title = title
@@ -93,6 +113,42 @@ def change_shared_rule(office, random):
 
 
 @step
+def make_exceptions(office, random):
+    """One or two rows get a rule of their own, typed without the question."""
+    for criterion in random.sample(office.year.of_kind(ASSIGNED), random.choice([1, 2])):
+        if criterion in office.book.corrected:
+            office.book.rewrite()  # or the question in its yellow cell would be typed over
+        criterion.in_proportion = not criterion.in_proportion
+        office.book.type_rule(criterion, rule_of(criterion) + random.choice(["", EXEMPTION]))
+    return office.settle()
+
+
+@step
+def follow_shared_rule(office, random):
+    """An exception ends, or a row that follows the rule gets a further sentence."""
+    member = _member_of_shared_rule(office)
+    targets = office.year.of_kind(ASSIGNED)
+    if member is not None:
+        exceptions = [one for one in targets if one.in_proportion != member.in_proportion]
+        criterion = random.choice(exceptions or targets)
+        criterion.in_proportion = member.in_proportion
+        office.book.type_rule(criterion, SHARED + random.choice(["", EXEMPTION]))
+        office.settle()
+        office.book.rewrite()
+    return office.settle()
+
+
+def _member_of_shared_rule(office):
+    """Rewrite the workbook, and return a row that it shows as following the shared rule."""
+    office.book.rewrite()
+    shown = ("Theo quy tắc chung", "By the shared rule")
+    targets = office.year.of_kind(ASSIGNED)
+    return next(
+        (one for one in targets if office.book.review_cell(one, "review.correction") in shown), None
+    )
+
+
+@step
 def change_rule_of_slot(office, random):
     _change_rule(random.choice(office.year.of_kind(SLOT)), random)
     office.book.type_slot_rules()
@@ -126,7 +182,7 @@ def change_scale(office, random):
 
 @step
 def replace_indicator(office, random):
-    criterion = random.choice(office.year.of_kind(ASSIGNED))
+    criterion = random.choice(office.year.without_heading(ASSIGNED))
     criterion.question = office.year.new_name("Kết quả đề án")
     criterion.targets = {}
     criterion.figures = {}
@@ -149,16 +205,85 @@ def adjust_target(office, random):
 
 @step
 def exchange_numbers(office, random, kinds=(ASSIGNED, DEDUCTION, JUDGED, SLOT)):
-    first, second = random.sample(office.year.of_kind(*kinds), 2)
+    first, second = random.sample(office.year.without_heading(*kinds), 2)
     first.number, second.number = second.number, first.number
     office.book.type_numbers_and_points()
     return office.settle(*RENUMBERED)
 
 
 @step
+def exchange_numbers_and_targets(office, random):
+    """The clerk moves the targets too, and leaves the headers as they are."""
+    book = office.book
+    candidates = office.year.without_heading(ASSIGNED)
+    if len(candidates) < 2:
+        return office.settle()
+    first, second = random.sample(candidates, 2)
+    first.number, second.number = second.number, first.number
+    book.type_numbers_and_points()
+    for row in book[UNITS].cells.iter_rows(min_row=FIRST_ROW):
+        left, right = (row[book.headers[one].column - 1] for one in (first, second))
+        left.value, right.value = right.value, left.value
+    return office.settle(*RENUMBERED, *TARGET_OUT_OF_RANGE)
+
+
+@step
+def move_heading(office, _random):
+    """The two parts change places and numbers, with all their rows."""
+    book = office.book
+    first, second = map(book.row_of_heading, office.year.headings)
+    rows = book[CRITERIA].cut(second, book[CRITERIA].cells.max_row + 1 - second)
+    book[CRITERIA].paste(first, [row for row in rows if any(row)])
+    office.year.headings.reverse()
+    office.year.number_in_order()
+    book.type_numbers_and_points()
+    return office.settle(*RENUMBERED)
+
+
+@step
+def exchange_headings(office, _random):
+    """Only the two titles are exchanged, so the rules stay, and the targets and figures must move."""
+    year = office.year
+    first, second = year.headings
+    _type_headings(office, {first: second.title, second: first.title})
+    for one, other in zip(year.under(first), year.under(second), strict=True):
+        one.targets, other.targets = other.targets, one.targets
+        one.figures, other.figures = other.figures, one.figures
+        one.last_year, other.last_year = other.last_year, one.last_year
+        one.last_titles, other.last_titles = other.last_titles, one.last_titles
+    return office.settle(OTHER_HEADING, OLD_FORM)
+
+
+@step
+def reword_heading(office, random):
+    heading = random.choice(office.year.headings)
+    _type_headings(office, {heading: office.year.new_name("Vùng chuyên canh")})
+    return office.settle(OTHER_HEADING, REWORDED_FORM)
+
+
+@step
+def replace_heading(office, random):
+    heading = random.choice(office.year.headings)
+    _type_headings(office, {heading: office.year.new_name("Nuôi tôm vùng")})
+    for criterion in office.year.under(heading):
+        criterion.targets = {}
+        criterion.figures = {}
+        criterion.last_year = {}
+    office.complete()
+    return office.settle(OTHER_HEADING, REWORDED_FORM)
+
+
+def _type_headings(office, titles):
+    rows = {heading: office.book.row_of_heading(heading) for heading in titles}
+    for heading, title in titles.items():
+        office.book[CRITERIA].type(rows[heading], {"title.vi": title})
+        heading.title = title
+
+
+@step
 def move_criterion(office, random):
     criteria = office.year.criteria
-    moved, following = random.sample(criteria, 2)
+    moved, following = random.sample(office.year.without_heading(), 2)
     criteria.remove(moved)
     criteria.insert(criteria.index(following), moved)
     rows = office.book.cut_criterion(moved)
@@ -175,21 +300,62 @@ def renumber(office, _random):
 
 @step
 def insert_criterion(office, random):
-    year = office.year
+    new = _new_criterion(office.year, random.choice([ASSIGNED, DEDUCTION]))
+    office.book.insert_criterion(_make_room(office, new, random), new, sentence_of(new))
+    return _take_up(office, new)
+
+
+@step
+def insert_under_shared_rule(office, random):
+    member = _member_of_shared_rule(office)
+    if member is None:
+        return office.settle()
+    new = _new_criterion(office.year, ASSIGNED)
+    new.in_proportion = member.in_proportion
+    rule = f"{question_of(new)}: {SHARED}"
+    office.book.insert_criterion(_make_room(office, new, random), new, rule)
+    return _take_up(office, new)
+
+
+@step
+def copy_criterion(office, random):
+    """The clerk copies a criterion's rows, and changes only its number and title."""
     book = office.book
-    new = Criterion(random.choice([ASSIGNED, DEDUCTION]), year.new_name("Việc mới"))
-    if new.kind == ASSIGNED:
+    model = random.choice(office.year.without_heading(ASSIGNED, DEDUCTION, JUDGED))
+    if model in book.corrected:
+        book.rewrite()  # so that its rows show its rule
+    new = replace(_new_criterion(office.year, model.kind), points=model.points, each=model.each)
+    row = book.row_of(model)
+    rows = book.cut_criterion(model)
+    book[CRITERIA].paste(row, rows)
+    row = _make_room(office, new, random)
+    book[CRITERIA].paste(row, rows)
+    book[CRITERIA].type(row, {"title.vi": new.title})
+    book.type_numbers_and_points()
+    return _take_up(office, new, COPIED_ROW)
+
+
+def _new_criterion(year, kind):
+    new = Criterion(kind, year.new_name("Việc mới"))
+    if kind == ASSIGNED:
         new.question = year.new_name("Tỷ lệ của đề án")
         new.counted_in = PERCENT
-    following = random.choice(year.criteria)
+    return new
+
+
+def _make_room(office, new, random):
+    """Put a criterion into the model, and return its row."""
+    year = office.year
+    following = random.choice(year.without_heading())
     year.criteria.insert(year.criteria.index(following), new)
     year.number_in_order()
     office.complete()
-    row = book.row_of(following)
-    book[CRITERIA].cells.insert_rows(row)
-    book[CRITERIA].type(row, {"title.vi": new.title, "kind": "Tiêu chí", "rule": sentence_of(new)})
-    book.type_numbers_and_points()
-    _, outcome = office.follow_messages(*RENUMBERED)
+    return office.book.row_of(following)
+
+
+def _take_up(office, new, *excuses):
+    book = office.book
+    _, outcome = office.follow_messages(*RENUMBERED, *excuses)
     if new not in book.written:
         book.rewrite()
     if new.kind == ASSIGNED:
@@ -206,8 +372,8 @@ def delete_criterion(office, random):
     year = office.year
     spare = [
         criterion
-        for criterion in year.criteria
-        if len(year.of_kind(criterion.kind)) > 1
+        for criterion in year.without_heading()
+        if len(year.without_heading(criterion.kind)) > 1
         and criterion.counted_in not in (MILLIONS, BILLIONS)
     ]
     if not spare:
@@ -236,15 +402,50 @@ def rename_unit(office, random):
 
 @step
 def add_unit(office, _random):
+    """A unit was forgotten, in the ballot too."""
+    _register(office, {})
+    office.book.type_award()
+    office.report()
+    return office.settle()
+
+
+@step
+def join_bloc(office, _random):
+    """A unit joins in July, and nobody thinks of the ballot. Half of the bloc votes for the flag."""
+    year = office.year
+    _register(office, {"active.from": f"{year.edition}-07-01"})
+    year.votes = len(year.units) // 2
+    office.book.type_votes()
+    office.report()
+    return office.settle(OUTDATED_BALLOT)
+
+
+@step
+def merge_units(office, random):
+    """The old rows stay until a message asks for their deletion. The new unit reports for the whole year."""
+    year = office.year
+    if len(year.units) < 2:
+        return office.settle()
+    year.merged = random.sample(year.units, 2)
+    year.units = [unit for unit in year.units if unit not in year.merged]
+    _register(office, {"merged_from": ", ".join(unit.id for unit in year.merged)})
+    year.votes = len(year.units) // 2 + 1
+    office.book.type_votes()
+    office.withdraw_reports()
+    _, outcome = office.follow_messages(STILL_LISTED, OUTDATED_BALLOT)
+    office.report()
+    office.settle()
+    return outcome
+
+
+def _register(office, cells):
     year = office.year
     unit = Unit(year.new_name("Xã Tân Lập"), f"xa-tan-lap-{year.serial}")
     year.units.append(unit)
     office.complete()
-    office.book[UNITS].append({"title.vi": unit.title, "id": unit.id})
+    office.book[UNITS].append({"title.vi": unit.title, "id": unit.id, **cells})
     office.book.type_targets(*year.of_kind(ASSIGNED))
     office.book.type_slot_targets()
-    office.report()
-    return office.settle()
 
 
 @step
@@ -253,7 +454,22 @@ def remove_unit(office, random):
         unit = random.choice(office.year.units)
         office.year.units.remove(unit)
         office.book[UNITS].cut(office.book[UNITS].row("id", unit.id), 1)
+        office.book.type_award()
     return office.settle(OLD_FORM, *UNKNOWN_UNIT)
+
+
+@step
+def edit_awards(office, random):
+    """The conditions change, and the flag is removed and added again, so that it comes last."""
+    year = office.year
+    year.award_of = random.choice(year.without_heading())
+    year.award_from = random.randint(5, 20)
+    year.flag_excludes_commendation = not year.flag_excludes_commendation
+    year.votes = len(year.units)
+    office.book.type_award()
+    awards = office.book[AWARDS]
+    awards.paste(FIRST_ROW + 1, awards.cut(FIRST_ROW, 1))
+    return office.settle()
 
 
 @step
@@ -274,6 +490,50 @@ def rewrite(office, random):
 def report_again(office, _random):
     office.report()
     return office.settle()
+
+
+@step
+def send_form_of_before_an_edit(office, random):
+    """A unit downloads its form, the covenant is edited, and then the form comes back with a new figure."""
+    if office.way != "forms":
+        return office.settle()
+    office.report()
+    criterion = random.choice(office.year.criteria)
+    unit = random.choice(office.year.units)
+    path = office.book.folder / "reports" / f"{FINAL}.xlsx"
+    form = openpyxl.load_workbook(path)
+    figures = criterion.figures
+    corrected = {(FINAL, unit): office.year.new_amount(criterion)}
+    type_figure(form, replace(criterion, figures=corrected), FINAL, unit)
+    edits = [change_points, change_deduction, exchange_numbers, delete_criterion]
+    random.choice([*edits, move_heading, exchange_headings, reword_heading])(office, random)
+    figures |= corrected
+    form.save(path)
+    return office.settle(OLD_FORM)
+
+
+@step
+def change_nothing(office, random):
+    """Typing again what is there brings no message, and the year keeps its digest."""
+    book = office.book
+    book.rewrite()
+    before = _digest_and_messages(book)
+    book.type_numbers_and_points()
+    book.type_targets(*office.year.of_kind(ASSIGNED))
+    book.type_tie_breaker()
+    book.type_slot_rules()
+    criterion = random.choice(office.year.of_kind(ASSIGNED, DEDUCTION, JUDGED))
+    book.type_rule(criterion, book.review_cell(criterion, "review.reading"))
+    for finish in (book.save, book.rewrite):
+        finish()
+        if changes := _digest_and_messages(book) - before:
+            raise WronglyRefusedError(changes)
+    return office.settle()
+
+
+def _digest_and_messages(book):
+    bloc = cr.load(book.folder)
+    return {bloc.covenant.digest, *(warning.message("en") for warning in bloc.warnings)}
 
 
 @step
@@ -312,6 +572,7 @@ def copy_to_next_year(office, _random):
     office.book = Workbook(folder, office.year, old.language)
     office.book.type_targets(*office.year.of_kind(ASSIGNED))
     office.book.type_slot_targets()
+    office.book.type_votes()
     office.report()
     return office.settle()
 
@@ -320,7 +581,10 @@ def copy_to_next_year(office, _random):
 def import_next_years_table(office, _random):
     """The last row has become the first, so every criterion has the number of its neighbour."""
     folder = _end_year(office)
-    office.year.criteria.insert(0, office.year.criteria.pop())
+    last = office.year.without_heading()[-1]
+    office.year.criteria.remove(last)
+    office.year.criteria.insert(0, last)
+    office.year.headings.reverse()
     office.year.number_in_order()
     office.book = Workbook.imported(folder, office.year, office.book.language)
     office.report()

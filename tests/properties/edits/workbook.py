@@ -6,7 +6,15 @@ from contextlib import redirect_stderr, redirect_stdout
 from io import StringIO
 
 import openpyxl
-from tests.properties.edits.model import ASSIGNED, AWARD_FROM, DEDUCTION, PERCENT, SLOT
+from tests.properties.edits.model import (
+    ASSIGNED,
+    COMMENDATION,
+    DEDUCTION,
+    FLAG,
+    JUDGED,
+    PERCENT,
+    SLOT,
+)
 
 from covenant_rules.cli import run
 
@@ -20,6 +28,9 @@ SLOT_RULES = "slot.below"
 SLOT_TARGETS = "slot.indicator"
 REVIEW = "review.key"
 FIRST_ROW = 3
+BALLOT_RULES = (
+    'denominator: members\npasses: "> 1/2"\nmanner: open\nwritten: false\nquorum: {share: none}'
+)
 
 
 class WronglyRefusedError(AssertionError):
@@ -49,11 +60,21 @@ def sentence_of(criterion):
     """Return what is typed into the yellow cell."""
     if criterion.kind == DEDUCTION:
         return words_of(criterion)
+    if criterion.kind == JUDGED:
+        return f"A person enters the points, from 0 to {criterion.points} points."
+    return f"{question_of(criterion)}: {rule_of(criterion)}"
+
+
+def rule_of(criterion):
+    return f"đạt chỉ tiêu thì đủ điểm, {_miss(criterion)}."
+
+
+def question_of(criterion):
     traits = "càng cao càng tốt" if criterion.more_is_better else "càng thấp càng tốt"
     if criterion.counted_in != PERCENT:
         traits += ", cộng lại"
     question = f"{criterion.question} ({criterion.counted_in})"
-    return f"Hỏi “{question}”, {traits}: đạt chỉ tiêu thì đủ điểm, {_miss(criterion)}."
+    return f"Hỏi “{question}”, {traits}"
 
 
 def _miss(criterion):
@@ -113,7 +134,14 @@ class Workbook:
     def imported(cls, folder, year, language):
         """Write the year afresh, from its scoring table."""
         table = folder.with_name("bang.csv")
-        rows = [[one.number, one.title, one.points, words_of(one)] for one in year.criteria]
+        rows = [["I", "Nhiệm vụ", sum(one.points for one in year.criteria), ""]]
+        for heading in (None, *year.headings):
+            criteria = year.under(heading)
+            if heading:
+                rows.append(
+                    [heading.number, heading.title, sum(one.points for one in criteria), ""]
+                )
+            rows += [[one.number, one.title, one.points, words_of(one)] for one in criteria]
         with table.open("w", encoding="utf-8", newline="") as file:
             csv.writer(file).writerows([["STT", "Tiêu chí", "Điểm chuẩn", "Cách chấm"], *rows])
         command(language, "import", table, "--out", folder)
@@ -137,6 +165,11 @@ class Workbook:
         self.worksheets = [Worksheet(cells) for cells in self.book]
         # Until the workbook is written again, Review and the headers show these numbers.
         self.written = {criterion: criterion.number for criterion in self.year.criteria}
+        self.headers = {}
+        for cell in self[UNITS].cells[2]:
+            for criterion, number in self.written.items():
+                if str(cell.value).startswith((f"Target {number}:", f"Chỉ tiêu {number}:")):
+                    self.headers[criterion] = cell
         self.corrected = set()
         self.is_saved = True
 
@@ -163,7 +196,16 @@ class Workbook:
         return printed
 
     def row_of(self, criterion):
-        return self[CRITERIA].row("title.vi", criterion.title)
+        start = self.row_of_heading(criterion.heading) if criterion.heading else 0
+        return next(row for row in self[CRITERIA].rows("title.vi", criterion.title) if row > start)
+
+    def row_of_heading(self, heading):
+        return self[CRITERIA].row("title.vi", heading.title)
+
+    def insert_criterion(self, row, criterion, rule):
+        self[CRITERIA].cells.insert_rows(row)
+        self[CRITERIA].type(row, {"title.vi": criterion.title, "kind": "Tiêu chí", "rule": rule})
+        self.type_numbers_and_points()
 
     def type_criterion(self, criterion, values):
         self[CRITERIA].type(self.row_of(criterion), values)
@@ -180,13 +222,23 @@ class Workbook:
     def type_numbers_and_points(self):
         for criterion in self.year.criteria:
             self.type_criterion(criterion, {"id": criterion.number, "points": criterion.points})
+        for heading in self.year.headings:
+            points = sum(one.points for one in self.year.under(heading))
+            self[CRITERIA].type(
+                self.row_of_heading(heading), {"id": heading.number, "points": points}
+            )
         self[CRITERIA].type(FIRST_ROW, {"points": sum(one.points for one in self.year.criteria)})
 
     def type_review(self, criterion, values):
         self[REVIEW].type(self[REVIEW].row("review.number", self.written[criterion]), values)
 
-    def type_rule(self, criterion):
-        self.type_review(criterion, {"review.correction": sentence_of(criterion)})
+    def review_cell(self, criterion, key):
+        review = self[REVIEW]
+        row = review.row("review.number", self.written[criterion])
+        return review.cells.cell(row, review.columns[key]).value
+
+    def type_rule(self, criterion, text=None):
+        self.type_review(criterion, {"review.correction": text or sentence_of(criterion)})
         self.corrected.add(criterion)
 
     def shared_rules(self):
@@ -196,22 +248,23 @@ class Workbook:
         groups = {}
         for (cell,) in review.cells.iter_rows(min_col=2, max_col=2):
             if str(cell.value).startswith(("QUY TẮC CHUNG", "SHARED RULE")):
-                numbers = re.findall(r"\d+", cell.value)
+                numbers = re.findall(r"\d+(?:\.\d+)?", cell.value)
                 groups[cell.row] = [one for one in followers if self.written[one] in numbers]
         return {row: members for row, members in groups.items() if members}
 
     def type_shared_rule(self, row, member):
         self[REVIEW].type(row, {"review.correction": f"Đạt chỉ tiêu thì đủ điểm, {_miss(member)}"})
 
-    def header_of(self, criterion):
-        number = self.written[criterion]
-        labels = (f"Target {number}:", f"Chỉ tiêu {number}:")
-        return next(cell for cell in self[UNITS].cells[2] if str(cell.value).startswith(labels))
+    def type_numbers_of_headers(self):
+        self.is_saved = False
+        for criterion, cell in self.headers.items():
+            if criterion in self.year.criteria:
+                cell.value = re.sub(r"[\d.]+:", f"{criterion.number}:", cell.value, count=1)
 
     def type_targets(self, *criteria):
         units = self[UNITS]
         for criterion in criteria:
-            column = self.header_of(criterion).column
+            column = self.headers[criterion].column
             for unit in self.year.units:
                 target = criterion.typed(criterion.targets[unit])
                 units.cells.cell(units.row("id", unit.id), column).value = float(target)
@@ -240,9 +293,25 @@ class Workbook:
         )
 
     def type_award(self):
-        condition = f'total points: {{of: "{self.year.award_of.number}", is: ">= {AWARD_FROM}"}}'
-        award = {"sort": "Award", "title.vi": "Giấy khen", "quota.at_most": "no limit"}
-        self[AWARDS].replace_rows([award | {"when": condition}])
+        year = self.year
+        condition = f'total points: {{of: "{year.award_of.number}", is: ">= {year.award_from}"}}'
+        if year.flag_excludes_commendation:
+            condition += "\nnot: gets the award: Cờ"
+        award = {"sort": "Award", "quota.at_most": "no limit"}
+        flag = {"id": FLAG, "title.vi": "Cờ", "when": "has rank: 1\npassed the ballot: Suy tôn"}
+        commendation = {"id": COMMENDATION, "title.vi": "Giấy khen", "when": condition}
+        rules = f"members: {len(year.units)}\n{BALLOT_RULES}"
+        ballot = {"sort": "Ballot", "title.vi": "Suy tôn", "more": rules}
+        self[AWARDS].replace_rows([award | flag, award | commendation, ballot])
+        self.type_votes()
+
+    def type_votes(self):
+        """Enter the count of the meeting, and leave the ballot's rules as they are."""
+        year = self.year
+        year.votes = min(year.votes, len(year.units))
+        votes = ", ".join(f"{unit.id}: {year.votes}" for unit in year.units)
+        count = f"present: {year.votes}\nvotes: {{{votes}}}"
+        self[AWARDS].type(self[AWARDS].row("title.vi", "Suy tôn"), {"result": count})
 
     def type_tie_breaker(self):
         self.type_setting("ranking.tie_breakers", f"points of: {self.year.tie_breaker_of.number}")
