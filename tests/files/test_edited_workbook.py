@@ -124,6 +124,14 @@ def test_a_column_that_follows_its_words_names_both_criteria(year):
     assert year.outcome()[0] == TOTAL
 
 
+def test_columns_of_the_same_words_move_on_together(year):
+    year.type(MEASURES, "id", "jobs", {"title.vi": "Tỷ lệ nước sạch"})
+    year.units["C2"] = year.units["B2"].value.replace("1", "2")
+    year.exchange("2", "6")
+    year.exchange("1", "2")
+    assert year.outcome() == (TOTAL, [])
+
+
 def test_a_moved_number_is_told_with_the_new_one(year):
     year.type(GENERAL, "key", "ranking.tie_breakers", {"value": "points of: 3"})
     year.exchange("3", "4")

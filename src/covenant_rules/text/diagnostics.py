@@ -412,6 +412,7 @@ def render(found: Diagnostic, language: Language) -> str:
 
 
 MOST_ALIKE = 3  # of one kind in full; what reads the same as another one never is
+_OF_ONE_EDIT = ("W981", "W983")  # one inserted row or new heading brings several
 MOST_LINES, MOST_PLACES = 20, 5  # of the others
 
 
@@ -452,9 +453,10 @@ def _texts_of_kind(alike: Mapping[int, Diagnostic], language: Language) -> dict[
     for position, problem in alike.items():
         first_positions.setdefault(problem.message(language), position)
     in_full = list(first_positions.values())[:MOST_ALIKE]
-    is_warning = alike[in_full[0]].severity is Severity.WARNING
+    first = alike[in_full[0]]
+    is_many = len(first_positions) > MOST_ALIKE or first.code in _OF_ONE_EDIT
     is_in_several_files = len(set(map(_file, alike.values()))) > 1
-    if is_in_several_files or (is_warning and len(first_positions) > MOST_ALIKE):
+    if is_in_several_files or (is_many and first.severity is Severity.WARNING):
         in_full = in_full[:1]  # or they would bury the one warning of another kind
     texts = {position: render(alike[position], language) for position in in_full}
     others = [problem for position, problem in alike.items() if position not in texts]

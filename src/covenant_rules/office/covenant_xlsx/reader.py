@@ -472,9 +472,15 @@ class _Reader:
     def _put_targets(self) -> None:
         """Give each unit the targets in its row, once the criteria are known."""
         problems: list[Diagnostic] = []
-        reader = HeaderReader(list(self.headers.values()), self.values, self.renumbering, problems)
-        filled = dict.fromkeys(key for _, key, _ in self.targets)
-        columns = {key: reader.column_of(self.headers[key]) for key in filled}
+        filled = {key: self.headers[key] for _, key, _ in self.targets}
+        reader = HeaderReader(
+            list(self.headers.values()),
+            list(filled.values()),
+            self.values,
+            self.renumbering,
+            problems,
+        )
+        columns = {key: reader.column_of(header) for key, header in filled.items()}
         self._add(problems)
         for number, key, box in self.targets:
             column = columns[key]

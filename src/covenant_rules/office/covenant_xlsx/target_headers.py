@@ -75,9 +75,13 @@ class Header:
 
 @frozen
 class HeaderReader:
-    """Finds the target of each of the *headers* in the *values* of a workbook, and adds to *problems*."""
+    """Finds the target of each of the *headers* in the *values* of a workbook, and adds to *problems*.
+
+    The *filled* headers are those with a target under them.
+    """
 
     headers: Sequence[Header]
+    filled: Sequence[Header]
     values: Mapping[str, Any]
     renumbering: Renumbering
     problems: list[Diagnostic]
@@ -153,23 +157,49 @@ class HeaderReader:
         stated = {name for lines in targets if isinstance(lines, dict) for name in lines}
         return line if stated & {indicator.criterion, f"{indicator.criterion}/1"} else None
 
+    def _former_target(self, header: Header) -> tuple[TargetColumn | None, bool]:
+        """Return the target that has left a header's number, and whether the header's words name it."""
+        rows = (pair for pair in self.renumbering.rows if pair[0].key.get("id") == header.number)
+        row, number = next(rows, (None, None))
+        if row is None or number == header.number:
+            return None, False
+        followed = None
+        if number is not None:
+            followed = self._labelled(header.label.replace(f" {header.number}", f" {number}", 1))
+        is_shown = bool(header.subjects & _subjects(_shown_titles(row)))
+        return followed, is_shown or self._names(header, followed)
+
+    @cached_property
+    def _taken(self) -> list[TargetColumn]:
+        """The targets that get a column with an outdated number.
+
+        Rows of one title have headers of the same words, so only this shows that such a header is outdated too.
+        """
+        taken: list[TargetColumn] = []
+        if undone("answers-keep-their-heading"):
+            return taken
+        unsure = {}
+        for header in self.filled:
+            followed, names_former = self._former_target(header)
+            numbered = self._labelled(header.label)
+            if followed is None or not names_former:
+                continue
+            if numbered is not None and self._names(header, numbered):
+                unsure[numbered.header] = followed
+            else:
+                taken.append(followed)
+        for column in taken:  # it grows as each column pushes the next one on
+            if column.header in unsure:
+                taken.append(unsure.pop(column.header))  # noqa: PERF401
+        return taken
+
     def _after_renumbering(
         self, header: Header, column: TargetColumn | None
     ) -> TargetColumn | None:
         """Return the target that the header was written for, where its number now gives another *column*."""
-        rows = (pair for pair in self.renumbering.rows if pair[0].key.get("id") == header.number)
-        row, number = next(rows, (None, None))
-        followed = None
-        names_former = False
-        if row is not None and number != header.number:
-            if number is not None:
-                followed = self._labelled(
-                    header.label.replace(f" {header.number}", f" {number}", 1)
-                )
-            is_shown = bool(header.subjects & _subjects(_shown_titles(row)))
-            names_former = is_shown or self._names(header, followed)
+        followed, names_former = self._former_target(header)
         names_present = self._names(header, column)
-        if names_former and not names_present:
+        if names_former and (not names_present or column in self._taken):
             if followed is not None and column is not None:
                 # The file cannot show whether the numbers under the header were moved already.
                 self._add(
