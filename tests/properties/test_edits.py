@@ -55,6 +55,25 @@ SEQUENCES = {
         steps.change_points,
         steps.insert_criterion,
     ],
+    ("vi", "forms"): [
+        steps.exchange_headings,
+        steps.replace_heading,
+        steps.send_form_of_before_an_edit,
+    ],
+    ("en", "table"): [
+        steps.exchange_numbers_and_targets,
+        steps.make_exceptions,
+        steps.follow_shared_rule,
+        steps.insert_under_shared_rule,
+        steps.copy_criterion,
+        steps.move_heading,
+        steps.reword_heading,
+        steps.change_nothing,
+        steps.edit_awards,
+        steps.join_bloc,
+        steps.join_bloc,  # with a ballot that was adjusted once
+        steps.merge_units,
+    ],
 }
 
 

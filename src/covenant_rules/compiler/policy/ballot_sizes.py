@@ -22,6 +22,7 @@ def check_ballot_sizes(policy: Policy, bloc: Bloc, problems: Problems) -> None:
         return
     units = _size_at_year_end(bloc)
     former_sizes = {*_sizes_at_year_start(bloc), *_sizes_of_last_year(bloc)} - {units}
+    former_sizes.update(_sizes_before_one_change(bloc, units))
     for number, ballot in enumerate(policy.ballots):
         if ballot.members in former_sizes:
             path = ("ballots", number, "members")
@@ -44,6 +45,15 @@ def _sizes_at_year_start(bloc: Bloc) -> Iterator[int]:
     yield len(units)
     # A successor without a date may have been founded by its merger.
     yield len(units) - sum(len(unit.merged_from) > 1 for unit in existing)
+
+
+def _sizes_before_one_change(bloc: Bloc, size: int) -> Iterator[int]:
+    """Yield the sizes of a ballot that was adjusted for every new or merged unit but one."""
+    for unit in bloc.registrations:
+        if len(unit.merged_from) > 1 and not unit.shares:
+            yield size + len(unit.merged_from) - 1
+        elif not unit.merged_from and unit.active.after(bloc.covenant.year.first):
+            yield size - 1
 
 
 def _sizes_of_last_year(bloc: Bloc) -> Iterator[int]:
