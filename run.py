@@ -36,6 +36,7 @@ PLUGINS = (
 PROPERTIES = (
     "laws",
     "award_reference",
+    "passed_over",
     "core_rules",
     "independent",
     "invariants",

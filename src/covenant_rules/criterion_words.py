@@ -1,12 +1,16 @@
-"""The rule of one criterion, and the meaning of targets, in words, for a program to show."""
+"""The rule of one criterion or award, and the meaning of targets, in words, for a program to show."""
 
 from __future__ import annotations
 
 from covenant_rules import model
+from covenant_rules.awards.terms import PolicyTerms
+from covenant_rules.awards.titled import TitledWording, veto_line_titles
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
+from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.recent import load_covenant
+from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import registry_for
 from covenant_rules.scoring.subtotals import criteria_of
@@ -30,10 +34,11 @@ def rule_in_words(
     """Return how the criterion with that id is scored, with a line for each part and each cap.
 
     With *unit*, the words hold the rule and the targets that this unit registered. For a heading,
-    they hold the title and the rule of each of its criteria.
+    they hold the title and the rule of each of its criteria. Where no criterion has the id, it may be that of
+    a class, an award or an election of *bloc*; the words are then its terms, with a line for each sentence.
 
     Raises:
-        ReportError: the covenant has no such criterion.
+        ReportError: the covenant has no such criterion, class or award.
         UnknownUnitError: no such unit is registered.
 
     >>> import covenant_rules as cr
@@ -64,7 +69,10 @@ def rule_in_words(
         # A content has caps and weights of its own, which these words would leave out.
         if paragraphs and criterion not in covenant.nodes:
             return "\n\n".join(paragraphs)
-        near = did_you_mean(criterion, criteria)
+        decisions = {rule.id: rule for rule in bloc.awards.decisions} if bloc.awards else {}
+        if criterion in decisions:
+            return _terms_of(bloc, decisions[criterion], language)
+        near = did_you_mean(criterion, [*criteria, *decisions])
         known = ", ".join(criteria)
         raise ReportError(diagnostic("E515", node=criterion, nodes=known, suggestion=near))
 
@@ -105,6 +113,21 @@ def describe_targets(
         covenant = fill(covenant, _registration(subject, unit_id(unit)))
     targets = (target for line in covenant.lines for target in targets_of(line))
     return tuple(describe_target(target, covenant) for target in targets)
+
+
+def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> str:
+    """Return the terms of a class or an award, as the covenant to sign words them."""
+    assert bloc.awards is not None
+    covenant = bloc.covenant
+    blocs = {registration.bloc for registration in bloc.registrations}
+    terms = PolicyTerms(
+        bloc.awards,
+        TitledWording(covenant, {}, veto_line_titles(covenant), {}),
+        language,
+        bloc_noun=say("terms.bloc", language) if len(blocs) > 1 else "",
+        has_bonus=any(line.effect is Effect.BONUS for line in covenant.lines),
+    )
+    return "\n".join(f"{sentence}." for sentence in terms.decision(rule))
 
 
 def _registration(bloc: Bloc, unit: str) -> Registration:

@@ -161,14 +161,18 @@ def full_terms():
         "that ask for no rank; registered on 2026-02-01; post clerk (H1), head (H2)",
         "merged from East, west (40 %)",
         "Units are ranked by the total before rounding, highest first",
-        "units that are still equal share a rank (1, 1, 2)",
-        "keeps its points and rank, but gets no award or office, and is put into the class “Poor”",
-        "at most 1/3 of the units of class “Good” or “Fair”, counted after the quotas of classes",
-        "is considered for “Fair”, on its other terms",
-        "Class “Fair”: total 50 to less than 80 points; “Tidy”. A unit that has the points but misses this class gets “Poor”",
-        "“Tidy” means: “Late” is 1 or less (period H1)",
-        "Flag: rank 1 to 3; (class “Good” and passed “Vote (2/3 or more)”) or not (total without bonus less than 90 points)",
-        "Group “north”: An",
+        "Units that are still equal share a rank; for example, if two units rank first, the next unit ranks second",
+        "may neither receive an award nor be elected. That unit is placed in the class “Poor”",
+        "1/3 of the number of units in the class “Good” or “Fair”. That number is counted after those left without a place have moved down",
+        "is considered for the class “Fair”, under all the terms of that class except its range of totals",
+        "(1) has a total of at least 50 but less than 80 points; (2) meets the condition “Tidy”",
+        "fails another of its conditions is given the class “Poor”. The same holds for a unit moving down from a higher class",
+        "(1) has a result of 1 or less for “Late” (period H1); (2) has submitted “Summary” on time",
+        "(2) meets at least one of these conditions (is in the class “Good”, and also is supported by at least 2/3 of all members in the ballot “Vote”; does not",
+        "An unused place is added to the places of “Letter”",
+        "Any unused places of “Flag” are added to this limit",
+        "The award “Merit” is open to a person who works in a unit that ranks first",
+        "The group “north” consists of: An",
     ],
 )
 def test_the_terms_of_the_full_year(sentence, full_terms):
@@ -179,15 +183,15 @@ def test_a_plain_covenant_gets_only_the_terms_that_apply():
     assert terms_of(small_year([FULL, per_case("n_late", 1)], [{"n_late": 0}]), "vi").splitlines() == [
         "Cộng các khoản thành điểm tiêu chí, nội dung và tổng điểm. Ngoài giới hạn đã ghi, điểm có thể âm hoặc vượt điểm chuẩn",
         "Số liệu thiếu hoặc bị bác bỏ: chờ bổ sung rồi mới chốt điểm. Khi chờ, chưa xếp hạng; chỉ xếp loại, khen thưởng nếu đã chắc chắn. Khoản trừ được cấp có thẩm quyền miễn thì không tính",
-        "Xếp hạng theo tổng điểm đã làm tròn, từ cao xuống. Bằng điểm thì đồng hạng (1, 1, 3)",
+        "Các đơn vị được xếp hạng theo tổng điểm đã làm tròn, từ cao xuống thấp. Các đơn vị bằng điểm nhau thì xếp đồng hạng; chẳng hạn, hai đơn vị cùng xếp thứ nhất thì đơn vị tiếp theo xếp thứ ba",
     ]
 
 
 @pytest.mark.parametrize(
     ("method", "ties", "words", "ranks"),
     [
-        ("dense", "shared", "share a rank (1, 1, 2)", [1, 1, 2]),
-        ("competition", "shared", "share a rank (1, 1, 3)", [1, 1, 3]),
+        ("dense", "shared", "the next unit ranks second", [1, 1, 2]),
+        ("competition", "shared", "the next unit ranks third", [1, 1, 3]),
         ("ordinal", "listed", "keep the order in which this covenant names them", [1, 2, 3]),
     ],
 )

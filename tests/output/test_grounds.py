@@ -83,7 +83,7 @@ def test_no_class_below_the_units_own_is_crossed_out():
 
     unmarked = {decision for decision, why in reasons.items() if "✓" not in why and "✗" not in why}
     assert unmarked == {("Khá", "a"), ("Yếu", "a"), ("Yếu", "b")}
-    assert reasons["Khá", "c"] == "✗ Yêu cầu: tổng điểm từ 65 đến dưới 80 điểm. Thực tế: tổng điểm 60"
+    assert reasons["Khá", "c"] == "✗ Yêu cầu: có tổng điểm từ 65 đến dưới 80 điểm. Thực tế: tổng điểm 60"
     assert "đứng trước là a. Căn cứ xếp thứ tự: a – tổng điểm 95; b – tổng điểm 90" in reasons["Tốt", "b"]
     assert "65" not in reasons["Khá", "b"]
     assert cr.render(conclusions.standings, "html").decode().count('class="part decision"') == len(reasons) - len(unmarked)
@@ -107,7 +107,7 @@ def test_a_share_that_misses_a_floor_is_not_rounded_up_to_it():
     (blocker,) = conclusions.verdict("co", "a").blockers
 
     text = Grounds(conclusions).obstacle(blocker).vi
-    assert text.startswith("Yêu cầu: mỗi tiêu chí đạt từ 90% trở lên so với điểm chuẩn. Thực tế: ")
+    assert text.startswith("Yêu cầu: đạt từ 90% trở lên so với điểm chuẩn ở từng tiêu chí. Thực tế: ")
     assert "89,997%" in text
 
 

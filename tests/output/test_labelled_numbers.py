@@ -53,11 +53,11 @@ def rank(unit, rates=RATES):
 @pytest.mark.parametrize("unit", RATES)
 def test_the_requirement_and_the_fact_are_labelled(unit):
     standings = year_of(awards=flag({"rank": 1}))
-    sentence = f"Required: rank 1. Actual: rank {rank(unit)}."
+    sentence = f"Required: ranks first. Actual: rank {rank(unit)}."
 
     assert sentence in why(standings, "flag", unit)
     assert sentence in english_page(standings).text_content()
-    assert f"Yêu cầu: hạng 1. Thực tế: hạng {rank(unit)}." in why(standings, "flag", unit, "vi")
+    assert f"Yêu cầu: xếp thứ nhất. Thực tế: hạng {rank(unit)}." in why(standings, "flag", unit, "vi")
 
 
 def test_a_rank_that_moved_up_says_why():

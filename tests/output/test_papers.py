@@ -464,10 +464,14 @@ def test_the_check_code_of_a_province_follows_the_reports_of_its_blocs(tmp_path)
     assert footer() != before
 
 
+def test_the_proposal_gives_the_words_of_a_rule_with_two_comparisons_once():
+    assert paper("an-giang/cap-xa/2026-illustration", "to-trinh.docx").count("hoàn thành 58/58 nhiệm vụ") == 1
+
+
 def test_the_covenant_states_classes_and_awards():
     text = paper("nam-dinh/noi-chinh/2023-illustration", "giao-uoc.docx")
-    assert "Xếp loại “Tốt”: tổng điểm từ 80 đến dưới 90 điểm." in text
-    assert "Cờ thi đua của UBND tỉnh: hạng 1; tối đa 01 đơn vị" in text
+    assert "Xếp loại “Tốt” đối với đơn vị có tổng điểm từ 80 đến dưới 90 điểm." in text
+    assert "“Cờ thi đua của UBND tỉnh” cho đơn vị xếp thứ nhất. Số lượng tối đa là 01 đơn vị." in text
 
 
 def test_an_account_shows_the_factor_of_its_scaling():
@@ -486,7 +490,7 @@ def test_a_head_is_told_the_class_of_the_body_that_limits_theirs():
 
 def test_the_minutes_say_why_a_unit_is_classed_under_its_points():
     text = paper("nghi-dinh-335/2026/to-chuc", "bien-ban.docx")
-    assert "Yêu cầu: “Tỷ lệ nhiệm vụ vượt mức” là từ 30% trở lên. Thực tế: 25%" in text
+    assert "Yêu cầu: có “Tỷ lệ nhiệm vụ vượt mức” từ 30% trở lên. Thực tế: 25%" in text
     assert re.search("Chi cục N.*vi phạm “Kết luận sai phạm", text)
 
 

@@ -241,6 +241,9 @@ class Phrases:
                 is_implied = brief and not clauses and title == self._say("result")
                 if title and not is_implied:
                     lead = f"{title}: {lead}"
+            if outcome.line.rule.wording is not None:
+                # A rule's own words cover all its comparisons, and stand once.
+                lead = next((text for text in clauses if text.startswith(f"{lead}, ")), lead)
             leads.append((outcome, lead))
             shown |= {outcome.indicator.result, outcome.indicator.reference}
             clauses.setdefault(lead, []).append(self.comparison(outcome, result))

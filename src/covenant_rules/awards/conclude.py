@@ -37,7 +37,7 @@ from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.by_id import ById, dump_as_dict
 from covenant_rules.text.diagnostics import Diagnostic
-from covenant_rules.text.language import environment_language
+from covenant_rules.text.language import Language, environment_language
 from covenant_rules.text.names import UnitKey, key_text, unit_id
 from covenant_rules.text.semantics import undone
 
@@ -158,6 +158,30 @@ class Conclusions(AddedFields):
         who = unit_id(who)
         name = key_text(name)
         return {(one.name, one.who): one for one in self._by_subject.get(who, ())}[name, who]
+
+    def why(self, who: UnitKey, name: UnitKey | None = None, *, language: Language = "vi") -> str:
+        """Return why a unit or person gets or misses the award or class *name*, as `awards --why` prints it.
+
+        Without *name*, there is a paragraph for each class and award.
+
+        Raises:
+            KeyError: there is no such unit or person, or *name* was not decided for them.
+
+        >>> import covenant_rules as cr
+        >>> conclusions = cr.conclude(cr.score(cr.load("specs/nghe-an/du-thao/2025")))
+        >>> print(conclusions.why("don-vi-a", "xuat-sac", language="en"))  # doctest: +ELLIPSIS
+        E... YES
+          ✓ Required: has a total of 90 points or more. Actual: ...
+        """
+        from covenant_rules.output.presentation import why_text  # noqa: PLC0415
+
+        who = unit_id(who)
+        if name is not None:
+            return why_text(self, [self.verdict(name, who)], language)
+        people = (person.person for person in self.policy.year.people)
+        if who not in self.standings and who not in people:
+            raise KeyError(f"no unit or person has the id {who!r}")
+        return why_text(self, self._by_subject.get(who, ()), language)
 
 
 def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:

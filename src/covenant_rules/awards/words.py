@@ -38,11 +38,15 @@ PERCENT = Quantity(Unit.PERCENT)
 
 def share_text(share: Share, language: Language) -> str:
     """Return a share in words: `90 % or more`, `more than 2/3`."""
-    percent = share.least * 100
-    least = format_figure(percent, PERCENT, language)
-    if decimal_places(percent) is None:
-        least = str(share.least)
+    least = share_number(share.least, language)
     return say("amounts.above" if share.strict else "amounts.from", language, least)
+
+
+def share_number(share: Fraction, language: Language) -> str:
+    """Return a share in per cent, or as a fraction where no decimal is exact: 33.33 % of 3 is less than 1."""
+    if decimal_places(share) is None:
+        return str(share)
+    return format_figure(share * 100, PERCENT, language)
 
 
 def condition_text(policy: Policy, asked: conditions.Condition) -> Text:

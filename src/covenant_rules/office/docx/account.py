@@ -15,7 +15,7 @@ from covenant_rules.text.language import say
 
 
 def write_account(year: Year, unit: str) -> bytes:
-    """Return a sentence and the points for each criterion, then the class."""
+    """Return a sentence and the points for each criterion, with the class and the reasons of a lost award."""
     language = year.language
     rows = []
     for row in statement(year.standings[unit].ledger, language):
@@ -45,6 +45,7 @@ def write_account(year: Year, unit: str) -> bytes:
         reasons=[
             *(tie.in_(language) for tie in broken_ties(year.standings, unit)),
             *year.class_reasons(unit),
+            *year.award_reasons(unit),
         ],
         representative=text_or(year.member(unit).name, "", language),
         total=total_text(year.standings[unit].card, year.standings.covenant.rounding, language),

@@ -134,7 +134,7 @@ class _GeneralTerms:
             yield self.say("scale", format_number(covenant.scale, self.year.language))
         yield self.say("sum", "" if is_summed else self.say("unless_combined"))
         if self._is_looked_at(Effect.BONUS) or self._is_looked_at(Effect.PENALTY):
-            yield self.say("sides")
+            yield from self._sides()
         if self.year.bonus_gate:
             yield self.say("every_bonus", self.year.bonus_gate)
         has_mean = any(parent.combine is Combine.MEAN for parent in parents)
@@ -148,6 +148,16 @@ class _GeneralTerms:
         for cap, effect in (("ceiling", Effect.BONUS), ("floor", Effect.PENALTY)):
             if any(cap in own for own in self.caps) and self._is_looked_at(effect):
                 yield self.say(f"{cap}_first")
+
+    def _sides(self) -> Iterator[str]:
+        """Yield which words of the table mark a bonus or a penalty, and which only seem to."""
+        yield self.say("sides")
+        if self.year.language != "vi":
+            return  # "more" and "less" are not mistaken for them
+        printed = " ".join(text for method in self.year.methods for text in method.texts()).lower()
+        for key in ("less_word", "more_word"):
+            if self.say(key) in printed:
+                yield self.say("no_side", self.say(key))
 
     def _is_looked_at(self, effect: Effect) -> bool:
         """Say whether the amount of bonus or penalty can matter apart from the points that it is in."""

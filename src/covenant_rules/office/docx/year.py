@@ -26,6 +26,7 @@ from covenant_rules.office.docx.template_renderer import fill_template, uses_fie
 from covenant_rules.output.wording.awards import is_illustrative, receivers, share_remark
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
+from covenant_rules.output.wording.passed_over import PassedOver
 from covenant_rules.output.wording.standings import check_code, total_text
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bloc
 from covenant_rules.scoring.standing import Standings
@@ -253,7 +254,7 @@ class Year:
         for rule in self.conclusions.policy.decisions if self.conclusions else ():
             is_election = isinstance(rule, AwardRule) and rule.elected
             if kind == ("election" if is_election else rule.sort):
-                lines += self._decision(rule)
+                lines += self._decision(rule, self._refusals)
         if kind == "class":
             lines += self._class_remarks()
         elif kind == "award":
@@ -268,7 +269,7 @@ class Year:
             if rule.elected:
                 continue
             if not rule.to_people:
-                yield from self._decision(rule)
+                yield from self._decision(rule, PassedOver(self.grounds, is_brief=True))
                 continue
             given, undecided = self.receivers(rule)
             text = self._people(len(given))
@@ -279,7 +280,7 @@ class Year:
     def _people(self, count: int) -> str:
         return say(key_for_count("minutes.people", Fraction(count)), self.language, count)
 
-    def _decision(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+    def _decision(self, rule: ClassRule | AwardRule, refusals: PassedOver) -> Iterator[str]:
         given, undecided = ([self.names[who] for who in units] for units in self.receivers(rule))
         is_award = isinstance(rule, AwardRule)
         is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
@@ -293,7 +294,8 @@ class Year:
             yield from self._choices(rule)
         if is_award and len(self.standings) <= MAX_ACCOUNTS:
             yield from self._grounds_of_people(rule)
-            yield from self._passed_over(rule)
+        if is_award:
+            yield from self._passed_over(rule, refusals)
 
     def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         """Yield who settled a tie for an award, and for whom."""
@@ -316,13 +318,30 @@ class Year:
                 unit = self.names[person.unit]
                 yield self.say("person_grounds", person.title, unit, rule.title, grounds)
 
-    def _passed_over(self, rule: ClassRule | AwardRule) -> Iterator[str]:
-        """Yield who withdrew from an award, or meets its conditions and loses it to no rival."""
-        for verdict in self.grounds.conclusions.verdicts:
-            if (verdict.sort, verdict.name) == (rule.sort, rule.id) and verdict.who in self.names:
-                cause = self.grounds.passed_over(verdict)
-                if cause is not None:
-                    yield self.say("passed_over", self.names[verdict.who], rule.title, cause)
+    def _passed_over(self, rule: ClassRule | AwardRule, refusals: PassedOver) -> Iterator[str]:
+        """Yield why those of this bloc who could expect an award do not get it."""
+        verdicts = (
+            verdict
+            for verdict in self.grounds.conclusions.verdicts
+            if (verdict.sort, verdict.name) == (rule.sort, rule.id) and verdict.who in self.names
+        )
+        for text in refusals.of_award(verdicts, is_large=len(self.standings) > MAX_ACCOUNTS):
+            yield text.in_(self.language)
+
+    @cached_property
+    def _refusals(self) -> PassedOver:
+        return PassedOver(self.grounds) if self.whole is None else self.whole._refusals  # noqa: SLF001
+
+    @cached_property
+    def _personal_refusals(self) -> PassedOver:
+        return PassedOver(self.personal_grounds)
+
+    def award_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
+        """Return why a unit does not get the awards that it could expect."""
+        if self.conclusions is None:
+            return []
+        refusals = self._personal_refusals if is_personal else self._refusals
+        return [text.in_(self.language) for text in refusals.of_unit(unit)]
 
     def _class_remarks(self) -> Iterator[str]:
         """Yield the reasons of unexpected classes."""

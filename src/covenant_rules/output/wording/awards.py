@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -10,6 +10,7 @@ from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
+from covenant_rules.output.wording.passed_over import PassedOver
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.stages import stage_name
@@ -61,11 +62,11 @@ def lines(found: Conclusions, language: Language) -> list[str]:
 
 def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
     """Return only who is proposed for which award, and on what grounds."""
-    grounds = Grounds(conclusions)
+    passed_over = PassedOver(Grounds(conclusions), is_brief=True)
     proposals: list[str] = []
     for rule in conclusions.policy.awards:
         if not rule.elected:
-            proposals.extend(_award(conclusions, rule, grounds, language))
+            proposals.extend(_award(conclusions, rule, passed_over, language))
     if not proposals:
         return []
     heading = provisional(word("awards.heading"), conclusions.standings.stage)
@@ -75,6 +76,7 @@ def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
 def _lines(found: Conclusions, language: Language) -> Iterator[str]:
     policy = found.policy
     grounds = Grounds(found)
+    passed_over = PassedOver(grounds)
     names = grounds.names
     if not (policy.awards or policy.classes):
         yield say("awards.none_stated", language)
@@ -85,7 +87,7 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
         if chosen:
             yield f"{say(f'awards.{key}', language)}:"
             for rule in chosen:
-                yield from _award(found, rule, grounds, language)
+                yield from _award(found, rule, passed_over, language)
     if policy.classes:
         yield f"{say('awards.classes', language)}:"
         undecided = {v.who for v in found.verdicts if v.sort == "class" and v.state is State.OPEN}
@@ -99,8 +101,9 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
 
 
 def _award(
-    found: Conclusions, rule: AwardRule, grounds: Grounds, language: Language
+    found: Conclusions, rule: AwardRule, passed_over: PassedOver, language: Language
 ) -> Iterator[str]:
+    grounds = passed_over.grounds
     names = grounds.names
     mine = [one for one in found.verdicts if (one.sort, one.name) == ("award", rule.id)]
     given = [one for one in mine if one.state is State.GIVEN]
@@ -111,12 +114,8 @@ def _award(
     for one in given:
         yield f"  {title}: {names[one.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
-    if len(found.standings) <= MAX_ACCOUNTS:
-        for verdict in mine:
-            cause = grounds.passed_over(verdict)
-            if cause is not None:
-                name = names[verdict.who]
-                yield f"    {say('minutes.passed_over', language, name, title, cause)}"
+    for text in passed_over.of_award(mine, is_large=len(found.standings) > MAX_ACCOUNTS):
+        yield f"    {text.in_(language)}"
     for one in undecided:
         asked = grounds.awaited(one).in_(language)
         yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)}. {asked}"
@@ -137,6 +136,11 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
             told.append(f"      → {change.in_(language)}")
     told.append(_figures(found, language))
     return [*told, say("awards.source", language, verdict.source)] if verdict.source else told
+
+
+def why_text(conclusions: Conclusions, verdicts: Iterable[Verdict], language: Language) -> str:
+    """Return a paragraph for each of *verdicts*, with a line for each reason."""
+    return "\n\n".join("\n".join(why_lines(conclusions, verdict, language)) for verdict in verdicts)
 
 
 def _figures(found: Conclusions, language: Language) -> str:

@@ -9,29 +9,32 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from covenant_rules.account.line_workings import vetoes_text
+from covenant_rules.awards.clauses import clause, failure_clause
+from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import Evaluator, State
 from covenant_rules.awards.facts import Fact, Facts
-from covenant_rules.awards.phrases import Limits, Part, Phrase, Subjects, parts_of
+from covenant_rules.awards.phrases import Joined, Limits, Part, Phrase, Subjects, parts_of
 from covenant_rules.awards.reasons import POINTS_ABOVE
+from covenant_rules.awards.titled import TitledWording, veto_line_titles
 from covenant_rules.awards.words import condition_phrase
-from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.titles import line_titles, upper_first
+from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.links.structuring import column_key
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, Marked, Measured
-from covenant_rules.output.wording.titled import TitledWording
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.text.language import Text, id_of, word
 
 if TYPE_CHECKING:
-    from covenant_rules.awards.conclude import Conclusions
     from covenant_rules.awards.reasons import Reason, Verdict
     from covenant_rules.compiled.links import Links
     from covenant_rules.model.links import Link
+    from covenant_rules.model.policy import ClassRule
 
 _VETOES = ("awards.vetoed", "awards.not_vetoed")
 _DEPARTURES = ("awards.withdrawn", "awards.disqualified")
 _PLACES_LOST = ("awards.equal_none", "awards.not_chosen", "awards.no_place", "awards.gives_way")
+_NO_PLACE_LEFT = ("awards.full", "awards.no_place", "awards.out_of_reach")
 # What is the case where a condition fails for want of any fact.
 _LACKS = {
     "awards.asks_rank": "awards.no_rank",
@@ -71,12 +74,10 @@ class Grounds:
     """Words the reasons of *conclusions* for people.
 
     Attributes:
-        defines_groups: whether the paper says elsewhere what each linked group is, so that its name is enough.
         is_personal: whether the paper is one person's, who may learn nothing of a colleague's rating.
     """
 
     conclusions: Conclusions
-    defines_groups: bool = False
     is_personal: bool = False
 
     @cached_property
@@ -92,14 +93,7 @@ class Grounds:
     @cached_property
     def quoted_titles(self) -> Mapping[str, Text]:
         """What stands for the id of a veto line or of a linked group."""
-        covenant = self.conclusions.standings.covenant
-        titles: dict[str, Text] = {
-            line.id: line_titles(covenant, [line.id])
-            for line in covenant.lines
-            if line.effect is Effect.VETO
-        }
-        if self.defines_groups:
-            return titles
+        titles = veto_line_titles(self.conclusions.standings.covenant)
         links = self.conclusions.standings.bloc.links
         if links.shape is not None:
             for group in links.groups:
@@ -122,7 +116,7 @@ class Grounds:
         return TitledWording(covenant, self.names, self.quoted_titles, self.violation_titles)
 
     @cached_property
-    def _evaluator(self) -> Evaluator:
+    def evaluator(self) -> Evaluator:
         """What was known before any decision; a verdict keeps neither its rivals' numbers nor its veto."""
         return Evaluator(Facts.of(self.conclusions.policy, self.conclusions.standings))
 
@@ -136,7 +130,7 @@ class Grounds:
         return any(reason.phrase == POINTS_ABOVE for reason in verdict.reasons)
 
     def class_reasons(self, unit: str) -> list[Text]:
-        """Return why a unit has no class, or not the one that its points reach, and any veto against it."""
+        """Return why a unit has no class, why it missed each class that it fell through, or a veto against it."""
         policy = self.conclusions.policy
         card = self.conclusions.standings[unit].card
         because = card.status_reason
@@ -144,14 +138,19 @@ class Grounds:
             return [because]
         total = (card.total if policy.rounded else card.unrounded).exact
         reasons = []
+        next_class = None
         for rule in policy.classes:
-            if total is not None and rule.points.holds(total) and rule.id != self.classes[unit]:
+            has_points = total is not None and rule.points.holds(total)
+            if (has_points or rule.id == next_class) and rule.id != self.classes[unit]:
                 verdict = self.conclusions.verdict(rule.id, unit)
                 if self.is_below_own_class(verdict):
                     continue
                 unmet = [
                     reason for reason in self.reasons(verdict) if reason.state is verdict.state
                 ]
+                if verdict.state is State.REFUSED:
+                    unmet = self.deciding_blockers(verdict)
+                    next_class = self._moved_down_to(rule, unit)
                 bars = {bar.title for bar in policy.unclassified}
                 barring = [reason.says for reason in unmet if reason.says in bars]
                 if barring:
@@ -174,6 +173,16 @@ class Grounds:
         veto = self._veto(unit)
         return reasons if veto is None else [veto]
 
+    def _moved_down_to(self, missed: ClassRule, unit: str) -> str | None:
+        """Return the class for which a unit is considered because it missed another."""
+        below = self.conclusions.policy.below(missed)
+        if below is None:
+            return None
+        for reason in self.conclusions.verdict(below, unit).reasons:
+            if _key_of(reason) == "awards.moved_down" and reason.state is State.GIVEN:
+                return below
+        return None
+
     def decisions(self, verdict: Verdict) -> list[Text]:
         """Return who decided on a class or an award, and why; nothing where the rules alone did."""
         facts = (fact for fact in verdict.facts if fact.what in ("decided", "chosen"))
@@ -195,14 +204,69 @@ class Grounds:
                 return word(f"minutes.{key}").filled(causes)
         return None
 
-    def passed_over(self, verdict: Verdict) -> Text | None:
-        """Return why an award is refused although neither its conditions nor a rival are the cause."""
-        if verdict.state is not State.REFUSED:
-            return None
+    def lost_place(self, verdict: Verdict) -> Text | None:
+        """Return why an award is refused although neither its conditions nor a better rival are the cause."""
         for reason in verdict.blockers:
             if _key_of(reason) in (*_DEPARTURES, *_PLACES_LOST):
-                return self.titled(reason.phrase)
+                return self.cause(reason)
         return None
+
+    def deciding_blockers(self, verdict: Verdict) -> list[Reason]:
+        """Return the reasons of a refusal that papers publish: a violation only if nothing else explains it."""
+        blockers = [reason for reason in self.reasons(verdict) if reason.state is State.REFUSED]
+        # After a veto or another award, no condition matters.
+        exclusions = [
+            reason for reason in blockers if _key_of(reason) in _VETOES or _rival_award(reason)
+        ]
+        if exclusions and verdict.sort == "award":
+            return exclusions
+        harmless = [reason for reason in blockers if not _names_violation(reason)]
+        return harmless or self._blockers_without_violations(verdict) or blockers
+
+    def _blockers_without_violations(self, verdict: Verdict) -> list[Reason]:
+        """Return what would refuse a unit even if it had no violation, such as a quota that better units fill."""
+        actual = self.conclusions
+        if len(actual.standings) > MAX_ACCOUNTS:
+            return []  # deciding a large bloc again for each of its units would take too long
+        year = actual.policy.year
+        others = tuple(entry for entry in year.violations or () if entry.unit != verdict.who)
+        supposed = conclude(
+            actual.standings, evolve(actual.policy, year=evolve(year, violations=others))
+        )
+        blockers = supposed.verdict(verdict.name, verdict.who).blockers
+        # Only what is true of the real year may be said.
+        if _states(supposed, verdict.name) != _states(actual, verdict.name):
+            return []
+        unmet = [reason.phrase for reason in verdict.blockers]
+        return [
+            reason
+            for reason in blockers
+            if _key_of(reason) in _NO_PLACE_LEFT
+            or (reason.phrase in unmet and set(reason.facts) <= set(verdict.facts))
+        ]
+
+    def cause(self, blocker: Reason) -> Text:
+        """Return an unmet requirement of an award as a clause that follows "because"."""
+        key = _key_of(blocker)
+        if self.is_personal and _rivals(blocker):
+            return word("minutes.no_place_left")
+        if key == "awards.full" and isinstance(blocker.phrase, Phrase):
+            taken = self.titled(evolve(blocker.phrase, key="minutes.places_taken"))
+            if all(fact.what == "rank" for fact in blocker.facts):
+                return taken
+            return word("awards.ordered_by").filled(taken, Text.joined("; ", self._order(blocker)))
+        if key in (*_PLACES, *_DEPARTURES):
+            return self.titled(blocker.phrase)
+        if _is_bar(blocker):
+            return word("minutes.not_considered").filled(self._facts(blocker))
+        if key in _VETOES:
+            return word("minutes.fails_with").filled(
+                word("conditions.any_veto"), self._found(blocker)
+            )
+        failure = self.titled(failure_clause(self.conclusions.policy, blocker.phrase))
+        if all(_is_said_by(fact, blocker) for fact in blocker.facts):
+            return word("minutes.fails").filled(failure)
+        return word("minutes.fails_with").filled(failure, self._found(blocker))
 
     def titled(self, part: Part) -> Text:
         """Return *part* with names and titles in place of ids."""
@@ -238,7 +302,7 @@ class Grounds:
         if self.is_personal and _rivals(reason):
             return word("minutes.quota_decides")
         key = _key_of(reason)
-        asked = self.titled(reason.phrase)
+        asked = self.titled(clause(self.conclusions.policy, reason.phrase))
         if key in _PLACES:
             numbers = Text.joined("; ", self._order(reason))
             return word("awards.ordered_by").filled(asked, numbers) if reason.facts else asked
@@ -292,7 +356,7 @@ class Grounds:
                 yield word("awards.owned").filled(self.names[fact.who], self._fact(fact, reason))
 
     def _same_of(self, who: str, like: Fact) -> Iterable[Fact]:
-        facts = self._evaluator.facts
+        facts = self.evaluator.facts
         if like.what == "passed":
             return [fact for fact in facts.on_record(who, "passed") if fact.name == like.name]
         return facts.measured(Measured(like.what, Band()), "", facts.units[who])
@@ -340,11 +404,11 @@ class Grounds:
         policy = self.conclusions.policy
         for veto in policy.vetoes:
             condition = AllOf(veto.when)
-            truth = self._evaluator.truth(condition)
+            truth = self.evaluator.truth(condition)
             if fact.who in truth.possible and fact in truth.grounds(fact.who):
                 case = evolve(reason, phrase=condition_phrase(policy, condition))
                 return word("awards.veto_case").filled(
-                    self._fact(fact, case), self.titled(case.phrase)
+                    self._fact(fact, case), self.titled(clause(policy, case.phrase))
                 )
         return text
 
@@ -401,6 +465,26 @@ def _group_title(link: Link, links: Links) -> Text:
 
 def _key_of(reason: Reason) -> str:
     return reason.phrase.key if isinstance(reason.phrase, Phrase) else ""
+
+
+def _states(conclusions: Conclusions, name: str) -> list[State]:
+    return [verdict.state for verdict in conclusions.verdicts if verdict.name == name]
+
+
+def _names_violation(reason: Reason) -> bool:
+    """Say whether *reason* would make a violation public; a veto is published in any case."""
+    return _key_of(reason) not in _VETOES and any(fact.what == "violation" for fact in reason.facts)
+
+
+def _is_said_by(fact: Fact, blocker: Reason) -> bool:
+    """Say whether the clause of *blocker*, after the unit's rank, already tells all of *fact*."""
+    match blocker.phrase, fact.phrase:
+        case _, Phrase("awards.rank"):
+            return True
+        case Phrase("awards.not", (Phrase(asked, (Joined(_, (_,)),)),)), Phrase(_, (_,) | (_, "")):
+            # The one award, group or violation that is ruled out, without a note.
+            return asked == f"awards.asks_{fact.what}" and not fact.source
+    return False
 
 
 def _rivals(reason: Reason) -> list[str]:

@@ -12,7 +12,6 @@ from covenant_rules.awards.phrases import (
     InPeriod,
     Item,
     Joined,
-    Limits,
     Part,
     Phrase,
     Quoted,
@@ -20,14 +19,14 @@ from covenant_rules.awards.phrases import (
     ViolationKind,
     Wording,
 )
-from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.covenant import Covenant, Effect
 from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_points,
     printed_ends,
     rounded_beside,
 )
-from covenant_rules.compiled.titles import numbered, printed_number
+from covenant_rules.compiled.titles import line_titles, numbered, printed_number
 from covenant_rules.formula.interval import Interval
 from covenant_rules.text.language import Language, Text, decimal_places
 
@@ -74,8 +73,6 @@ class TitledWording(Wording):
                 return self.quoted_titles[name].in_(language)
             case ViolationKind(kind):
                 return f"“{self.violation_titles.get(kind, Text.same(kind)).in_(language)}”"
-            case Phrase("awards.number", (_, Limits())):
-                return self.words(evolve(part, key="awards.asks_measure"), language)
             case Phrase("awards.number", (subject, value)) if subject == self.subject:
                 return self.words(value, language)
             case Phrase("awards.total_exact", (Interval() as total,)) if _is_shortened(total):
@@ -94,6 +91,12 @@ class TitledWording(Wording):
         if decimal_places(value) is None:
             value = rounded_beside(value, *self.limits)
         return format_figure(value, figure.quantity, language)
+
+
+def veto_line_titles(covenant: Covenant) -> dict[str, Text]:
+    """Return the title of each veto line by its id."""
+    vetoes = (line.id for line in covenant.lines if line.effect is Effect.VETO)
+    return {line: line_titles(covenant, [line]) for line in vetoes}
 
 
 def _is_shortened(value: Interval) -> bool:

@@ -1,0 +1,259 @@
+"""The terms on vetoes, classes, awards, elections and ballots, in whole sentences."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from attrs import evolve, frozen
+
+from covenant_rules.awards.clauses import least_share, numbered_clauses, series
+from covenant_rules.awards.phrases import Part, Phrase, Quoted
+from covenant_rules.awards.subjects import is_read_of_the_unit
+from covenant_rules.awards.titled import TitledWording
+from covenant_rules.awards.words import condition_phrase, share_number
+from covenant_rules.compiled.titles import upper_first
+from covenant_rules.model.conditions import AllOf, Condition, Marked, Measured, OfUnit, inside
+from covenant_rules.model.policy import (
+    ALL,
+    LOST,
+    NEXT,
+    Amount,
+    AwardRule,
+    Ballot,
+    ClassRule,
+    Denominator,
+    Named,
+    Order,
+    Policy,
+    Quota,
+    ShareRule,
+    Ties,
+    Unclassified,
+)
+from covenant_rules.text.language import Language, key_for_count, say
+
+
+def _borrows_results(award: AwardRule) -> bool:
+    """Say whether an award for people goes by their unit's results where no condition says so."""
+    if award.quota is not None and award.quota.order in (Order.RANK, Order.POINTS):
+        return True
+    own = tuple(condition for condition in award.when if not isinstance(condition, OfUnit))
+    return any(map(is_read_of_the_unit, inside(AllOf(own))))
+
+
+@frozen(eq=False)
+class PolicyTerms:
+    """Words the rules of a policy. Each method yields the sentences of one rule, without their full stops.
+
+    Attributes:
+        subject: who is assessed: `unit`, `person` or `civil_servant`.
+        bloc_noun: the word for a bloc, where the covenant has several; else "".
+        has_bonus: whether a total can include a bonus.
+    """
+
+    policy: Policy
+    wording: TitledWording
+    language: Language
+    subject: str = "unit"
+    bloc_noun: str = ""
+    has_bonus: bool = False
+
+    def sentence(self, key: str, *values: Part) -> str:
+        """Return the sentence `terms.KEY` of the catalogue about the subject."""
+        return upper_first(self._say(key, *values))
+
+    def decision(self, rule: ClassRule | AwardRule) -> Iterator[str]:
+        """Yield who qualifies for a class, an award or an office, and how its places are filled."""
+        if isinstance(rule, ClassRule):
+            yield from self._class(rule)
+        elif rule.to_people:
+            yield from evolve(self, subject="person")._award(rule)  # noqa: SLF001
+        else:
+            yield from self._award(rule)
+
+    def veto(self, veto: Named) -> Iterator[str]:
+        """Yield whom a veto strikes."""
+        match veto.when:
+            case [Marked("violation", (kind,))] if self.policy.title(kind) == veto.title:
+                yield self.sentence("veto_for_violation", veto.title)
+            case _:
+                yield self.sentence("veto", veto.title, self._conditions(veto.when, "cases"))
+
+    def unclassified(self, rule: Unclassified) -> Iterator[str]:
+        """Yield who gets no class, or none yet."""
+        key = "unclassified_pending" if rule.pending else "unclassified"
+        yield self.sentence(key, rule.title, self._conditions(rule.when, "cases"))
+        marks = (part.what for part in inside(AllOf(rule.when)) if isinstance(part, Marked))
+        if self.policy.vetoed is not None and "veto" not in marks:
+            yield self.sentence("unclassified_vetoed")
+        if self.policy.awards:
+            yield self.sentence("unclassified_awards")
+
+    def definition(self, condition: Named) -> Iterator[str]:
+        """Yield the meaning of a named condition."""
+        yield self.sentence("condition", condition.title, self._conditions(condition.when))
+
+    def share(self, rule: ShareRule) -> Iterator[str]:
+        """Yield how many of the people awarded must not be leaders."""
+        least = least_share(rule.non_leaders)
+        yield self.sentence("non_leaders", rule.title, self._names(rule.of), least)
+        yield self.sentence(f"missed_{rule.missed}")
+
+    def ballot(self, ballot: Ballot) -> Iterator[str]:
+        """Yield who votes and how, the majority that is needed, and the quorum."""
+        yield self.sentence(f"ballot_{ballot.manner}", ballot.title, ballot.members)
+        yield self.sentence(f"majority_{ballot.denominator}", least_share(ballot.passes))
+        if not ballot.written:
+            yield self.sentence("not_written")
+        elif ballot.denominator is Denominator.PRESENT:
+            yield self.sentence("written_not_counted")
+        else:
+            yield self.sentence("written")
+        if ballot.quorum.counts is None:
+            yield self.sentence("no_quorum")
+        else:
+            attending = Phrase(f"terms.whole_{ballot.quorum.counts}")
+            yield self.sentence("quorum", attending, least_share(ballot.quorum.share))
+
+    def _say(self, key: str, *values: Part) -> str:
+        texts = (self.wording.words(value, self.language) for value in values)
+        subject = say(f"terms.subject_{self.subject}", self.language)
+        with_pronoun = say(f"terms.subject_{self.subject}_that", self.language)
+        return say(f"terms.{key}", self.language, *texts, who=subject, who_that=with_pronoun)
+
+    def _conditions(self, conditions: Iterable[Condition], noun: str = "conditions") -> Part:
+        asked = condition_phrase(self.policy, AllOf(tuple(conditions)))
+        return numbered_clauses(self.policy, asked, noun)
+
+    def _names(self, names: Iterable[str], conjunction: str = "or") -> Part:
+        return series([Quoted(name, self.policy.title(name)) for name in names], conjunction)
+
+    def _class(self, rule: ClassRule) -> Iterator[str]:
+        conditions = self._conditions([Measured("points", rule.points), *rule.asks])
+        yield self.sentence("class_limited" if rule.quota else "class", rule.title, conditions)
+        if rule.quota:
+            yield from self._quota(rule, rule.quota)
+        if rule.asks and rule.quota:
+            yield self._otherwise(rule, self._say("misses_either"))
+        elif rule.asks:
+            yield self._otherwise(rule, self._say("misses_conditions"))
+        elif rule.quota:
+            yield self._otherwise(rule, self._say("misses_place"))
+        passing_on = (higher for higher in self.policy.classes if higher.otherwise == NEXT)
+        if (rule.asks or rule.quota) and rule.id in map(self.policy.below, passing_on):
+            yield self.sentence("otherwise_again")
+
+    def _otherwise(self, rule: ClassRule, miss: str) -> str:
+        below = self.policy.below(rule)
+        if below is None:
+            return self.sentence("otherwise_none", miss)
+        lower = next(rating for rating in self.policy.classes if rating.id == below)
+        if not lower.asks and lower.quota is None:
+            return self.sentence("otherwise_class", miss, lower.title)
+        key = "otherwise_next" if rule.otherwise == NEXT else "otherwise_class_anyway"
+        return self.sentence(key, miss, lower.title)
+
+    def _award(self, rule: AwardRule) -> Iterator[str]:
+        quota = rule.quota
+        if rule.elected and quota is not None:
+            yield from self._election(rule, quota)
+            return
+        yield self.sentence("award", rule.title, self._conditions(rule.when))
+        if rule.to_people:
+            yield self.sentence("to_people")
+            if _borrows_results(rule):
+                yield self.sentence("results_of_unit")
+        if quota is None:
+            yield self.sentence("no_limit")
+            return
+        yield from self._quota(rule, quota)
+        always_fills = quota.of is not None and quota.of.kind == "candidates"
+        if quota.unused == LOST and not always_fills:
+            yield self.sentence(
+                "unused_lost_one" if self._has_one_place(rule, quota) else "unused_lost"
+            )
+
+    def _election(self, office: AwardRule, quota: Quota) -> Iterator[str]:
+        seats = quota.at_most or 0
+        yield self.sentence("election", office.title, self._conditions(office.when))
+        yield self.sentence(key_for_count("seats", seats), seats)
+        yield from self._division(quota)
+        yield self.sentence(f"seats_tied_{quota.ties}")
+        yield self.sentence("seat_vacant")
+
+    def _quota(self, rule: ClassRule | AwardRule, quota: Quota) -> Iterator[str]:
+        yield from self._size(rule, quota)
+        yield from self._division(quota)
+        yield from self._selection(rule, quota)
+        if quota.unused != LOST:
+            yield self.sentence("unused", self.policy.title(quota.unused))
+
+    def _selection(self, rule: ClassRule | AwardRule, quota: Quota) -> Iterator[str]:
+        """Yield in which order the places are filled, and who wins a tie."""
+        is_for_leader = quota.order is Order.RANK and Measured("rank", 1) in rule.when
+        if is_for_leader and quota.ties is Ties.UNDECIDED and self._has_one_place(rule, quota):
+            yield self.sentence("one_of_equals")
+            return
+        order = f"order_{quota.order}"
+        if quota.order is Order.POINTS and self.has_bonus:
+            order = "order_points_with_bonus"
+        yield self.sentence("selection", self._say(order, self.policy.title(quota.ballot or "")))
+        yield self.sentence(f"cut_{quota.ties}", self._say(f"equal_{quota.order}"))
+
+    def _has_one_place(self, rule: ClassRule | AwardRule, quota: Quota) -> bool:
+        """Say whether a quota has exactly one place in a bloc, whatever happens in the year."""
+        may_grow = self._donors(rule) or quota.within or quota.exception or quota.at_least
+        return quota.at_most == 1 and not may_grow
+
+    def _donors(self, rule: ClassRule | AwardRule) -> list[str]:
+        """Return the ids of the awards whose unused places go to *rule*."""
+        return [
+            other.id
+            for other in self.policy.decisions
+            if other.quota and other.quota.unused == rule.id
+        ]
+
+    def _size(self, rule: ClassRule | AwardRule, quota: Quota) -> Iterator[str]:
+        """Yield how many places a quota has."""
+        if quota.amount is not None:
+            yield self.sentence("limit", self._amount(quota, quota.amount))
+        for rating, amount in quota.by_class.items():
+            yield self.sentence("by_class", self.policy.title(rating), self._amount(quota, amount))
+        if quota.by_class:
+            yield self.sentence("by_no_class")
+        if quota.of is not None and quota.of.kind == "class":
+            yield self.sentence("counted_after" if quota.after else "counted_before")
+        if quota.after and isinstance(rule, ClassRule):
+            yield self.sentence("largest_number")
+        if quota.exception is not None:
+            yield self.sentence("exception", self._amount(quota, quota.exception))
+        if quota.rounding is not None:
+            yield self.sentence(f"rounding_{quota.rounding}")
+        if quota.at_least:
+            yield self.sentence("at_least", quota.at_least)
+        if self._donors(rule):
+            yield self.sentence("inherited", self._names(self._donors(rule), "and"))
+
+    def _amount(self, quota: Quota, amount: Amount) -> str:
+        base = quota.of
+        if amount.percent is None or base is None:
+            places = amount.at_most or 0
+            return self._say(key_for_count("places", places), places)
+        share = share_number(amount.percent / 100, self.language)
+        counted = self
+        if self.subject == "person" and base.kind in ("units", "ranked", "class"):
+            counted = evolve(self, subject="unit")
+        return counted._say(f"of_{base.kind}", share, base.number or self._names(base.names))  # noqa: SLF001
+
+    def _division(self, quota: Quota) -> Iterator[str]:
+        """Yield which blocs, groups or units have a quota of their own."""
+        if quota.by_class:
+            return  # its amounts are those of one unit
+        spans_blocs = quota.within == ALL or (quota.order is Order.VOTES and not quota.within)
+        if self.bloc_noun:
+            yield self.sentence("within_all" if spans_blocs else "within_bloc", self.bloc_noun)
+        if quota.within in ("group", "unit"):
+            yield self.sentence(f"within_{quota.within}")
+        if quota.except_groups:
+            key = key_for_count("except_groups", len(quota.except_groups))
+            yield self.sentence(key, self._names(quota.except_groups, "and"))
