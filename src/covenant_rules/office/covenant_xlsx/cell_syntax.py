@@ -14,6 +14,7 @@ from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.tabular.values import canonical_number
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.model.values import Plain, Scalar
+from covenant_rules.office.covenant_xlsx import exclusions
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Language, Text, id_of, word, words
@@ -51,6 +52,7 @@ _COUNT = (
     "illustrative",
     "source",
 )  # of a ballot
+_NO_CONDITION = ("-", "none", "không")
 _DECISION = ("class", "authority", "because")
 _REGISTERED = ("đăng ký", "theo đăng ký", "tự đăng ký", "đã đăng ký", "do đơn vị đăng ký")
 _TIE_BREAKERS = {
@@ -278,6 +280,8 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
         return _in_brackets(text, at)
     if text in (word("worksheets.nothing").vi, word("worksheets.nothing").en):
         return []
+    if key == "when" and text.casefold() in _NO_CONDITION:
+        return []
     if key in NAMES:
         return _names(text)
     lines = [line.strip() for line in text.split("\n") if line.strip()]
@@ -343,6 +347,8 @@ def facts_in_lines(section: str, value: Any) -> Any:
     if section == "violations" and value and all({*one} == {"unit", "kind"} for one in value):
         found = {one["unit"]: one["kind"] for one in value}
         return found if len(found) == len(value) else value
+    if section in exclusions.SECTIONS:
+        return exclusions.exclusions_in_lines(value)
     if section == "decided" and value:
         by_unit = {
             entry["unit"]: {key: entry[key] for key in entry if key != "unit"} for entry in value
@@ -367,6 +373,8 @@ def facts_from_lines(section: str, value: Any) -> Any:
             name: _names(members) if isinstance(members, str) else members
             for name, members in value.items()
         }
+    if section in exclusions.SECTIONS:
+        return exclusions.exclusions_from_lines(value)
     if section == "decided" and isinstance(value, dict):
         return [{"unit": unit, **_decision(entry)} for unit, entry in value.items()]
     if section == "violations" and isinstance(value, dict):

@@ -50,6 +50,7 @@ from covenant_rules.office.covenant_xlsx.cell_syntax import (
     renamed,
 )
 from covenant_rules.office.covenant_xlsx.decisions import mark_decided_awards
+from covenant_rules.office.covenant_xlsx.exclusions import complete_exclusions
 from covenant_rules.office.covenant_xlsx.links import COLUMNS, LINKS, ROW_KIND, Entry, read_link_row
 from covenant_rules.office.covenant_xlsx.membership import (
     MEMBER_OF,
@@ -408,6 +409,7 @@ class _Reader:
             if "post" in unit:
                 unit["post"] = resolve_post(unit["post"], self.values)
         mark_decided_awards(policy)
+        self.found += complete_exclusions(policy, self.cells)
         decimals = take_amount_decimals(self.values, self.cells.get((AMOUNT_DECIMALS,)))
         self._put_slots(decimals)
         declared = dict(self.values.get("measures") or {})
@@ -698,6 +700,8 @@ class _Reader:
             if section == "elections":
                 cells = {ELECTED.get(key, key): box for key, box in cells.items()}
             name = self._entry(policy.setdefault(section, []), (AWARDS, section), cells, "id")
+            if section == AWARDS and "quota.order" in cells:  # the quota alone picks the winners
+                policy[section][-1].setdefault("when", [])
             if fact and result:
                 held, path = dict[str, Any](), (AWARDS, "facts", fact)
                 self._fill(held, path, [(fact, result)])

@@ -64,7 +64,7 @@ SETTINGS = (
     "rounding.decimals", "rounding.mode", "rounding.at", "ranking.method", "ranking.precision", "ranking.ties",
     "ranking.tie_breakers", "combine", "limits.bonus", "limits.penalty", "when_missing", "periods", "tasks",
     "awards.compare", "awards.vetoed", "awards.withdrawal", "awards.disqualification", "awards.facts.violations",
-    "awards.facts.decided", "corrects", "themed",
+    "awards.facts.decided", "corrects", "themed", "awards.facts.withdrawn", "awards.facts.disqualified",
 )  # fmt: skip
 """What the covenant and the awards say as a whole; each has a row, also where nothing is written yet."""
 REMARK, NOTE = (

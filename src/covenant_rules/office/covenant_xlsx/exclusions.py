@@ -1,0 +1,73 @@
+"""The cells of General that say who declines an award or is disqualified: `unit: award; reason`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from covenant_rules.compiler.documents.problems import PathKey
+from covenant_rules.model.policy import ALL
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.language import id_of
+
+SECTIONS = ("withdrawn", "disqualified")
+INCOMPLETE = "E691"
+EVERY_AWARD = (ALL, "all-of", "tat-ca")
+
+
+def exclusions_in_lines(entries: Any) -> Any:
+    """Return *entries* by unit, or as they are if lines cannot say all of them."""
+    if not entries or not isinstance(entries, list):
+        return entries
+    lines = {entry["unit"]: f"{entry.get('from', ALL)}; {entry['because']}" for entry in entries}
+    return lines if exclusions_from_lines(lines) == entries else entries
+
+
+def exclusions_from_lines(lines: Any) -> Any:
+    """Return the entries that *lines* state by unit. A line without a semicolon is left without its reason."""
+    if not isinstance(lines, dict) or "unit" in lines:  # written with the keys of `awards.yaml`
+        return lines
+    entries = []
+    for unit, line in lines.items():
+        award, _, reason = map(str.strip, str(line).partition(";"))
+        entry = {"unit": unit}
+        if id_of(award) not in EVERY_AWARD:
+            entry["from"] = award
+        if reason:
+            entry["because"] = reason
+        entries.append(entry)
+    return entries
+
+
+def complete_exclusions(
+    policy: dict[str, Any], cells: Mapping[PathKey, Span]
+) -> Iterator[Diagnostic]:
+    """Take the only words of a disqualification as its reason, and report other lines that lack a part.
+
+    A unit usually declines one award but is disqualified from all, so only the latter may go without saying.
+    """
+    facts = policy.get("facts")
+    if not isinstance(facts, dict):
+        return
+    for section in SECTIONS:
+        entries = facts.get(section) or []
+        for entry in entries if isinstance(entries, list) else [entries]:
+            if isinstance(entry, dict) and "because" in entry:
+                continue
+            text = str(entry.get("from", "")) if isinstance(entry, dict) else ""
+            if section == "disqualified" and text and not _names_an_award(text, policy):
+                entry["because"] = entry.pop("from")
+            else:
+                yield diagnostic(INCOMPLETE, cells.get(("awards", "facts", section)))
+                break
+
+
+def _names_an_award(text: str, policy: Mapping[str, Any]) -> bool:
+    """Say whether *text* has the id of an award, or the first word of its title, such as “Cờ”."""
+    words = set(text.casefold().replace(",", " ").split())
+    for award in (*policy.get("awards", ()), *policy.get("elections", ())):
+        title = award.get("title", {})
+        titles = title.values() if isinstance(title, dict) else [title]
+        if any(str(name).casefold().partition(" ")[0] in words for name in (award["id"], *titles)):
+            return True
+    return False
