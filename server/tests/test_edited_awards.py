@@ -2,6 +2,7 @@
 
 import pytest
 
+from covenant_rules_server.models import Publication
 from covenant_rules_server.services.editions import draft_of
 
 from .people import UNITS
@@ -90,3 +91,17 @@ def test_a_unit_that_joins_questions_the_ballots_of_units_only(head, members, is
     votes = head.get("votes")
     assert "Số đơn vị của khối hiện nay: 4" in votes.text
     assert FLAG_PAGE in votes.content.decode()
+
+
+def test_a_lapsed_flag_is_questioned_until_it_passes_on(bloc, head):
+    warning = "Không đơn vị nào được “Cờ thi đua”, dù Xã B"
+    head.change(FLAG_PAGE, {"clean_record": "on"})
+    assert warning in enter(head, "violations", unit="xa-a", kind="Báo cáo chậm").text
+    assert warning in head.get().text
+    assert warning not in bloc.enter("xa-c").get().text
+    head.approve(*UNITS)
+    head.publish()
+    assert Publication.objects.exists()
+    head.change(FLAG_PAGE, {"rank": "", "places": "1"})
+    assert bloc.awards() == {"xa-b": "co", "xa-a": "khen"}
+    assert warning not in head.get().text

@@ -30,6 +30,7 @@ from covenant_rules.awards.quotas import Quotas
 from covenant_rules.awards.reasons import Decision, ShareFound, Verdict, check_shares
 from covenant_rules.awards.rivals import Rivals
 from covenant_rules.awards.selection import Placed
+from covenant_rules.awards.surprises import surprises
 from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Condition, Marked, Not, inside
 from covenant_rules.model.policy import ALL, NEXT, AwardRule, ClassRule, Policy
 from covenant_rules.scoring.standing import Standings
@@ -106,6 +107,19 @@ class Conclusions(AddedFields):
             Award(one.name, one.who, one.facts) for one in self.verdicts
             if one.sort == "award" and one.state is State.GIVEN
         )  # fmt: skip
+
+    @property
+    def warnings(self) -> tuple[Diagnostic, ...]:
+        """The outcomes to question before anybody signs, such as a flag that goes to nobody. A plain year has none.
+
+        >>> import covenant_rules as cr
+        >>> conclusions = cr.conclude(cr.score(cr.load("specs/nghe-an/du-thao/2025")))
+        >>> [warning.message("en") for warning in conclusions.warnings]
+        []
+        """
+        return tuple(
+            warning for _, warning in surprises(self.policy, self.standings, self.verdicts)
+        )
 
     @property
     def classes(self) -> Mapping[Any, str | None]:

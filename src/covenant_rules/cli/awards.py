@@ -5,7 +5,7 @@ from __future__ import annotations
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.cli import options, screen
-from covenant_rules.cli.blocs import opened
+from covenant_rules.cli.blocs import opened, show_warnings
 from covenant_rules.compiled.bloc import called, unknown_unit
 from covenant_rules.files.year_files import Files
 from covenant_rules.output.data.standings import awards_json
@@ -45,6 +45,7 @@ def awards_command(
     else:
         told = lines(found, language) if chosen is None else why_lines(found, chosen, language)
         screen.write(screen.fitted("\n".join(told) + "\n"))
+    show_warnings(found.warnings, language)
     return screen.CLEAN
 
 

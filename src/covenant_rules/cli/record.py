@@ -11,8 +11,9 @@ from attrs import evolve
 from cyclopts import Group, Parameter
 from cyclopts.validators import LimitedChoice
 
+from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli import options, screen
-from covenant_rules.cli.blocs import installed_rules, opened
+from covenant_rules.cli.blocs import installed_rules, opened, show_warnings
 from covenant_rules.files.year_files import Files
 from covenant_rules.output.atomic_write import write_whole
 from covenant_rules.records import signing
@@ -20,6 +21,7 @@ from covenant_rules.records.chain import append, contents, read_record, records_
 from covenant_rules.records.record import Record, RecordError, broken_link, lost_beginning, write
 from covenant_rules.records.replay import make
 from covenant_rules.records.verdicts import Verdicts
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import diagnostic, told
 from covenant_rules.text.language import Language, word
 
@@ -64,6 +66,8 @@ def record_command(  # noqa: PLR0913  (one for each option)
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, language=screen.language_of(lang)) as bloc:
         found = make(bloc, installed_rules(), stage=stage, at=at, previous=before)
+    if bloc.awards is not None:
+        show_warnings(conclude(score(bloc, stage=stage)).warnings, screen.language_of(lang))
 
     def seal(record: Record) -> Record:
         if pem is None:

@@ -11,7 +11,7 @@ from typing import Literal, cast
 from attrs import evolve
 
 from covenant_rules.cli import screen
-from covenant_rules.cli.blocs import installed_rules, ready
+from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.compiler.covenant.lints import check_results
 from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.folder_search import Folder, folders_under
@@ -158,6 +158,10 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         screen.write(drawn)
     else:
         screen.output().print(drawn)
+    if concludes and standings.bloc.awards is not None:
+        from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (a table of points needs no awards)
+
+        show_warnings(conclude(standings).warnings, language)
     return screen.CLEAN
 
 

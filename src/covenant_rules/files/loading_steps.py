@@ -101,6 +101,15 @@ def link_decisions(bloc: Bloc, loading: Loading) -> Bloc:
     return apply_own_links(link_awards(bloc, links, problems), links, problems)
 
 
+def lint_ballots(bloc: Bloc, loading: Loading) -> Bloc:
+    """Warn of ballots that no longer fit the bloc; the links know its size of last year."""
+    if bloc.awards is not None and loading.award_places is not None:
+        from covenant_rules.compiler.policy.ballot_sizes import check_ballot_sizes  # noqa: PLC0415
+
+        check_ballot_sizes(bloc.awards, bloc, Problems(loading.award_places, loading.found))
+    return bloc
+
+
 def lint_measures(bloc: Bloc, loading: Loading) -> Bloc:
     """Warn of unused measures, unless an empty slot or awards that were not read may use them."""
     has_slots = any(criterion.slot is not None for criterion in bloc.covenant.criteria)

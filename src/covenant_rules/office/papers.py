@@ -33,6 +33,7 @@ from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagn
 from covenant_rules.text.language import Language, environment_language
 from covenant_rules.text.stages import find_stage, is_half_year
 
+SHOWING_AWARDS = ("bao-cao-tong-ket", "bien-ban", "to-trinh", "xep-hang")
 UNKNOWN_TEMPLATE = "E564"
 NO_TEMPLATES = "E565"
 PREVIOUS_OF_SEVERAL = "E568"
@@ -144,7 +145,19 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
             writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
     elif _members(first.standings) or issuer.kind is Body.COUNCIL:
         writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, notes)
+    for name, write in writers.items():
+        if name.startswith(SHOWING_AWARDS):
+            writers[name] = partial(_write_with_warnings, write, years)
     return writers
+
+
+def _write_with_warnings(write: Callable[[], bytes], years: Sequence[Year]) -> bytes:
+    """Return a paper that shows the awards of *years*, and note the warnings about them."""
+    for year in years:
+        if not year.is_interim and year.conclusions is not None:
+            for warning in year.conclusions.warnings:
+                year.notices.note(warning)
+    return write()
 
 
 def _years_before(
@@ -310,7 +323,8 @@ def _write_summary(
             covenants.append(_compared(evolve(year, standings=member, label=name), earlier))
     blocs = _distinct(bloc for year in covenants if not year.is_movement for bloc in _blocs(year))
     movements = _distinct(year for year in covenants if year.is_movement)
-    return write_summary(council, blocs, _distinct(provinces), movements, caveats)
+    write = partial(write_summary, council, blocs, _distinct(provinces), movements, caveats)
+    return _write_with_warnings(write, [*covenants, *provinces])
 
 
 def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:

@@ -122,6 +122,11 @@ def open_urls(api: NinjaAPI) -> Any:
     return urls
 
 
+def warnings_of_results(standings: cr.Standings) -> list[dict[str, Any]]:
+    """Return the warnings that can affect a result, and those about the awards."""
+    return [*warnings_of(standings.bloc), *(warning.to_dict() for warning in cr.conclude(standings).warnings)]
+
+
 def warnings_of(bloc: cr.Bloc) -> list[dict[str, Any]]:
     """Return the warnings that can affect a result."""
     return [warning.to_dict() for warning in bloc.warnings if warning.affects_results]

@@ -17,7 +17,7 @@ from covenant_rules_server.api.common import (
     Rows,
     make_api,
     remarks_of,
-    warnings_of,
+    warnings_of_results,
 )
 from covenant_rules_server.api.documents import Account, Diagnostic, Standings
 from covenant_rules_server.api.size_limit import check_record, check_year
@@ -82,9 +82,9 @@ def check(request: HttpRequest, year: Year) -> HttpResponse:
 @api.post("/score", operation_id="score", response={200: Standings, **FAILURES})
 def score(request: HttpRequest, year: Year) -> HttpResponse:
     """Score every unit and rank them."""
-    bloc = year.read(cr.load)
-    answer = cr.score(bloc, stage=year.stage).to_dict()
-    if warnings := warnings_of(bloc):
+    standings = cr.score(year.read(cr.load), stage=year.stage)
+    answer = standings.to_dict()
+    if warnings := warnings_of_results(standings):
         answer["warnings"] = warnings
     return JsonResponse(answer)
 

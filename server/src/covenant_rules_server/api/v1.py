@@ -13,7 +13,7 @@ from django.shortcuts import get_object_or_404
 from ninja.security import HttpBearer
 
 from covenant_rules_server.api import v1_documents as documents
-from covenant_rules_server.api.common import make_api, remarks_of, warnings_of
+from covenant_rules_server.api.common import make_api, remarks_of, warnings_of, warnings_of_results
 from covenant_rules_server.api.documents import Diagnostic, Failure
 from covenant_rules_server.api.size_limit import check_record
 from covenant_rules_server.api.v1_requests import ExactParser, load_arguments, load_year
@@ -47,7 +47,7 @@ def check(request: HttpRequest, year: documents.BlocYear) -> list[Json]:
 def score(request: HttpRequest, year: documents.BlocYear) -> HttpResponseBase:
     """Score every unit and rank them."""
     standings = cr.score(load_year(year), stage=year.stage)
-    return results_response(standings, documents.Results, {"warnings": warnings_of(standings.bloc)})
+    return results_response(standings, documents.Results, {"warnings": warnings_of_results(standings)})
 
 
 @api.post("/explain", operation_id="explain", exclude_unset=True, response={200: documents.Explanation, **FAILURES})

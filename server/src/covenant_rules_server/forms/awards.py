@@ -118,6 +118,8 @@ class EditAwardForm(DraftForm):
         for key, quantity, title in amounts:
             if quota.get(key, "none") != "none":
                 self.fields[f"quota:{key}"] = ValueField(quantity, label=title, initial=quota[key], required=True)
+        if quota.get("at_most") == "none":
+            self.fields["places"] = ValueField(COUNT, label=_("Số lượng tối đa"))
         if "ties" in quota:
             self.fields["quota:ties"] = keeping_choice(label("quota.ties"), labels("quota.ties", *TIES), quota["ties"])
         self.conditions = AwardConditions(self.draft.rules, self.award)
@@ -156,6 +158,9 @@ class EditAwardForm(DraftForm):
                 self.entries[entry][key] = typed[field]
         if "name" in self.changed_data:
             self.award["title"] = retitled(self.award["title"], typed["name"])
+        if typed.get("places"):
+            order = "listed" if self.conditions.to_people else "rank"
+            self.award["quota"] = {"at_most": typed["places"], "order": order, "ties": "undecided", "unused": "lost"}
         if typed["has_conditions"]:
             self.conditions.write(typed, self.policy)
         if typed.get("passes"):

@@ -31,7 +31,20 @@ def of_round(snapshot: Snapshot) -> list[cr.Diagnostic]:
     of_units = [
         warning for registration in rules.bloc.registrations for warning in of_form(snapshot, registration.unit)
     ]
-    return _distinct([*snapshot.rules_with_facts.bloc.warnings, *of_units, *outliers(snapshot, rules.titles)])
+    of_texts = snapshot.rules_with_facts.bloc.warnings
+    return _distinct([*of_outcome(snapshot), *of_texts, *of_units, *outliers(snapshot, rules.titles)])
+
+
+@cached(MAX_YEARS)
+def of_outcome(snapshot: Snapshot) -> tuple[cr.Diagnostic, ...]:
+    """Return the warnings about the classes and awards that would be published."""
+    policy = snapshot.rules_with_facts.bloc.awards
+    if snapshot.round.kind != Round.Kind.FINAL or policy is None:
+        return ()
+    # While units still report, every save would make the next page score the whole bloc.
+    if not policy.year.decided and not any(position.rank for position in results.positions(snapshot).values()):
+        return ()
+    return cr.conclude(results.standings(snapshot)).warnings
 
 
 def of_form(snapshot: Snapshot, unit: str) -> list[cr.Diagnostic]:

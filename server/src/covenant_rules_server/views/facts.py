@@ -12,6 +12,7 @@ from covenant_rules_server.forms.facts import BallotsForm, FactForm
 from covenant_rules_server.services.facts import record_facts
 from covenant_rules_server.state.facts import TABLES
 from covenant_rules_server.state.snapshots import Snapshot
+from covenant_rules_server.state.warnings import of_outcome
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_office, posted, seen_version
 
@@ -51,6 +52,6 @@ def facts(request: Request) -> HttpResponse:
         "form": form if rules.bloc.awards else None,
         "version": snapshot.version,
         "sections": [(key, table.title, len(table.rows(stored.get(key)))) for key, table in TABLES.items()],
-        "warnings": explain(of_awards, names=rules.names),
+        "warnings": explain([*of_outcome(snapshot), *of_awards], names=rules.names),
     }
     return render(request, "facts.html", context)

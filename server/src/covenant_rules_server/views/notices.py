@@ -70,5 +70,6 @@ def published_warnings(access: Access, publication: Publication) -> list[str]:
     if access.oversees:
         with suppress(cr.CovenantError):  # its ranks stay readable where a plugin is gone
             standings = recorded_standings(bytes(publication.record))
-            return explain(warnings.of_record(standings), names=Rules(standings.bloc, {}).names).splitlines()
+            recorded = [*cr.conclude(standings).warnings, *warnings.of_record(standings)]
+            return explain(recorded, names=Rules(standings.bloc, {}).names).splitlines()
     return []

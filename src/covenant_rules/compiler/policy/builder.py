@@ -19,7 +19,6 @@ from covenant_rules.compiled.bloc import FACTS, every_measure
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.compiler.policy import plausibility
-from covenant_rules.compiler.policy.ballot_sizes import check_ballot_sizes
 from covenant_rules.compiler.policy.class_coverage import gaps
 from covenant_rules.compiler.policy.limits import with_numeric_limits
 from covenant_rules.compiler.policy.names import with_ids
@@ -363,6 +362,9 @@ class _Checks:
     def plausible(self) -> None:
         """Warn of what cannot count as it is written; the policy has no error."""
         for path, sort, rule in self.rules:
+            plausibility.check_class_conditions(
+                self.policy, rule.when, (*path, "when"), self.problems
+            )
             if sort in ("veto", "condition"):  # they have no subject of their own
                 continue
             to = rule.to if isinstance(rule, AwardRule) else To.UNITS
@@ -373,7 +375,6 @@ class _Checks:
         plausibility.check_earlier_awards(self.policy, self.bloc.links, earlier, self.problems)
         plausibility.check_classes_below(self.policy, self.problems)
         plausibility.check_votes(self.policy, self.problems)
-        check_ballot_sizes(self.policy, self.bloc, self.problems)
         plausibility.check_proposals(self.policy, self.problems)
 
     @property

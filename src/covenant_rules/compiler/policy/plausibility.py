@@ -26,10 +26,10 @@ from covenant_rules.model.conditions import (
     Not,
     OfUnit,
 )
-from covenant_rules.model.policy import NEXT, ClassRule, Order, Policy, Quota, Ties, To, Violation
+from covenant_rules.model.policy import NEXT, ClassRule, Order, Policy, Quota, To, Violation
 from covenant_rules.scoring.score import score
-from covenant_rules.text.diagnostics import did_you_mean
-from covenant_rules.text.language import id_of, word
+from covenant_rules.text.diagnostics import CovenantError, did_you_mean
+from covenant_rules.text.language import Text, id_of, word
 
 OVERLAPPING_GROUPS = "W670"
 READ_OF_THE_UNIT = "W671"
@@ -38,12 +38,11 @@ ONLY_OF_PEOPLE = "W673"
 UNNAMED_VIOLATION = "W674"
 MORE_VOTES_THAN_PAPERS = "W675"
 IDLE_PROPOSAL = "W676"
-DECIDED_IN_VAIN = "W680"
 UNKNOWN_EARLIER_AWARD = "W489"
 REPLACES_CLASS = "W681"
-CHOSEN_IN_VAIN = "W683"
 SKIPS_TERMS = "W685"
 MAY_EXCEED_QUOTA = "W686"
+TWO_CLASSES = "W692"
 UNKNOWN_NAME = "E870"
 
 
@@ -209,32 +208,47 @@ def _implies(met: Condition, asked: Condition) -> bool:
     return met == asked
 
 
-def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
-    """Warn of a decision that has no effect, or that replaces a class which the rules give."""
-    if not policy.year.decided or (bloc.stages and bloc.deciding_stage is None):
-        return
-    from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (few years need it to load)
+def check_class_conditions(
+    policy: Policy, when: Sequence[Condition], path: PathKey, problems: Problems
+) -> None:
+    """Warn of conditions that ask for two classes at once; a unit has only one."""
+    asked = []
+    parts = list(when)
+    for part in parts:
+        match part:
+            case AllOf(inner):
+                parts += inner
+            case Marked("class", names) | OfUnit(Marked("class", names)):
+                asked.append(set(names))
+    if len(asked) > 1 and not set.intersection(*asked):
+        named = [rule for rule in policy.classes if rule.id in set.union(*asked)]
+        titles = Text.joined(", ", [rule.title for rule in named])
+        ids = ", ".join(rule.id for rule in named)
+        problems.add(TWO_CLASSES, path, key=True, titles=titles, ids=ids)
 
-    standings = score(bloc, stage=bloc.deciding_stage)
-    conclusions = conclude(standings)
+
+def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
+    """Warn of surprising outcomes, and of a decision that replaces a class which the rules give."""
+    if not (bloc.reports or bloc.links.figures or policy.year.decided):
+        return
+    if bloc.stages and bloc.deciding_stage is None:
+        return
+    from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (loading does not need them)
+    from covenant_rules.awards.surprises import surprises  # noqa: PLC0415
+
+    try:
+        standings = score(bloc, stage=bloc.deciding_stage)
+        conclusions = conclude(standings)
+    except CovenantError:  # the command that decides will say why; a warning never stops `check`
+        return
+    for path, warning in surprises(policy, standings, conclusions.verdicts):
+        problems.found.append(evolve(warning, span=problems.places.of(path)))
+    if not policy.year.decided:
+        return
     by_rules = conclude(standings, evolve(policy, year=evolve(policy.year, decided=()))).classes
-    takes_choice = {
-        award.id for award in policy.awards if award.quota and award.quota.ties is Ties.UNDECIDED
-    }
-    in_the_running = {
-        (verdict.name, verdict.who)
-        for verdict in conclusions.verdicts
-        if verdict.name in takes_choice and verdict.state is not State.REFUSED
-    }
     for number, decided in enumerate(policy.year.decided):
-        if decided.class_ is None:
-            if (decided.award, decided.unit) not in in_the_running:
-                problems.add(
-                    CHOSEN_IN_VAIN, ("facts", "decided", number, "award"), unit=decided.unit
-                )
+        if decided.class_ is None or by_rules[decided.unit] in (None, decided.class_):
             continue
-        path = ("facts", "decided", number, "class")
-        if conclusions.verdict(decided.class_, decided.unit).state is State.REFUSED:
-            problems.add(DECIDED_IN_VAIN, path, unit=decided.unit)
-        elif by_rules[decided.unit] not in (None, decided.class_):
+        if conclusions.verdict(decided.class_, decided.unit).state is not State.REFUSED:
+            path = ("facts", "decided", number, "class")
             problems.add(REPLACES_CLASS, path, unit=decided.unit, name=by_rules[decided.unit])

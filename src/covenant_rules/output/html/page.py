@@ -105,6 +105,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     blocs = {} if scope.unit else by_bloc(standings)
     tables = [(name, part, ranking_table(part)) for name, part in blocs.items()]
     legend = dict.fromkeys(note for _, _, table in tables for note in table.legend())
+    warnings = (*bloc.warnings, *(found.warnings if found and not scope.unit else ()))
     template = environment(standings).get_template("page.html.jinja")
     parts = template.generate(
         standings=standings,
@@ -127,7 +128,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             if note != word("standings.illustrative")
         ],
         # Advice on drafting is for `check`; readers need only know what may have changed a result.
-        warnings=[warning for warning in bloc.warnings if warning.affects_results],
+        warnings=[warning for warning in warnings if warning.affects_results],
         spread=spread(standings),
         stages=speaker,
         lines=lines(speaker.found) if speaker else {},

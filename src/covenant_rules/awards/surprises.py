@@ -1,0 +1,226 @@
+"""Warnings about outcomes that follow the rules, but that a bloc seldom means. They change no decision."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+
+from attrs import evolve, frozen
+
+from covenant_rules.awards.evaluate import Evaluator, State, meaning, required
+from covenant_rules.awards.facts import MAYBE, YES, Fact, Facts
+from covenant_rules.awards.parts import divide
+from covenant_rules.awards.reasons import Verdict
+from covenant_rules.formula.table import Band
+from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, inside
+from covenant_rules.model.policy import AwardRule, ClassRule, Policy, Ties
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
+from covenant_rules.text.language import Text
+from covenant_rules.text.stages import is_half_year
+
+DECIDED_IN_VAIN = "W680"
+CHOSEN_IN_VAIN = "W683"
+LAPSED = "W688"
+PASSED_OVER = "W689"
+UNRANKED_WINNER = "W690"
+
+Located = tuple[tuple[str | int, ...], Diagnostic]
+"""A path in `awards.yaml`, and the warning about what stands there."""
+
+
+def surprises(
+    policy: Policy, standings: Standings, verdicts: Sequence[Verdict]
+) -> Iterator[Located]:
+    """Yield the warnings about the *verdicts* of a year. An award that is still open gets none."""
+    outcome = _Outcome(policy, standings, verdicts)
+    # A meeting decides on the last results; an earlier stage may not have its tie.
+    if policy.year.decided and standings.bloc.deciding_stage in (None, standings.stage):
+        yield from _idle_decisions(outcome)
+    if is_half_year(standings.stage):
+        return
+    for number, rule in enumerate(policy.classes):
+        for warning in _unranked_winners(outcome, rule):
+            yield ("classes", number, "quota", "order"), warning
+    for number, award in enumerate(policy.awards):
+        if award.elected or award.to_people:
+            continue
+        for warning in _stopped_by_rank(outcome, award):
+            yield ("awards", number, "when"), warning
+        for warning in _unranked_winners(outcome, award):
+            yield ("awards", number, "quota", "order"), warning
+
+
+@frozen
+class _Outcome:
+    """The verdicts of a year, indexed on first use: most years raise no question."""
+
+    policy: Policy
+    standings: Standings
+    verdicts: Sequence[Verdict]
+
+    @cached_property
+    def states(self) -> Mapping[str, Mapping[str, State]]:
+        """For each class or award, those who have it or still may."""
+        states: dict[str, dict[str, State]] = {rule.id: {} for rule in self.policy.decisions}
+        for verdict in self.verdicts:
+            if verdict.state is not State.REFUSED:
+                states[verdict.name][verdict.who] = verdict.state
+        return states
+
+    @cached_property
+    def evaluator(self) -> Evaluator:
+        """Evaluates conditions on the facts of the year and all its decisions."""
+        facts = Facts.of(self.policy, self.standings)
+        for rule in self.policy.decisions:
+            for who, state in self.states[rule.id].items():
+                value = YES if state is State.GIVEN else MAYBE
+                facts.add([Fact(who, rule.sort, rule.id, value, rule.title)])
+        return Evaluator(facts)
+
+    @cached_property
+    def ignoring_ranks(self) -> Evaluator:
+        """An evaluator for which the named conditions ask for no rank."""
+        named = tuple(
+            evolve(condition, when=[_without_ranks(part) for part in condition.when])
+            for condition in self.policy.conditions
+        )
+        return Evaluator(evolve(self.evaluator.facts, policy=evolve(self.policy, conditions=named)))
+
+    @cached_property
+    def ranks(self) -> Mapping[str, int]:
+        """The ranks that are decided, by unit."""
+        return {result.unit: result.rank for result in self.standings if result.rank is not None}
+
+    @cached_property
+    def blocs(self) -> Sequence[Sequence[str]]:
+        """The units of each bloc, the best first."""
+        blocs = defaultdict[str | None, list[str]](list)
+        last = len(self.standings) + 1
+        for result in sorted(self.standings, key=lambda result: result.rank or last):
+            blocs[result.card.bloc].append(result.unit)
+        return list(blocs.values())
+
+    def awards_of(self, unit: str) -> set[str]:
+        """Return the awards that *unit* has or still may get, without offices."""
+        awards = (award.id for award in self.policy.awards if not award.elected)
+        return {award for award in awards if unit in self.states[award]}
+
+    def name(self, who: str) -> Text:
+        """Return the name of a unit or a person."""
+        if who in self.standings:
+            return self.standings[who].title
+        people = (person.title for person in self.policy.year.people if person.person == who)
+        return next(people, Text.same(who))
+
+
+def _idle_decisions(outcome: _Outcome) -> Iterator[Located]:
+    """Warn of each decision of a meeting that gives nothing."""
+    policy = outcome.policy
+    takes_choice = {
+        award.id for award in policy.awards if award.quota and award.quota.ties is Ties.UNDECIDED
+    }
+    for number, decided in enumerate(policy.year.decided):
+        name = decided.class_ or decided.award or ""
+        may_count = decided.class_ is not None or name in takes_choice
+        if may_count and decided.unit in outcome.states.get(name, ()):
+            continue
+        code = DECIDED_IN_VAIN if decided.class_ else CHOSEN_IN_VAIN
+        key = "class" if decided.class_ else "award"
+        who = outcome.name(decided.unit)
+        warning = diagnostic(code, unit=decided.unit, who=who, title=policy.title(name))
+        yield ("facts", "decided", number, key), warning
+
+
+def _stopped_by_rank(outcome: _Outcome, award: AwardRule) -> Iterator[Diagnostic]:
+    """Warn where a unit lacks only the rank for *award*, which goes to nobody or to a worse rank."""
+    if not _rank_bands(outcome.policy, award.when):
+        return
+    conditions = required(outcome.policy, award)
+    states = outcome.states[award.id]
+    for units in outcome.blocs:
+        if any(states.get(unit) is State.OPEN for unit in units):
+            continue
+        winners = [unit for unit in units if unit in states]
+        losers = [unit for unit in units if unit in outcome.ranks and unit not in states]
+        if winners:
+            losers = [unit for unit in losers if _fares_worse(outcome, unit, winners[-1])]
+        if not losers:
+            continue
+        candidates = outcome.evaluator.truth(conditions, award.id).possible
+        qualified = outcome.ignoring_ranks.truth(_without_ranks(conditions), award.id).sure
+        stopped = [unit for unit in losers if unit in qualified and unit not in candidates]
+        if winners:
+            winner = outcome.name(winners[-1])
+            for unit in stopped:
+                yield diagnostic(
+                    PASSED_OVER, award=award.title, who=outcome.name(unit), winner=winner
+                )
+        elif candidates.isdisjoint(units):  # otherwise its quota left the award vacant
+            yield from _lapse(outcome, award, stopped)
+
+
+def _lapse(outcome: _Outcome, award: AwardRule, stopped: Sequence[str]) -> Iterator[Diagnostic]:
+    """Name the best of the units *stopped* by their rank. A winner of the first prize does not miss the second."""
+    bands = _rank_bands(outcome.policy, award.when)
+    last_rank = max((limit for band in bands for limit in band.limits), default=0)
+    for unit in stopped:
+        if outcome.ranks[unit] > last_rank or not outcome.awards_of(unit):
+            yield diagnostic(LAPSED, award=award.title, who=outcome.name(unit))
+            return
+
+
+def _fares_worse(outcome: _Outcome, unit: str, winner: str) -> bool:
+    """Say whether *unit* ranks above *winner*, and has no award that the winner lacks."""
+    if winner not in outcome.ranks or outcome.ranks[unit] >= outcome.ranks[winner]:
+        return False
+    theirs = outcome.awards_of(winner)
+    # An open award may still go to either of the two.
+    shared = {award for award in theirs if outcome.states[award][winner] is State.GIVEN}
+    return outcome.awards_of(unit) <= shared
+
+
+def _unranked_winners(outcome: _Outcome, rule: ClassRule | AwardRule) -> Iterator[Diagnostic]:
+    """Warn of each unranked unit that has a place of a quota which a ranked candidate misses."""
+    unranked = [result.unit for result in outcome.standings if result.position.best is None]
+    if rule.quota is None or not unranked:
+        return
+    states = outcome.states[rule.id]
+    winners = [unit for unit in unranked if unit in states]
+    if not winners:
+        return
+    facts = outcome.evaluator.facts
+    candidates = outcome.evaluator.truth(required(outcome.policy, rule), rule.id).sure
+    if isinstance(rule, ClassRule):  # the verdicts do not say who was left unrated
+        candidates = {unit for unit in candidates if facts.on_record(unit, "class")}
+    part_of = divide(facts, rule.quota).part_of
+    open_parts = {part_of[who] for who, state in states.items() if state is State.OPEN}
+    losers = [unit for unit in outcome.ranks if unit in candidates and unit not in states]
+    best_losers = {part_of[unit]: unit for unit in reversed(losers)}
+    for winner in winners:
+        part = part_of[winner]
+        if part in best_losers and part not in open_parts:
+            who = outcome.name(best_losers[part])
+            yield diagnostic(
+                UNRANKED_WINNER, award=rule.title, who=who, winner=outcome.name(winner)
+            )
+
+
+def _rank_bands(policy: Policy, conditions: Sequence[Condition]) -> list[Band]:
+    """Return the ranks that *conditions* ask for, also through named conditions."""
+    parts = list(inside(AllOf(conditions)))
+    for part in parts:
+        if isinstance(part, Marked) and part.what == "holds":
+            parts += [inner for inner in inside(meaning(policy, part)) if inner not in parts]
+    return [part.band for part in parts if isinstance(part, Measured) and part.what == "rank"]
+
+
+def _without_ranks(condition: Condition) -> Condition:
+    """Return *condition* with each demand for a rank taken as met."""
+    match condition:
+        case Measured("rank") | Not(Measured("rank")):
+            return AllOf(())
+        case AllOf(parts) | AnyOf(parts):
+            return type(condition)([_without_ranks(part) for part in parts])
+    return condition
