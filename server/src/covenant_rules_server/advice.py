@@ -52,6 +52,7 @@ FORM_REMEDIES = {
     "W306": _("ở “Thiết lập”, bấm “Thêm đơn vị”"),
     "W309": _("ở “Thiết lập”, bấm tên tiêu chí rồi ghi “Điểm trần”"),
     "W410": _("đơn vị ghi chỉ tiêu ở đợt “Đăng ký chỉ tiêu”, rồi Trưởng khối phê duyệt"),
+    "W993": _("nếu bước vượt tính theo phần trăm, Trưởng khối chọn “Phần trăm của chỉ tiêu” ở “Thiết lập”"),
     "W423": _("nếu bước vượt tính theo phần trăm, Trưởng khối chọn “Phần trăm của chỉ tiêu” ở “Thiết lập”"),
     "W425": _("làm tròn chỉ tiêu; nếu số đã đúng thì để nguyên"),
     "W441": _("ở “Thiết lập”, bấm tên đơn vị cũ rồi bỏ đơn vị ấy; số liệu của nó vẫn tính cho đơn vị mới"),

@@ -17,7 +17,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms import assigned_target
 from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
-from covenant_rules_server.forms.fields import AMOUNT, ValueField, keeping_choice, stored_number
+from covenant_rules_server.forms.fields import AMOUNT, StepField, ValueField, keeping_choice, stored_number
 from covenant_rules_server.forms.open_rows import (
     WORDS_DIFFER,
     is_marked_by,
@@ -113,8 +113,8 @@ class CriterionForm(DraftForm):
             )
             self.fields["way"] = forms.ChoiceField(label=_("Cách tính điểm"), choices=self._ways(), required=False)
             self.fields.update(assigned_target.indicator_fields(self.assigned))
-            self.fields["each"] = ValueField(AMOUNT, label=_("Số điểm mỗi trường hợp, hoặc mỗi bước vượt chỉ tiêu"))
-            self.fields["at_most"] = ValueField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
+            self.fields["each"] = StepField(AMOUNT, label=_("Số điểm mỗi trường hợp, hoặc mỗi bước vượt chỉ tiêu"))
+            self.fields["at_most"] = StepField(AMOUNT, label=_("Điểm thưởng hoặc điểm trừ tối đa, nếu có"))
             self._add_target_rule(self.assigned.rule)
         is_content = self.siblings is self.covenant["contents"]
         if is_content:
@@ -233,6 +233,7 @@ class CriterionForm(DraftForm):
             way = ""
         else:
             self._check_numbers(way)
+        self._check_percents(way)
         rule_before = _rule_of(self.node)
         proposal = proposal_of(self.node)
         if "name" in self.changed_data:
@@ -366,10 +367,14 @@ class CriterionForm(DraftForm):
     def _scored_by(self, wording: str) -> dict[str, Any]:
         self.node.setdefault("title", self.shown_title)  # a ready criterion has it from its sector
         try:
-            return cr.apply_wording(self.covenant, self.node["id"], wording, warnings=self.assumed)
+            applied = cr.apply_wording(self.covenant, self.node["id"], wording, warnings=self.assumed)
         except cr.CovenantError as error:
             other_ways = _("Hoặc chọn một “Cách tính điểm”, hoặc đánh dấu “Chỉ in lời ấy lên phiếu”.")
             raise forms.ValidationError({"wording": f"{explain(error.diagnostics)} {other_ways}"}) from error
+        node = assigned_target.find_node(applied, self.node["id"])
+        if assigned_target.is_assigned(node):  # its words are the typed sentence, which shows any per cent
+            node["with"] |= cr.stated_bonuses([node])[0]
+        return applied
 
     def _check_wording(self, edited: Draft, unseen: str) -> None:
         """Refuse a changed rule under words that say another, or a change of only one of them, which *unseen* tells.
@@ -411,6 +416,11 @@ class CriterionForm(DraftForm):
         if way == "bonus" and typed["points"] != "0":
             message = _("Mục điểm thưởng có điểm chuẩn là 0. Nếu điểm này nằm trong tổng điểm chuẩn, chọn “{}”.")
             raise forms.ValidationError({"points": message.format(WAYS["rising"])})
+
+    def _check_percents(self, way: str | None) -> None:
+        for name in ("each", "at_most"):
+            if way != "assigned" and self.cleaned_data.get(name, "").endswith("%"):
+                raise forms.ValidationError({name: _("Cách tính đã chọn cần số điểm, không dùng phần trăm.")})
 
     def _set_limits(self) -> None:
         """Write the limits. One that a page of an earlier version does not send stays."""

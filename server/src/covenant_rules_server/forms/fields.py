@@ -97,7 +97,7 @@ class TargetField(ValueField):
 
 
 class StepField(ValueField):
-    """The step of a bonus: a number, or a per cent with its sign."""
+    """The step or an amount of a bonus: a number, or a per cent with its sign."""
 
     def to_python(self, value: Any) -> str:
         """Return the value; a stored one, which may name its unit, stays as it is."""

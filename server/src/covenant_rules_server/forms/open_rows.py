@@ -16,6 +16,11 @@ from covenant_rules_server.wording import open_question, spoken
 
 Row = dict[str, Any]
 WORDS_DIFFER = "W905"
+# Open rows are stored in both languages.
+NEW_WORDS = {
+    "vi": "bảng ghi lời quy định hoặc đơn vị tính khác, còn cách tính vẫn như cũ; nếu cần, sửa ở trang của tiêu chí",
+    "en": "the table has other words or another unit, but the rule stays; if needed, edit it on the criterion's page",
+}
 
 
 class OpenRowsForm(DraftForm):
@@ -64,6 +69,11 @@ def differing_words(draft: Draft) -> dict[str, str]:
     """Return the fingerprint of each criterion whose words seem to give another rule, by its id."""
     warnings = (warning for warning in draft.rules.bloc.warnings if warning.code == WORDS_DIFFER)
     return {warning.values["criterion"].vi: warning.values["fingerprint"].vi for warning in warnings}
+
+
+def reworded_criteria(draft: Draft) -> set[str]:
+    """Return the ids of the criteria that kept their rules when a table with other words was uploaded."""
+    return {row["criterion"] for row in draft.open_rows if NEW_WORDS in row["questions"]}
 
 
 def is_row_of(row: Row, node: dict[str, Any]) -> bool:

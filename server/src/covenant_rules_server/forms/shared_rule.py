@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 from contextlib import suppress
@@ -16,10 +17,16 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms import assigned_target
 from covenant_rules_server.forms.drafts import DraftForm, put
 from covenant_rules_server.forms.fields import AMOUNT, StepField, ValueField
-from covenant_rules_server.forms.open_rows import differing_words, open_rows, settle_rows, with_confirmed
+from covenant_rules_server.forms.open_rows import (
+    differing_words,
+    open_rows,
+    reworded_criteria,
+    settle_rows,
+    with_confirmed,
+)
 from covenant_rules_server.forms.rule_examples import Example, worked_examples
 from covenant_rules_server.forms.slot_rule import rule_fields, step_settings
-from covenant_rules_server.forms.target_groups import AMOUNTS, Group, TargetRow, groups_of, in_points, target_rows
+from covenant_rules_server.forms.target_groups import AMOUNTS, Group, TargetRow, groups_of, target_rows
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.targets import RULE_LABELS
 from covenant_rules_server.wording import open_question, printed_number
@@ -130,7 +137,7 @@ class SharedRuleForm(DraftForm):
         self.shown_rule = " ".join(typed[name] for name in RULE_LABELS)
         rule = {"below": typed["below"]}
         if typed["each"]:
-            amounts = {name: in_points(typed[name], self.example_points) for name in AMOUNTS}
+            amounts = {name: typed[name] for name in AMOUNTS}
             rule |= {name: value for name, value in (step_settings(typed) | amounts).items() if value}
         # A step such as `1 tỷ` fits no example, and what is wrong with a rule is told when it is saved.
         with suppress(cr.CovenantError):
@@ -148,8 +155,7 @@ class SharedRuleForm(DraftForm):
         answers = {name: typed[name] for name in RULE_LABELS}
         answers |= {name: typed[f"{name}:{row.id}"] for name in OF_A_ROW}
         answers["indicator"] = row.known.name.removesuffix(f" ({answers['counted_in']})")
-        answers["each"] = in_points(typed["each"], row.points)
-        answers["at_most"] = in_points(typed["most"], row.points)
+        answers["at_most"] = typed["most"]
         return answers
 
     def _check_row(self, row: TargetRow) -> None:
@@ -167,24 +173,25 @@ class SharedRuleForm(DraftForm):
         chosen = [row for row in self.rows if self.cleaned_data[f"better:{row.id}"]]
         if not chosen:
             raise forms.ValidationError(_("Chọn “Cao hay thấp là tốt” cho ít nhất một dòng."))
+        # The fields may show a per cent that was only guessed. All rows come to store it, or none.
+        is_stated = self._is_rule_changed() or any(row.is_waiting or row not in self.group.rows for row in chosen)
+        reworded = reworded_criteria(self.draft)
+        self._reword_exceptions(chosen)
         edited_rows = []
         doubted = set()
         for row in chosen:
             is_member = row in self.group.rows
-            has_new_rule = self._is_rule_changed() or not is_member
+            awaits_rule = row.id in reworded and self._has_paragraph(row)
             has_new_words = self._write_words(row)
-            is_rescored = has_new_rule or row.is_waiting or self._changed(row)
-            if is_rescored:
-                assigned_target.write_assigned(
-                    self.covenant, row.node, self._answers(row), self._changed(row), row.known
-                )
-            if is_rescored or has_new_words:
+            is_rescored = self._write_rule(row, is_stated=is_stated)
+            is_settled = awaits_rule and self.cleaned_data["words_hold"]
+            if is_rescored or has_new_words or is_settled:
                 edited_rows.append(row)
             # A first rule is the head's reading of the words. Later, one of the two seldom changes alone.
             may_differ = self._is_rule_changed() != has_new_words
             if not is_member:
                 may_differ = self.cleaned_data["wording"] != row.wording
-            if row.wording and not row.is_waiting and may_differ:
+            if row.wording and not (row.is_waiting or awaits_rule) and may_differ:
                 doubted.add(row.id)
 
         remaining = self._settle(edited_rows)
@@ -194,19 +201,48 @@ class SharedRuleForm(DraftForm):
         self._check_words([row for row in edited_rows if row.id in doubted])
         return evolve(with_confirmed(edited, [row.id for row in edited_rows]), open_rows=remaining)
 
+    def _write_rule(self, row: TargetRow, *, is_stated: bool) -> bool:
+        """Give *row* the rule and the answers of its line, and say whether any of them is new to it."""
+        answers = self._answers(row)
+        stored = {"each": row.amounts.get("each", ""), "at_most": row.amounts.get("most", "")}
+        if not is_stated:
+            answers |= stored
+        is_new = self._is_rule_changed() or row.is_waiting or row not in self.group.rows
+        if not (is_new or self._changed(row)) and stored.items() <= answers.items():
+            return False
+        assigned_target.write_assigned(self.covenant, row.node, answers, self._changed(row), row.known)
+        return True
+
+    def _around_paragraph(self, row: TargetRow) -> list[str]:
+        """Return the words of *row*, split where they hold the group's paragraph; `Điều 12` lacks `Điều 1`."""
+        return re.split(rf"(?<!\w){re.escape(self.paragraph)}(?!\w)", row.wording)
+
+    def _has_paragraph(self, row: TargetRow) -> bool:
+        return bool(self.paragraph) and len(self._around_paragraph(row)) > 1
+
     def _write_words(self, row: TargetRow) -> bool:
-        """Give *row* the typed words, and say whether they are new to it. Words about its other lines stay."""
+        """Give the typed words to a row that joins, or had the old ones or none; say whether they are new to it."""
         before = row.wording
         typed = self.cleaned_data["wording"]
         is_reworded = typed != cr.read_value(self.paragraph)
         has_other_lines = row.known.more or (row.known.measure and row.node.get("lines"))
         joins = row not in self.group.rows
-        if self.paragraph and self.paragraph in before:
+        if self._has_paragraph(row):
             if is_reworded:
-                put(row.node, "wording", before.replace(self.paragraph, typed).strip())
-        elif not has_other_lines and (is_reworded or (joins and typed)):
+                put(row.node, "wording", typed.join(self._around_paragraph(row)).strip())
+        elif not has_other_lines and typed and (joins or (is_reworded and not before)):
             put(row.node, "wording", typed)
         return row.wording != before
+
+    def _reword_exceptions(self, chosen: Sequence[TargetRow]) -> None:
+        """Give new words also to the few other rows that quote the paragraph, so that no paper prints both."""
+        quoting = [row for row in self.rows if self._has_paragraph(row)]
+        exceptions = [row for row in quoting if row not in chosen and row not in self.group.rows]
+        if 2 * len(exceptions) >= len(quoting):
+            return  # this group may itself be the exception
+        for row in exceptions:
+            if self._write_words(row):
+                self.notices.append(_("{}: lời quy định đã đổi, còn cách tính vẫn như cũ.").format(row.title))
 
     def _settle(self, rows: Sequence[TargetRow]) -> list[dict[str, Any]]:
         """Close what the import left open about the rule of *rows*; return the open rows that remain."""
@@ -214,11 +250,12 @@ class SharedRuleForm(DraftForm):
             review = row.node.get("review") or {}
             put(row.node, "review", {key: value for key, value in review.items() if key == "open"})
         new = {row.id for row in rows if not row.known.measure}
+        answered = new | reworded_criteria(self.draft).intersection(row.id for row in rows)
         stated = {row.id for row in self.rows if assigned_target.is_assigned(row.node)}
         for position, open_row in enumerate(open_rows(self.draft)):
             marks = set(open_row.get("marks", ()))
             is_of_heading = marks <= stated and not marks.isdisjoint(new)
-            self.cleaned_data[f"row-{position}"] = open_row.get("criterion") in new or is_of_heading
+            self.cleaned_data[f"row-{position}"] = open_row.get("criterion") in answered or is_of_heading
         remaining, _settled = settle_rows(self, self.covenant)
         return remaining
 

@@ -4,25 +4,24 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from fractions import Fraction
-from itertools import product
 from typing import Any
 
+import covenant_rules as cr
 from attrs import frozen
 from django.utils.translation import gettext as _
 
 from covenant_rules_server.forms.assigned_target import Assigned, in_force, proposed
 from covenant_rules_server.forms.drafts import outline, vietnamese
 from covenant_rules_server.forms.fields import THOUSANDS, stored_number
+from covenant_rules_server.forms.open_rows import reworded_criteria
+from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.fillings import LEFT_TO_UNITS
 from covenant_rules_server.wording import printed_number
 
 AMOUNTS = ("each", "most")  # in points, or in per cent of a row's points
 USUAL_STEP = {"per": "1", "steps_of": "part"}
 OTHER_KINDS = ("criteria", "use", "registered", "like")
-
-Spelling = tuple[tuple[str, str], ...]
 
 
 @frozen(eq=False)
@@ -53,6 +52,16 @@ class TargetRow:
         """The office's words for its rule."""
         return str(self.node.get("wording") or "")
 
+    @property
+    def amounts(self) -> dict[str, str]:
+        """Those of its bonus, as they are stored."""
+        return {name: self.known.rule[name] for name in AMOUNTS if name in self.known.rule}
+
+    @property
+    def has_percent(self) -> bool:
+        """Whether it stores a per cent, so that nothing about it is guessed."""
+        return any(amount.endswith("%") for amount in self.amounts.values())
+
 
 @frozen
 class Group:
@@ -79,97 +88,79 @@ def target_rows(covenant: Mapping[str, Any]) -> Iterator[TargetRow]:
 
 def groups_of(rows: Sequence[TargetRow]) -> list[Group]:
     """Return the groups among *rows*: first those with a waiting row, then the largest."""
-    spellings = {row: _spellings(row) for row in rows if row.known.rule}
-    by_wording = {row.wording: spellings[row] for row in spellings if row.wording}
+    rules = {row: _whole_rule(row, amounts) for row, amounts in _stated_bonuses(rows).items()}
+    members: dict[frozenset[tuple[str, str]], list[TargetRow]] = {}
     unstated: dict[str, list[TargetRow]] = {}
     for row in rows:
-        if not row.is_waiting or row.known.rule:
-            continue
-        if row.wording in by_wording:  # its paragraph was already stated for other rows
-            spellings[row] = by_wording[row.wording]
-        else:
-            unstated.setdefault(row.wording, []).append(row)
-    groups = [Group(members, {}) for members in unstated.values()]
-    while spellings:
-        counts = Counter(spelling for own in spellings.values() for spelling in own)
-        commonest, _count = counts.most_common(1)[0]
-        members = [row for row in rows if commonest in spellings.get(row, ())]
-        groups.append(Group(members, dict(commonest)))
-        for row in members:
-            del spellings[row]
+        if row in rules:
+            members.setdefault(rules[row], []).append(row)
+        elif row.is_waiting:
+            # Its paragraph may already have been stated for other rows.
+            stated = Counter(rule for other, rule in rules.items() if other.wording == row.wording)
+            if row.wording and stated:
+                members.setdefault(stated.most_common(1)[0][0], []).append(row)
+            else:
+                unstated.setdefault(row.wording, []).append(row)
+    groups = [Group(waiting, {}) for waiting in unstated.values()]
+    groups += [Group(followers, dict(rule)) for rule, followers in members.items()]
     return sorted(groups, key=lambda group: (not any(row.is_waiting for row in group.rows), -len(group.rows)))
 
 
-def in_points(amount: str, points: Fraction) -> str:
-    """Return an *amount* such as `2` or `2%` for a row of so many standard *points*."""
-    if not amount.endswith("%"):
-        return amount
-    return _exact_text(points * Fraction(amount.removesuffix("%")) / 100)
+def reworded_targets(draft: Draft) -> list[str]:
+    """Return the ids of the targets for which an uploaded table has other words, if there are several."""
+    reworded = reworded_criteria(draft)
+    rows = target_rows(draft.rules.definition("covenant")) if reworded else ()
+    ids = [row.id for row in rows if row.id in reworded and row.known.measure]
+    return ids if len(ids) > 1 else []
 
 
 def rescale_bonuses(old: Mapping[str, Any], edited: Mapping[str, dict[str, Any]]) -> list[str]:
-    """Let a bonus in per cent follow the new points of its row; return what the head is told.
+    """Let a per cent that is stored as points follow the new points of its row; return what the head is told.
 
     Args:
         old: the covenant before the edit.
         edited: the written criteria after it, by their old ids.
     """
-    rows = list(target_rows(old))
     notices = []
-    for row in rows:
-        if row.id not in edited or row.is_waiting or len(_spellings(row)) == 1:
+    for row, amounts in _stated_bonuses(list(target_rows(old))).items():
+        if row.id not in edited or row.is_waiting or not row.amounts or row.has_percent:
             continue
         after = TargetRow(edited[row.id], row.known)
         if after.points == row.points or after.node["with"] != row.known.rule:
             continue
-        rule = _sure_rule(row, rows)
-        if not rule or not after.points:
+        percents = {name: amount for name, amount in amounts.items() if amount.endswith("%")}
+        if amounts.keys() != row.amounts.keys() or not after.points:
             message = _(
                 "{}: điểm chuẩn đã đổi, còn số điểm thưởng vẫn như cũ. "
                 "Nếu thưởng theo phần trăm điểm chuẩn, hãy ghi lại mức ấy ở “Quy tắc chung của các chỉ tiêu”."
             )
             notices.append(message.format(after.title))
-        elif shares := [name for name in AMOUNTS if rule.get(name, "").endswith("%")]:
-            after.node["with"] = after.node["with"] | {name: in_points(rule[name], after.points) for name in shares}
+        elif percents:  # they are a guess, so they are stored in points again
+            rescaled = {name: _in_points(percent, after.points) for name, percent in percents.items()}
+            after.node["with"] = after.node["with"] | rescaled
             message = _("{}: điểm thưởng được tính lại theo điểm chuẩn mới, với tỷ lệ của quy tắc chung.")
             notices.append(message.format(after.title))
     return notices
 
 
-def _sure_rule(row: TargetRow, rows: Sequence[TargetRow]) -> dict[str, str]:
-    """Return the rule of *row* if rows with its words and other points tell per cent from points; else nothing."""
-    of_others: set[Spelling] = set()
-    for other in rows:
-        shares_words = row.wording in other.wording or other.wording in row.wording
-        if shares_words and other.points != row.points:
-            of_others.update(_spellings(other))
-    shared = of_others.intersection(_spellings(row))
-    return dict(shared.pop()) if len(shared) == 1 else {}
+def _stated_bonuses(rows: Sequence[TargetRow]) -> dict[TargetRow, dict[str, str]]:
+    ruled = [row for row in rows if row.known.rule]
+    stated = cr.stated_bonuses({**row.node, "with": row.known.rule} for row in ruled)
+    return dict(zip(ruled, stated, strict=True))
 
 
-def _spellings(row: TargetRow) -> list[Spelling]:
-    """Return the ways to state the rule of a row, first that in points."""
-    rule = {"below": "nothing", **row.known.rule}
+def _whole_rule(row: TargetRow, amounts: Mapping[str, str]) -> frozenset[tuple[str, str]]:
+    """Return the settings of a row with its stated *amounts*, so that equal rules are equal values."""
+    rule = {"below": "nothing", **row.known.rule, **amounts}
     if "each" in rule:
         rule = USUAL_STEP | rule
     if rule.get("counted") == "points":
         del rule["counted"]
-    options = []
-    for name, value in sorted(rule.items()):
-        texts = _amount_spellings(value, row.points) if name in AMOUNTS else [value]
-        options.append([(name, text) for text in texts])
-    return list(product(*options))
+    return frozenset(rule.items())
 
 
-def _amount_spellings(amount: str, points: Fraction) -> list[str]:
-    with suppress(ValueError, ZeroDivisionError):
-        share = _exact_text(100 * Fraction(amount) / points)
-        if "/" not in share:
-            return [amount, f"{share}%"]
-    return [amount]
-
-
-def _exact_text(number: Fraction) -> str:
+def _in_points(percent: str, points: Fraction) -> str:
+    number = points * Fraction(percent.removesuffix("%")) / 100
     decimal = stored_number(number)
     if Fraction(decimal) != number:
         return str(number)

@@ -14,7 +14,8 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.forms.drafts import DraftForm, outline
 from covenant_rules_server.forms.kept_contents import keep_content_settings
 from covenant_rules_server.forms.kept_criteria import keep_criteria
-from covenant_rules_server.forms.target_groups import rescale_bonuses
+from covenant_rules_server.forms.open_rows import NEW_WORDS
+from covenant_rules_server.forms.target_groups import rescale_bonuses, reworded_targets
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.kept_targets import with_targets_kept
 from covenant_rules_server.state.meanings import indicators
@@ -27,11 +28,6 @@ SELDOM = ("tables", "text_column", "points_column", "registrations", "awards")
 HAVE_OWN_ROWS = ("W951", "W952", "W974")  # rows of the table, and words that became criteria
 # No table says these, so they stay when another one is uploaded.
 KEPT_KEYS = ("covenant", "edition", "title", "year", "themed", "periods", "rounding", "ranking", "when_missing")
-# Open rows are stored in both languages.
-NEW_WORDS = {
-    "vi": "bảng ghi lời quy định hoặc đơn vị tính khác, còn cách tính vẫn như cũ; nếu cần, sửa ở trang của tiêu chí",
-    "en": "the table has other words or another unit, but the rule stays; if needed, edit it on the criterion's page",
-}
 NOT_IN_TABLE = {
     "vi": "không nhận ra tiêu chí này trong bảng, nên cách tính và các chỉ tiêu của nó bị bỏ",
     "en": "this criterion was not recognised in the table, so its rule and its targets are dropped",
@@ -155,8 +151,12 @@ class UploadForm(TableFields, DraftForm):
         self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]
         for criterion, title in kept.reworded.items():
             open_rows.append({"row": "", "title": title, "questions": [NEW_WORDS], "criterion": criterion})
-            self.notices.append(f"{title}: {open_question(NEW_WORDS)}")
-        return evolve(edited, open_rows=open_rows)
+        edited = evolve(edited, open_rows=open_rows)
+        told_once = reworded_targets(edited)
+        for criterion, title in kept.reworded.items():
+            if criterion not in told_once:
+                self.notices.append(f"{title}: {open_question(NEW_WORDS)}")
+        return edited
 
 
 def _open_rows(imported: cr.Draft) -> Iterator[dict[str, Any]]:

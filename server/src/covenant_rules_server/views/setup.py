@@ -21,6 +21,7 @@ from covenant_rules_server.forms.new_link import NewLinkForm
 from covenant_rules_server.forms.open_rows import is_row_of, open_rows
 from covenant_rules_server.forms.shared_rule import SharedRuleForm
 from covenant_rules_server.forms.staff import counts_staff
+from covenant_rules_server.forms.target_groups import reworded_targets
 from covenant_rules_server.forms.years import RoundForm, YearForm, changes_of
 from covenant_rules_server.models import Round
 from covenant_rules_server.services import editions, years
@@ -57,6 +58,7 @@ def setup(request: Request) -> HttpResponse:
         "total": sum(content.points for content in bloc.covenant.contents),
         "open_rows": [(row, [node["id"] for node in nodes if is_row_of(row, node)]) for row in open_rows(draft)],
         "waiting_targets": [node["id"] for node in nodes if proposed(node)],
+        "reworded_targets": reworded_targets(draft),
         "warnings": list(_linked_warnings(draft.rules)),
         "rows": sample_rows(draft.rules),
         "counts_staff": counts_staff(draft.rules),
@@ -118,6 +120,7 @@ def changes(request: Request) -> HttpResponse:
     form = RenamesForm(posted(request), draft, doubts(year, current, draft.rules))
     context: dict[str, Any] = {"form": form, "rules": draft.rules, "titles": draft.rules.titles}
     context["warnings"] = _new_warnings(Snapshot.of(request.round).rules, draft.rules)
+    context["reworded_targets"] = reworded_targets(draft)
     context["differences"] = differences(Snapshot.of(request.round).rules, draft.rules)
     if form.is_valid():
         with shown_as_message(request):
