@@ -39,6 +39,7 @@ ELSEWHERE = {
     "E990": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
     "E991": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
     "W992": "speaks of the worksheet Review: made in tests/drafting/test_short_forms.py",
+    "W993": "made in tests/scoring/test_percent_bonus.py",
     "E989": "speaks of the worksheet Review: made in tests/drafting/test_shared_rule.py",
     **dict.fromkeys(
         ("W981", "W982", "W983", "W985", "W986", "E987"),

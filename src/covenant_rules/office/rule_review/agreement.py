@@ -53,7 +53,7 @@ class Comparison:
 
     Attributes:
         difference: an answer for which the two rules differ, in words; None where they agree.
-        is_certain: whether the words were read without any assumption.
+        is_certain: whether the difference rests on no assumption about the words.
         is_complete: whether both ask for the same kinds of answers. A choice says nothing of a threshold.
     """
 
@@ -102,7 +102,26 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         return None
     # Words without `mỗi` do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
-    return Comparison(difference, not (is_assumed or is_once), _kinds(worded) == _kinds(applied))
+    is_certain = not (is_assumed or is_once)
+    if terms is not None and target is not None:
+        is_certain = _departs_from_terms(criterion, worded_criterion)
+    return Comparison(difference, is_certain, _kinds(worded) == _kinds(applied))
+
+
+def _departs_from_terms(applied: Criterion, worded: Criterion) -> bool:
+    """Say whether an indicator has another miss or bonus than its words state, whatever they leave open."""
+    ours = [line for line in worded.lines if line.is_of_indicator]
+    theirs = [line for line in applied.lines if line.is_of_indicator]
+    if applied.ready is not None:
+        return False
+    for stated, line in zip(ours, theirs, strict=False):
+        if stated.effect is Effect.AWARD and stated.rule.id != line.rule.id:
+            return True
+        if stated.at_most not in (None, line.at_most, applied.limits.bonus):
+            return True
+        if any(stated.settings.get(name) != line.settings.get(name) for name in ("each", "per")):
+            return True
+    return False
 
 
 def _terms_of(criterion: Criterion) -> TargetTerms | None:

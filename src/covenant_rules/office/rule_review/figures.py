@@ -14,7 +14,7 @@ from covenant_rules.formula.tree import Constant, arrange
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
 from covenant_rules.office.rule_text.plans import misses_in, plan_left_out
 from covenant_rules.office.rule_text.vocabulary import read_number
-from covenant_rules.rules.indicators import EACH, with_usual
+from covenant_rules.rules.indicators import AWARDS, EACH, with_usual
 from covenant_rules.text.language import Text, number_text, word
 
 _NUMBER = r"(?<![\w.,/])\d{1,12}(?:[.,]\d{1,6}){0,4}(?![\d/])"
@@ -35,6 +35,12 @@ _OF_A_SLOT = {
     "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
     "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
 }
+_BONUS_FOR_EXCESS = rf"\bvượt[^.;\n]{{0,60}}?\b(?:cộng|thưởng)(?: thêm)? ({_NUMBER})"
+# An exception may be worded in a way that no pattern knows. The formula for ceilings is none.
+_EXCEPTION = (
+    r"(?:\briêng\b|ngoại (?:lệ|trừ)|\btrừ (?:các|chỉ tiêu|trường hợp|mục)|[.;\n]\W{0,4}(?:đối )?với)"
+    r"(?![^.;\n]{0,120}\bchia\b)|không (?:được |có |tính |điểm ){0,3}(?:cộng|thưởng)"
+)
 
 
 def has_rule_in_title(criterion: Criterion) -> bool:
@@ -71,6 +77,24 @@ def changed_figure(criterion: Criterion) -> Text | None:
     unapplied -= {criterion.points, Fraction(0), Fraction(100)}
     if unworded and unapplied:
         return word("rule_review.figures_differ").filled(_listed(unapplied), _listed(unworded))
+    return None
+
+
+def contradicted_target(criterion: Criterion) -> Text | None:
+    """Return what the words of a target plainly state of a miss or of the bonus, and its rule does otherwise."""
+    words = criterion.wording or ""
+    lines = [line for line in criterion.lines if line.is_of_indicator]
+    if not lines or criterion.ready is not None or re.search(_EXCEPTION, words, re.IGNORECASE):
+        return None
+    award = lines[0]
+    for below, rule in AWARDS.items():
+        if rule.startswith(f"{award.rule.id}@") and (difference := _changed_miss(words, below)):
+            return difference
+    stated = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
+    for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
+        stated.add(percent * criterion.points / 100)
+    if stated and all(line.effect is not Effect.BONUS for line in criterion.lines):
+        return word("rule_review.lacks_each").filled(_listed(stated))
     return None
 
 

@@ -13,6 +13,7 @@ from covenant_rules.compiler.documents.problems import Document, PathKey, Proble
 from covenant_rules.model.values import python_values
 from covenant_rules.office.rule_review.figures import (
     changed_figure,
+    contradicted_target,
     has_printed_cells,
     has_rule_in_title,
     left_out_plan,
@@ -98,7 +99,7 @@ def _difference(
     if comparison is not None and comparison.difference is not None and counts:
         return comparison.difference, False
     guess = None if is_confirmed else changed_figure(criterion)
-    return guess or outdated_question(criterion, covenant), False
+    return guess or contradicted_target(criterion) or outdated_question(criterion, covenant), False
 
 
 def _text(value: str | Mapping[str, str] | None) -> Text | None:

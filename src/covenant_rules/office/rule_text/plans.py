@@ -31,7 +31,7 @@ AGAINST_PLAN = rf"{PERCENT_OF_PLAN}|{_COMPARED} {TARGET}{_UNSTATED}|\btheo chỉ
 PAYING_BY_SIZE = ("core.percentage", "core.banded_share")
 _MISS = r"\b(?:không|chưa) (?:đạt|hoàn thành)(?:(?!vượt|cộng)[^.;\n]){0,60}?"
 _MISSES = {
-    "proportion": rf"{_MISS}theo t[ỷỉ] lệ",
+    "proportion": rf"{_MISS}(?:theo t[ỷỉ] lệ|chia (?:cho )?{TARGET})",
     "nothing": rf"{_MISS}(?:không (?:được |tính |có |chấm )+điểm|(?<![\d,])0 điểm)",
 }
 

@@ -95,6 +95,8 @@ def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
     """Return the keys of the criterion *name* with one indicator for all units, mostly with their own targets."""
     scoring = draw_indicator(drawing)
     settings = draw_indicator_rule(drawing)
+    if settings.keys() >= {"most", "steps_of"}:  # only a criterion's own indicator takes per cents
+        settings |= {"each": "2.5%", "most": "10%"}
     targets = drawing.quantities[scoring["indicator"]["figure"]]
     if drawing.tape.chance(3):
         settings["target"] = draw_number(drawing, targets)
