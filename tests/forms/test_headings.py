@@ -74,3 +74,17 @@ def test_a_reworded_heading_is_named_and_keeps_its_answers(tmp_path, capsys, nam
     assert report.values == bloc.reports[0].values == {"a": 1, names[1]: 4}
     assert f"{CIVIL} / Quá hạn: Số vụ” is now “Nhiệm vụ / Việc dân sự / Quá hạn" in told
     assert f"{CRIMINAL} / " not in told
+
+
+def test_the_answer_of_a_deleted_criterion_is_named_as_left_behind(tmp_path, capsys):
+    write(tmp_path, [CRIMINAL, CIVIL])
+    fill(tmp_path, {"a": 1, "b": 4})
+    path = tmp_path / "covenant.yaml"
+    covenant = json.loads(path.read_text("utf-8"))
+    covenant["contents"][0]["criteria"].pop()  # its measure stays declared
+    covenant["contents"][0]["points"] = 10
+    path.write_text(json.dumps(covenant), "utf-8")
+    report, told = carried(tmp_path, capsys)
+    assert report.values == {"a": 1}
+    assert f"{CIVIL} / Quá hạn: Số vụ” = 4" in told
+    assert "is now" not in told

@@ -47,7 +47,6 @@ REWORDED_FORM = "W621"
 SHARED = "theo quy tắc chung."
 EXEMPTION = " Đơn vị không áp dụng được đủ điểm."
 UNKNOWN_FIGURE = ("E513",)
-TARGET_OUT_OF_RANGE = ("E160",)
 UNKNOWN_UNIT = ("E510", "E216")
 UNKNOWN_NUMBER = ("E216", "E254", "E516", "E870")
 RENUMBERED = (NUMBER_MOVED, OLD_FORM, *UNKNOWN_NUMBER, *UNKNOWN_FIGURE)
@@ -224,7 +223,7 @@ def exchange_numbers_and_targets(office, random):
     for row in book[UNITS].cells.iter_rows(min_row=FIRST_ROW):
         left, right = (row[book.headers[one].column - 1] for one in (first, second))
         left.value, right.value = right.value, left.value
-    return office.settle(*RENUMBERED, *TARGET_OUT_OF_RANGE)
+    return office.settle(*RENUMBERED)
 
 
 @step
