@@ -92,6 +92,18 @@ def test_the_hint_of_a_form_has_the_figures_own_unit(measures, hint):
     assert hint in list(workbook_texts(filled_form(bloc_of("2026", measures=measures), "vi")))
 
 
+def test_an_english_form_adds_no_currency_to_millions_and_reads_one_that_did():
+    measures = {"rate": m.Measure("Revenue (triệu đồng)", "money", low=0, high=900)}
+    book = openpyxl.load_workbook(io.BytesIO(filled_form(bloc_of("2026", measures=measures), "en")))
+    (title,) = [cell for cell in book.active["B"] if cell.value == "Revenue (triệu đồng)"]
+    title.value += " (VND)"
+    saved = io.BytesIO()
+    book.save(saved)
+
+    bloc = bloc_of("2026", saved.getvalue(), measures=measures)
+    assert (cr.score(bloc)["a"].total, bloc.warnings) == (54, ())
+
+
 def test_only_an_undeclared_count_is_worded_as_cases():
     hectares = {"late": m.Measure("Forest lost (ha)", "number", low=0, high=99, decimals=1)}
     assert "for each case, never" in cr.rule_in_words(cr.covenant_of("2026", [LATE]), "late", language="en")

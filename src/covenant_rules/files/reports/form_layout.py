@@ -45,7 +45,7 @@ from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
 from covenant_rules.formula.tree import Node
-from covenant_rules.formula.units_of_measure import last_brackets, title_scale
+from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import ReportError
@@ -482,7 +482,6 @@ class _Unit:
         said += [""] * (len(COLUMNS) - len(said))
         if kind is Kind.MEASURE and quantity and _needs_unit(quantity, said[1]):
             asked, unit = said[1], quantity.name.in_(self.language)
-            # Money may be told in millions, and then its title says so.
             said[1] = asked if asked.endswith(f"{unit})") else f"{asked} ({unit})"
         if key in self.same_months:
             said[1] += say("links.same_months", self.language)
@@ -643,13 +642,13 @@ def _needs_unit(quantity: Quantity, title: str) -> bool:
     if quantity.unit is Unit.COUNT:
         return states_points(title)
     if quantity.unit is Unit.MONEY:
-        return not _is_scaled_per_head(title)
+        return not _has_scaled_unit(title)
     return quantity.unit not in (Unit.ANY, Unit.NUMBER)
 
 
-def _is_scaled_per_head(title: str) -> bool:
-    """Say whether a title ends with a unit such as `(triệu đồng/người)`, which `(đồng)` would contradict."""
-    return "/" in last_brackets(title) and title_scale(title) > 1
+def _has_scaled_unit(title: str) -> bool:
+    """Say whether a title states a unit such as `triệu đồng`, which `(đồng)` or `(VND)` would contradict."""
+    return title_scale(title) > 1
 
 
 def without_hints(text: str, language: Language) -> str:
@@ -657,7 +656,7 @@ def without_hints(text: str, language: Language) -> str:
     cases = Quantity(Unit.COUNT).name.in_(language)
     text = text.removesuffix(say("links.same_months", language)).removesuffix(f" ({cases})")
     bare = text.removesuffix(f" ({Quantity(Unit.MONEY).name.in_(language)})")
-    if _is_scaled_per_head(bare):
+    if _has_scaled_unit(bare):
         text = bare
     return "; ".join(part.removesuffix(f" {cases}") for part in text.split("; "))
 

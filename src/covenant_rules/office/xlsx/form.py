@@ -432,7 +432,7 @@ def _limits(quantity: Quantity, language: Language, title: str = "") -> str:
     if states_denomination(title) and quantity.unit in (*BARE, Unit.MONEY):
         _, unit = split_unit(title)
         words = f"{words} {unit}".strip()
-    elif quantity.unit not in (Unit.COUNT, Unit.NUMBER):  # the question says what is counted
+    elif ends and quantity.unit not in (Unit.COUNT, Unit.NUMBER):  # the question names those
         words = f"{words} {quantity.name.in_(language)}"
     parts = [words]
     if quantity.decimals is not None and quantity.decimals < MAX_DECIMALS:
