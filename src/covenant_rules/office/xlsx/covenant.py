@@ -10,10 +10,14 @@ from datetime import date
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.targets import targets_of
+from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.compiler.policy.structuring import KINDS
 from covenant_rules.compiler.ready_targets import describe_indicator
-from covenant_rules.files.loader import load
+from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.files.tabular.values import may_be_thousands
 from covenant_rules.formula.units_of_measure import FINE_DECIMALS
 from covenant_rules.office.covenant_xlsx import reader as layout
@@ -51,7 +55,7 @@ from covenant_rules.office.xlsx.review import take_review_rows, write_review
 from covenant_rules.office.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
 from covenant_rules.rules.ready import all_settings, day_text, indicator_of
 from covenant_rules.rules.standing import is_dated, last_day
-from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
+from covenant_rules.text.diagnostics import ReportError, SpecError, diagnostic, errors_among
 from covenant_rules.text.language import Language, Text, id_of, say, word, words
 from covenant_rules.wording.targets import describe_target
 
@@ -114,7 +118,13 @@ def bloc_workbook(
     """
     files = deepcopy({name: dict(values) for name, values in parts.items()})
     body, signed = files["covenant.yaml"], files.get("registrations.yaml", {})
-    review = take_review_rows(body, registry, language)
+    covenant = _compiled(body, registry)
+    # A draft with errors gets no Review, and its columns of targets keep the titles of their criteria.
+    review = []
+    described = {}
+    if covenant is not None:
+        review = take_review_rows(body, covenant, language)
+        described = _described_targets(covenant)
     contents, declared = body.pop("contents"), body.pop("measures", None) or {}
     measures = [*declared.items()]
     measures += [one for one in (signed.get("measures") or {}).items() if one not in measures]
@@ -127,7 +137,6 @@ def bloc_workbook(
     targets = {
         f"{TARGET_KEY}{number}": column for number, column in enumerate(target_columns(contents))
     }
-    described = _described_targets(parts["covenant.yaml"], registry) if targets else {}
     headers = {key: _target_header(column, described, language) for key, column in targets.items()}
     slot_rules, slot_targets = slots.take_slot_rows(
         contents, signed.get("units", ()), dict(measures)
@@ -180,12 +189,35 @@ def _title(title: str | Mapping[str, str], language: Language) -> str:
     return title if isinstance(title, str) else title.get(language) or next(iter(title.values()))
 
 
-def _described_targets(body: Mapping[str, Any], registry: Registry) -> dict[tuple[str, str], Text]:
-    """Return the description of each target, by its line or its criterion and by its setting."""
+def _compiled(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
+    """Return the covenant that *body* defines, or None if it has errors."""
     try:
-        covenant = load(body, registry=registry).covenant
-    except CovenantError:  # a draft may not load yet; its columns keep the titles of their criteria
-        return {}
+        document = parse_yaml(written(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
+        problems = Problems(document.places)
+        compiled = read_covenant(document, registry, problems)
+    except SpecError:
+        return None
+    if compiled is None or errors_among(problems.found):
+        return None
+    covenant, _ = compiled
+    return covenant
+
+
+def _without_notes(value: Any, key: str = "") -> Any:
+    """Return a covenant's values without the remarks that `import` puts beside its rows."""
+    if isinstance(value, list):
+        is_row = key in ("contents", "criteria", "lines")
+        members = (
+            {k: v for k, v in one.items() if k != "note"} if is_row else one for one in value
+        )
+        return [_without_notes(member) for member in members]
+    if isinstance(value, dict):
+        return {name: _without_notes(inner, name) for name, inner in value.items()}
+    return value
+
+
+def _described_targets(covenant: Covenant) -> dict[tuple[str, str], Text]:
+    """Return the description of each target, by its line or its criterion and by its setting."""
     described = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:

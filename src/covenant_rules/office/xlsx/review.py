@@ -11,10 +11,6 @@ from xlsxwriter.format import Format
 
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.compiled.titles import printed_number, upper_first
-from covenant_rules.compiler.documents.in_memory import written
-from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
-from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.office.covenant_xlsx import review as layout
 from covenant_rules.office.covenant_xlsx import shared_rules
 from covenant_rules.office.rule_review.alone import scorer_of
@@ -30,8 +26,6 @@ from covenant_rules.office.rule_text.shared_rule import (
 from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.office.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
-from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import Severity, SpecError
 from covenant_rules.text.language import Language, number_text, say
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.slot_rules import slot_rule_texts
@@ -63,21 +57,9 @@ class ShownRow:
 
 
 def take_review_rows(
-    body: dict[str, Any], registry: Registry, language: Language
+    body: dict[str, Any], covenant: Covenant, language: Language
 ) -> list[ShownRow]:
-    """Return the rows for a covenant's values, and take each key `review` out: the rows store those.
-
-    A covenant with errors gets no rows, and keeps its keys.
-    """
-    try:
-        document = parse_yaml(written(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
-        problems = Problems(document.places)
-        compiled = read_covenant(document, registry, problems)
-    except SpecError:
-        return []
-    if compiled is None or any(one.severity is Severity.ERROR for one in problems.found):
-        return []
-    covenant, _ = compiled
+    """Return the rows for a covenant's values, and take each key `review` out: the rows store those."""
     criteria = list(scored_criteria(body["contents"]))
     rows = list(_rows(covenant, criteria, body.get("measures") or {}, language))
     for values in criteria:
@@ -171,19 +153,6 @@ def _as_member(
 
 def _state_labels(choices: Sequence[str], language: Language) -> list[str]:
     return [say(f"rule_review.state_{choice}", language) for choice in choices]
-
-
-def _without_notes(value: Any, key: str = "") -> Any:
-    """Return a covenant's values without the remarks that `import` puts beside its rows."""
-    if isinstance(value, list):
-        is_row = key in ("contents", "criteria", "lines")
-        members = (
-            {k: v for k, v in one.items() if k != "note"} if is_row else one for one in value
-        )
-        return [_without_notes(member) for member in members]
-    if isinstance(value, dict):
-        return {name: _without_notes(inner, name) for name, inner in value.items()}
-    return value
 
 
 def _row(
