@@ -10,6 +10,7 @@ from typing import Any
 from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, like
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import EVERYTHING, Table
+from covenant_rules.rules.indicators import CHOICES
 from covenant_rules.rules.rule import Rule
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
@@ -71,7 +72,7 @@ def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
 
 def draw_indicator_rule(drawing: Drawing) -> Document:
     """Return the settings by which a slot scores every indicator."""
-    rule: Document = {"below": drawing.tape.of(("nothing", "proportion", "ratio"))}
+    rule: Document = {"below": drawing.tape.of(CHOICES["below"])}
     if drawing.tape.chance(2):
         rule["each"] = drawing.tape.of(WEIGHTS)
         rule |= drawing.optional(
