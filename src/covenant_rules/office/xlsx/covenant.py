@@ -141,12 +141,7 @@ def bloc_workbook(
     slot_rules, slot_targets = slots.take_slot_rows(
         contents, signed.get("units", ()), dict(measures)
     )
-    rows = []
-    for depth, kind, one in _rows(contents):
-        used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
-        named = "; ".join(dict.fromkeys(titles[name] for name in used if name in titles))
-        said = {KIND: kind.in_(language), REMARK: named}
-        rows.append((depth, said | one))
+    rows = _criteria_rows(contents, titles, language)
     beside = layout.CRITERIA.index("from") + 1
     columns = (*layout.CRITERIA[:beside], REMARK, NOTE, *layout.CRITERIA[beside:])
     book.table("criteria", columns, rows)
@@ -183,6 +178,19 @@ def bloc_workbook(
     if review:
         write_review(book, review, language)
     return book.data()
+
+
+def _criteria_rows(
+    contents: Sequence[dict[str, Any]], titles: Mapping[str, str], language: Language
+) -> list[tuple[int, dict[str, Any]]]:
+    """Return each row of Criteria with its depth; its remark has the *titles* of the measures that it reads."""
+    rows = []
+    for depth, kind, one in _rows(contents):
+        used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
+        named = "; ".join(dict.fromkeys(titles[name] for name in used if name in titles))
+        said = {KIND: kind.in_(language), REMARK: named}
+        rows.append((depth, said | one))
+    return rows
 
 
 def _title(title: str | Mapping[str, str], language: Language) -> str:
