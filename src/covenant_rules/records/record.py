@@ -381,7 +381,7 @@ def cut(text: str) -> str:
 
 
 def lost_beginning(chain: Sequence[tuple[str, Record]]) -> Diagnostic | None:
-    """Return that the first of a chain of names and records continues one that is not there, or None."""
+    """Return a diagnostic if the chain's first record continues a missing record."""
     name, wanted = chain[0][0], chain[0][1].previous
     if wanted in (None, *(record.hash for _, record in chain)):
         return None

@@ -69,11 +69,11 @@ def _standard(covenant: Covenant) -> Fraction:
 
 
 def _of_content(content: Content) -> _Excess:
-    excess = _of_parent(content, [_of_criterion(criterion) for criterion in content.criteria])
+    excess = _of_parent(content, [_allowed_excess(criterion) for criterion in content.criteria])
     return _under_ceiling(excess, content)
 
 
-def _of_criterion(criterion: Criterion) -> _Excess:
+def _allowed_excess(criterion: Criterion) -> _Excess:
     awards = (item for item in criterion.items if item.effect is Effect.AWARD)
     award = _together(criterion.combine, [_beyond_standard(item) for item in awards])
     bonus = _sum(_cap_of(item) for item in criterion.items if item.effect is Effect.BONUS)

@@ -101,24 +101,28 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
 
 
 def _award(
-    found: Conclusions, rule: AwardRule, passed_over: PassedOver, language: Language
+    conclusions: Conclusions, rule: AwardRule, passed_over: PassedOver, language: Language
 ) -> Iterator[str]:
     grounds = passed_over.grounds
     names = grounds.names
-    mine = [one for one in found.verdicts if (one.sort, one.name) == ("award", rule.id)]
-    given = [one for one in mine if one.state is State.GIVEN]
-    undecided = [one for one in mine if one.state is State.OPEN]
+    verdicts = [
+        verdict
+        for verdict in conclusions.verdicts
+        if (verdict.sort, verdict.name) == ("award", rule.id)
+    ]
+    given = [verdict for verdict in verdicts if verdict.state is State.GIVEN]
+    undecided = [verdict for verdict in verdicts if verdict.state is State.OPEN]
     title = rule.title.in_(language)
     if not given:
         yield f"  {title}: {say('awards.open' if undecided else 'awards.nobody', language)}"
-    for one in given:
-        yield f"  {title}: {names[one.who].in_(language)}"
-        yield from (f"    - {text.in_(language)}" for text in grounds.of(one).values())
-    for text in passed_over.of_award(mine, is_large=len(found.standings) > MAX_ACCOUNTS):
+    for verdict in given:
+        yield f"  {title}: {names[verdict.who].in_(language)}"
+        yield from (f"    - {text.in_(language)}" for text in grounds.of(verdict).values())
+    for text in passed_over.of_award(verdicts, is_large=len(conclusions.standings) > MAX_ACCOUNTS):
         yield f"    {text.in_(language)}"
-    for one in undecided:
-        asked = grounds.awaited(one).in_(language)
-        yield f"    ? {names[one.who].in_(language)}: {say('awards.open', language)}. {asked}"
+    for verdict in undecided:
+        asked = grounds.awaited(verdict).in_(language)
+        yield f"    ? {names[verdict.who].in_(language)}: {say('awards.open', language)}. {asked}"
 
 
 def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[str]:
