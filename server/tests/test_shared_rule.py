@@ -148,12 +148,12 @@ def old_cluster(*groups):
             name = str(len(criteria) + 1)
             amount = Fraction(each.rstrip("%")) * (Fraction(points, 100) if "%" in each else 1)
             rule = {"target": "registered", "below": "ratio", "per": "5%", "each": f"{float(amount):g}"}
-            criterion = {"id": name, "title": f"Mục {name}", "points": points, "wording": words}
+            criterion = {"id": name, "title": f"Trồng rừng {name}", "points": points, "wording": words}
             if not words:
                 del criterion["wording"]
             criteria.append(criterion | {"indicator": {"figure": f"m{name}", "better": "higher"}, "with": rule})
     rate = {"unit": "percent", "low": 0, "high": 100, "decimals": 1}
-    covenant = cr.import_table("TT;Nội dung;Điểm\n1;Mục;10".encode()).definition()
+    covenant = cr.import_table("TT;Nội dung;Điểm\n1;Trồng rừng;10".encode()).definition()
     covenant["contents"] = [{"id": "I", "title": "Kinh tế", "points": 100, "criteria": criteria}]
     covenant["measures"] = {f"m{one['id']}": {"title": one["title"], **rate} for one in criteria}
     head = account("truong-cum", (None, "board", ""))
@@ -186,7 +186,7 @@ def test_a_guessed_per_cent_follows_new_points_and_is_stored_for_all_rows_or_non
     head, cluster = old_cluster(([40, 60], "", "2%"))
 
     assert "điểm thưởng được tính lại" in head.change("setup/criteria/1", {"points": "50"}).text
-    head.change("setup/upload", table_of("1;Mục 1;50", "2;Mục 2;30"))
+    head.change("setup/upload", table_of("1;Trồng rừng 1;50", "2;Trồng rừng 2;30"))
     head.change(PAGE, {"better:1": "lower"})
     assert bonuses(cluster, "12") == ["1", "0.6"]
     state(head, {"below": "nothing"})
@@ -200,7 +200,7 @@ def test_new_words_reach_just_the_rows_that_had_the_old_ones(database):
     page = head.submit(head.submit(PAGE, {"each": "2", "wording": "Theo Điều 5"}))
 
     assert "không khớp với quy tắc ở các dòng: 3." in page.text
-    assert "4 Mục 4: lời quy định đã đổi" in head.change(page, {"better:3": ""}).text
+    assert "4 Trồng rừng 4: lời quy định đã đổi" in head.change(page, {"better:3": ""}).text
     criteria = draft_of(cluster.year).rules.bloc.covenant.criteria
     assert [one.wording.split()[-1] for one in criteria] == ["5", "5", "12", "5"]
     assert bonuses(cluster, "1234") == ["2", "2", "1", "3"]

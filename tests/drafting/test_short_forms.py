@@ -101,6 +101,9 @@ def test_only_a_marked_workbook_stores_a_typed_per_cent(book):
         (f"Theo quy tắc chung. {DEDUCTION} {EXEMPTION}", "proportion"),
         (f"Theo quy tắc chung {EXEMPTION}\n{DEDUCTION}", "proportion"),
         (f"{DEDUCTION} By the shared rule. {EXEMPTION}", "proportion"),
+        (f"“Tính theo  quy tắc chung”: {DEDUCTION.lower()} {EXEMPTION}", "proportion"),
+        (f"Theo quy tắc chung ({DEDUCTION} {EXEMPTION})", "proportion"),
+        (f"{OR_NOTHING[:-1]}; {DEDUCTION.lower()} {EXEMPTION}", "nothing"),
         (f"{OR_NOTHING} {DEDUCTION} {EXEMPTION}", "nothing"),
     ],
 )

@@ -17,6 +17,11 @@ from covenant_rules.office.rule_text.shared_rule import (
 from covenant_rules.text.language import say, word
 from covenant_rules.text.semantics import undone
 
+_BEFORE_REFERENCE = r'(?:^|(?<=[.;] )|(?<=\n))[“"]?(?:(?:tính|chấm|áp dụng)(?: điểm)? )?'
+_AFTER_REFERENCE = r' *([.;,:”"\n]+|[-–+]|(?:và|and) |(?=\())?\s*'
+# After a semicolon, words about the target are a mistyped bonus, and no further question.
+_END_OF_RULE = r"(?i)\.\s|\n|;(?![^.;]*(?:%|chỉ tiêu|vượt|target))"
+
 
 def whole_reading(
     text: str, present: TargetReading | None, points: Fraction | None
@@ -44,7 +49,7 @@ def whole_reading(
     if (added := beside_reference(text)) is not None:
         return _with_rule(present, reference, added)
     # The bonus may be a sentence of its own, so the longest rule is tried first.
-    for end in reversed(list(re.finditer(r"\.\s|\n", text[:MAX_RULE]))):
+    for end in reversed(list(re.finditer(_END_OF_RULE, text[:MAX_RULE]))):
         if rule := fixed_rule(text[: end.start()], present.language, points):
             return _with_rule(present, rule, text[end.end() :].strip())
     return None
@@ -59,15 +64,17 @@ def beside_reference(text: str) -> str | None:
     True
     """
     words = word("reading.target_shared")
-    pattern = rf"(?:^|(?<=\. )|(?<=\n))(?:{words.vi}|{words.en}) *([.;,\n]*)\s*"
+    text = re.sub(r"[^\S\n]+", " ", text)
+    pattern = f"{_BEFORE_REFERENCE}(?:{words.vi}|{words.en}){_AFTER_REFERENCE}"
     found = re.search(pattern, text, re.IGNORECASE)
     if found is None:
         return None
     after = text[found.end() :]
     # Review shows the words without a full stop, so a capital letter ends them too.
-    if after and not (found[1] or after[0].isupper()):
+    if after and found[1] is None and not after[0].isupper():
         return None
-    return f"{text[: found.start()]}{after}".strip()
+    after = re.sub(r"^\(([^()]*)\)\.?$", r"\1", after)
+    return f"{text[: found.start()]}{after}".strip("; \n")
 
 
 def _with_rule(reading: TargetReading, rule: str, added: str) -> TargetReading:

@@ -77,7 +77,9 @@ def _row_of(criterion: Mapping[str, Any]) -> _Row:
     options = []
     for name, value in settings.items():
         texts = [str(value)]
-        if name in AMOUNTS and (amount := _number(value)) is not None:
+        if (percent := percent_of(value)) is not None:
+            texts = [f"{exact_text(percent)}%"]
+        elif name in AMOUNTS and (amount := _number(value)) is not None:
             texts = [unmistakable_text(amount)]
             if points and not has_percent and decimal_places(amount / points) is not None:
                 texts.append(f"{exact_text(100 * amount / points)}%")
