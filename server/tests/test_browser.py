@@ -585,7 +585,7 @@ def test_unsaved_text_comes_back_under_its_own_question_or_is_only_shown(enter, 
 
     table = deductions("Báo cáo", "Hội họp", "Khác", "Khác")
     head.press("Thiết lập", "Tải bảng điểm khác").attach("Bảng điểm", "bang.csv", table).press("Lưu")
-    clerk.press("Lưu").see("Giao ước vừa được sửa").page.go_back()
+    clerk.press("Lưu").see("Giao ước vừa được sửa").press("Quay lại")
     clerk.page.locator("#figures .recover").click()
     assert (shown("value"), shown("note")) == (["2", "3", "", ""], ["theo sổ", "", "", ""])
     expect(clerk.page.locator(".unplaced li")).to_have_text([*map(re.compile, ("Giờ giấc.*: 1", "Khác.*: 4", "Khác.*: 5"))])

@@ -147,6 +147,8 @@ class UploadForm(TableFields, DraftForm):
         self.notices += keep_content_settings(old, parts["covenant"])
         sure = {old_id: new_id for old_id, new_id in kept.new_ids.items() if old_id not in kept.unsure}
         edited = self.with_covenant(moved=sure, **parts)
+        if kept.unsure or "registrations" in parts:  # a copied row has no target yet, so its original keeps them
+            edited = self._with_targets_kept(edited.rules.texts, edited)
         open_rows = [row for row in open_rows if row.get("criterion") not in kept.new_ids.values()]
         self.notices += [f"{title}: {open_question(NOT_IN_TABLE)}" for title in kept.lost]
         for criterion, title in kept.reworded.items():
