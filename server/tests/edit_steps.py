@@ -366,7 +366,9 @@ class EditSteps(YearEditor):
         cells = {cell.value: cell for cell in book.worksheets[0]["F"]}
         typed = {(one, unit): model.new_figure(one) for one in model.of_kind("assigned", "slot")}
         for key, figure in typed.items():
-            cells[model.figures["final"][key]].value = figure
+            cell = cells[model.figures["final"][key]]
+            cell.value = figure
+            cell.offset(column=1).value = f"sửa thành {figure}"
         filled = BytesIO()
         book.save(filled)
         self.edit_meanwhile(n)
@@ -374,7 +376,6 @@ class EditSteps(YearEditor):
         page = self.head.post(f"units/{unit}/upload", {"report": upload("phieu.xlsx", filled.getvalue())})
         if "Đã điền" not in page.text:
             raise WronglyRefusedError(page.text[:600])
-        print(page.text[:900], typed.values())
         saved = self.head.fill(unit, page=page)
         if "chưa lưu được" in saved.text:
             raise WronglyRefusedError(saved.text[:600])

@@ -64,7 +64,7 @@ def test_a_warning_about_a_cell_reaches_the_head(year, tmp_path):
     edited = workbook(cluster, tmp_path, lambda value: "Chỉ tiêu 9" if str(value).startswith("Chỉ tiêu 1") else value)
     page = head.submit("setup/upload", edited)
     assert "Chỉ tiêu 9" in page.text
-    assert "200 → —" in page.text
+    assert "200 → —" not in page.text
 
 
 def test_a_table_says_what_it_does_not_change_and_what_it_drops(year):

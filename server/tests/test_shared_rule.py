@@ -271,11 +271,15 @@ def test_a_moved_target_is_offered_once(database):
     report(head, cluster, ["200", "4%"], ["224", "5"])
 
     page = head.submit("setup/upload", table_of("1;Báo cáo;10", "2;Trồng rừng (ha);45", "3;Hộ “nghèo” (%);55"))
+    assert not page.main.xpath(".//select")
+    page = head.submit("setup/criteria/2", {"name": "Trồng cây (ha)"})
 
     (field,) = page.main.xpath(".//select[@name='keys:target:1/1:target']")
-    assert field.value_options == ["", "target:2/1:target", "target:3/1:target", "~"]
+    assert field.value_options == ["", "target:2/1:target", "~"]
     assert "target:" not in field.text_content()
-    assert "Đã áp dụng" in head.change(head.submit(page, {field.name: "target:2/2:target"})).text
+    answers = {other.name: other.value_options[1] for other in page.main.xpath(".//select")}
+    answers["keys:target:2/1:target"] = "target:3/1:target"  # as a page of an earlier version sends it
+    assert "Đã áp dụng" in head.change(head.submit(page, answers | {field.name: "target:2/2:target"})).text
 
 
 def test_three_decimals_are_reviewed_as_typed(database):

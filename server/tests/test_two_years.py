@@ -85,3 +85,19 @@ def test_a_locked_form_prints_a_value_once(database):
     register(head, clerk, title="Tuần tra", way="higher", target="200", bonus="0,73")
 
     assert len(re.findall("0[.,]73", clerk.get("units/a").text)) == 1
+
+
+def test_a_unit_without_last_year_is_named_by_its_title(database):
+    head, clerk, end = year_with_slots()
+    set_rule(head)
+    register(head, clerk, use="police.fewer_offences", target="5")
+    clerk.at(end).fill("a", {"police.offences": "90", "police.offences_before": "100"})
+    head, _, year = next_year(head, clerk, end)
+    head.change("setup/units", {"names": "Huyện Giồng Riềng"})
+    head.fill("huyen-giong-rieng", {"slot:2.1:use": "police.fewer_offences", "slot:2.1:target": "5"}, "đăng ký")
+    head.approve("huyen-giong-rieng")
+
+    text = head.at(year.final_round()).get("setup").text
+
+    assert "không có kết quả này của: “Huyện Giồng Riềng”" in text
+    assert "last-year" not in text

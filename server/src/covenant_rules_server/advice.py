@@ -24,6 +24,7 @@ NO_NUMBER = "E151"
 AS_TYPED = (NO_NUMBER, "E154", "E155", "E159", "E161")  # their `value` is text that could not be read
 FIGURES = ("value", "total", "meant")
 OF_MEASURES = dict.fromkeys(("E269", "W270"), ("part", "whole"))  # the others call theirs `measure`
+LISTS_OF_IDS = {"W452": ("sources", "units"), "W487": ("formers",), "W488": ("formers",), "W494": ("units",)}
 CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm chuẩn”; hoặc ghi ở mục “Chọn bảng, cột và tệp khác”")
 USE_OWN_FORM = _("bấm “Tải biểu mẫu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
 EDIT_CRITERION = _("ở “Thiết lập”, bấm tên tiêu chí rồi xem lại “Cách tính điểm” và các số của nó")
@@ -129,6 +130,9 @@ def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_reme
         is_quoted = name in values and f"`{values[name].vi}`" in diagnostic.message("vi")
         if is_quoted and MEASURE + values[name].vi.partition("@")[0] in names:
             values[name] = cr.Text.same(MEASURE + values[name].vi)
+    for name in LISTS_OF_IDS.get(diagnostic.code, ()):
+        ids = spoken(values[name]).split(", ")
+        values[name] = cr.Text.same(", ".join(f"`{one}`" if one in names else one for one in ids))
     diagnostic = evolve(diagnostic, values=values)
     given = {spoken(text) for text in values.values()}
 

@@ -123,9 +123,9 @@ class UploadForm(TableFields, DraftForm):
         if isinstance(parts.get("covenant"), dict):
             return self._with_table(parts, open_rows)
         edited = self.with_parts(**parts)
+        self.assumed += self.cell_warnings(edited.rules)
         if "registrations" in parts:
             edited = self._with_targets_kept(parts, edited)
-        self.assumed += self.cell_warnings(edited.rules)
         return evolve(edited, open_rows=open_rows) if "covenant" in parts else edited
 
     def _with_targets_kept(self, parts: dict[str, Any], edited: Draft) -> Draft:

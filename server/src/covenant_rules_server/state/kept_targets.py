@@ -59,12 +59,11 @@ def with_renamed_targets(old: Rules, new: Rules, renames: Renames) -> Rules:
         for key, new_key in {**unchanged, **renames.keys}.items()
         if key not in sure and new_key in after and _counted_in(before[key]) == _counted_in(after[new_key])
     }
-    new = with_targets_kept(old, new, answered, {unit: renames.unit(unit) for unit in old.titles})
     known = unit_partners(old, new)
     for unit, new_unit in renames.units.items():
         if unit not in known and new_unit in new.registrations and not printed_levels(new, new_unit):
             new = with_targets_kept(old, new, sure, {unit: new_unit})
-    return new
+    return with_targets_kept(old, new, answered, {unit: renames.unit(unit) for unit in old.titles})
 
 
 def _counted_in(meaning: Meaning) -> tuple[str, ...]:

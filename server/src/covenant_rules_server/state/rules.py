@@ -70,7 +70,8 @@ class Rules:
         """The title of all that the texts know by an id. A criterion goes by its number where its table has one."""
         covenant = self.bloc.covenant
         names = {name: node.title for name, node in covenant.nodes.items() if not printed_number(name)}
-        others: dict[str, cr.Text] = {line.id: line.title for line in covenant.lines}
+        others = {name: title for name, title in self.source_labels.items() if name not in self.own_sources}
+        others |= {line.id: line.title for line in covenant.lines}
         others |= {line.rule.id: line.rule.title for line in covenant.lines}
         others |= {name: measure.title for name, measure in covenant.measures.items()}
         others |= {period.id: period.title for period in covenant.periods}
