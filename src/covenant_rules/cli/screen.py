@@ -13,7 +13,7 @@ from textwrap import wrap
 from typing import TYPE_CHECKING, Literal
 
 from covenant_rules.files.disk import MOVED_ASIDE, Backups
-from covenant_rules.text.diagnostics import Diagnostic, Severity, told
+from covenant_rules.text.diagnostics import Diagnostic, Severity, told, without_repeats
 from covenant_rules.text.language import Language, Text, environment_language, harmless, say
 
 if TYPE_CHECKING:
@@ -100,7 +100,7 @@ def show(found: Iterable[Diagnostic], language: Language, *, is_scoring: bool = 
 
     After an error, a command that *is_scoring* says that nothing was scored.
     """
-    shown = list(found)
+    shown = without_repeats(found)
     for one in told(shown, language):
         sys.stderr.write(one + "\n\n")
     if any(not one.code.startswith("P") for one in shown) or not shown:  # plugins score nothing

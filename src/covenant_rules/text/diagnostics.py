@@ -412,7 +412,7 @@ def render(found: Diagnostic, language: Language) -> str:
 
 
 MOST_ALIKE = 3  # of one kind in full; what reads the same as another one never is
-_OF_ONE_EDIT = ("W981", "W983")  # one inserted row or new heading brings several
+_OF_ONE_EDIT = ("W410", "W981", "W983")  # one inserted row or new heading brings several
 MOST_LINES, MOST_PLACES = 20, 5  # of the others
 
 
@@ -422,21 +422,29 @@ def told(found: Iterable[Diagnostic], language: Language) -> Iterator[str]:
     A kind is a code of error in one file, or a code of warning in one folder, where each unit may have a file.
     One edit outdates all forms of a folder, so those of a stage are one kind too.
     """
-    problems = list(found)
+    problems = without_repeats(found)
     kinds: dict[tuple[str, ...], list[int]] = {}
-    seen = set()
     for position, problem in enumerate(problems):
-        # A target with a bonus is missing on two lines, which read the same.
-        said = (problem.span, problem.message(language))
-        if problem.code == "W410" and said in seen:
-            continue
-        seen.add(said)
         kinds.setdefault(_kind(problem, language), []).append(position)
     texts: dict[int, str] = {}
     for positions in kinds.values():
         texts |= _texts_of_kind({position: problems[position] for position in positions}, language)
     for position in sorted(texts):
         yield texts[position]
+
+
+def without_repeats(found: Iterable[Diagnostic]) -> list[Diagnostic]:
+    """Keep one W410 for a target with a bonus: it is missing on two lines, which read the same."""
+    kept = []
+    seen = set()
+    for problem in found:
+        if problem.code == "W410":
+            target = (problem.span, problem.message("en"))
+            if target in seen:
+                continue
+            seen.add(target)
+        kept.append(problem)
+    return kept
 
 
 def _kind(problem: Diagnostic, language: Language) -> tuple[str, ...]:
