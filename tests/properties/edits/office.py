@@ -1,6 +1,7 @@
 """An office that edits its year, mends only what a message points at, and must then have the model's results."""
 
 import os
+import shutil
 from contextlib import contextmanager
 from functools import cache
 from itertools import product
@@ -86,11 +87,10 @@ class Office:
 
     def withdraw_reports(self):
         year = self.year
-        for path in [
-            *self.book.folder.glob("reports/*.xlsx"),
-            *self.book.folder.glob("reports.csv"),
-        ]:
-            path.unlink()
+        if self.way == "forms":
+            shutil.rmtree(self.book.folder / "reports")
+        else:
+            (self.book.folder / "reports.csv").unlink()
         self.unanswered = set(product(year.criteria, year.stages, year.units))
 
     def settle(self, *excuses):
