@@ -282,3 +282,19 @@ def test_only_a_plain_divisor_stays_out_of_the_opening():
 
     assert "(due)" not in opening_of(proof_of(plain))
     assert "(due): it is both a divisor and scored" in opening_of(proof_of(by_workload))
+
+
+def test_a_part_above_its_whole_makes_no_middle_value():
+    def all_done(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        return points if x == due else 0
+
+    measures = {
+        "x": m.Measure("Done", "number", low=0, high=100, part_of="due"),
+        "due": m.Measure("Due", "number", low=0, high=100),
+    }
+    task = m.Criterion("1", "Task", 10, rule=declared(all_done), from_={"x": "x", "due": "due"})
+
+    proof = cr.prove(cr.covenant_of("Covenant", [task], measures=measures))
+
+    assert opening_of(proof) == "Proved: “Covenant” keeps the claims below."
+    assert proof.undirected == ("due",)

@@ -97,7 +97,7 @@ class _Curve:
         """Return the points by rising value of the figure: at its ends, and on both sides of each threshold."""
         quantity = self._figure.quantity
         marks = [*map(Fraction, ROUND_NUMBERS), *self._constants, *others.values()]
-        points = {}
+        points: dict[Fraction, Fraction] = {}
         margins = {}
         for _ in range(MOST_REFINEMENTS):
             new = set(quantity.probes(marks)) - points.keys()

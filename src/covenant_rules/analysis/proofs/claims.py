@@ -141,8 +141,6 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
     move = moves[line.formula][figure]
     if move in _ONE_WAY:
         return Claim(gain if move is Direction.RISING else -gain, is_award)
-    if any(_whole_of(part, covenant) == figure for part in line.measures) and not is_first_alone:
-        return _yardstick(line, NoDirection.DIVISOR)
 
     formula, evidence, into_evidence = _by_evidence(line, figure, moves, covenant)
     if move is Direction.STEADY:
@@ -155,6 +153,9 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
             sign = into_evidence if best is Best.HIGHEST else -into_evidence
             return Claim(sign, is_award, is_tentative=not is_first_alone)
         reason = NoDirection[best.name]
+    is_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
+    if is_whole and not is_first_alone and not _has_own_threshold(line.formula, figure):
+        return _yardstick(line, NoDirection.DIVISOR)
     if reason is NoDirection.BOTH_ENDS or (is_first_alone and len(sources) == 1):
         return Claim(0, is_award, reason=reason)  # other lines may still give it a direction
     return _yardstick(line, reason)
@@ -168,22 +169,22 @@ def _by_evidence(
     A computed source, such as a rate, becomes one symbol if the figure counts through it alone.
     """
     named = {symbol.name: symbol for symbol in symbols(line.formula)}
-    whole = _whole_of(figure, covenant)
+    wholes = [named[name] for name in _declared_wholes(figure, covenant) if name in named]
     for source in line.sources.values():
         move = moves[source.node].get(figure)
         if move in _ONE_WAY:
             evidence = Symbol("", source.quantity)
             formula = _with_symbol(line.formula, source, evidence)
-            if whole in named and source.node == named[figure]:
+            if wholes and source.node == named[figure]:
                 # A part above its whole is not examined, so its points say nothing.
-                formula = tree.substitute(formula, {"": tree.minimum(evidence, named[whole])})
+                formula = tree.substitute(formula, {"": tree.minimum(evidence, *wholes)})
             if figure not in {symbol.name for symbol in symbols(formula)}:
                 return formula, evidence, 1 if move is Direction.RISING else -1
     return line.formula, named[figure], 1
 
 
-def _whole_of(figure: str, covenant: Covenant) -> str | None:
-    return covenant.measures[figure].part_of if figure in covenant.measures else None
+def _declared_wholes(figure: str, covenant: Covenant) -> tuple[str, ...]:
+    return covenant.measures[figure].part_of if figure in covenant.measures else ()
 
 
 def _with_symbol(formula: Node, source: Source, symbol: Symbol) -> Node:
