@@ -9,6 +9,7 @@ from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
+from covenant_rules.files.links.group_names import group_names
 from covenant_rules.files.recent import load_covenant
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.rules.ready import Ready
@@ -122,7 +123,7 @@ def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> st
     blocs = {registration.bloc for registration in bloc.registrations}
     terms = PolicyTerms(
         bloc.awards,
-        TitledWording(covenant, {}, veto_line_titles(covenant), {}),
+        TitledWording(covenant, {}, veto_line_titles(covenant) | group_names(bloc), {}),
         language,
         bloc_noun=say("terms.bloc", language) if len(blocs) > 1 else "",
         has_bonus=any(line.effect is Effect.BONUS for line in covenant.lines),

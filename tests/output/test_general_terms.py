@@ -163,13 +163,13 @@ def full_terms():
         "Units are ranked by the total before rounding, highest first",
         "Units that are still equal share a rank; for example, if two units rank first, the next unit ranks second",
         "may neither receive an award nor be elected. That unit is placed in the class “Poor”",
-        "1/3 of the number of units in the class “Good” or “Fair”. That number is counted after those left without a place have moved down",
+        "1/3 of the number of units in the class “Good” or “Fair”. For this share, those moved down for lack of places count in their new class",
         "is considered for the class “Fair”, under all the terms of that class except its range of totals",
         "(1) has a total of at least 50 but less than 80 points; (2) meets the condition “Tidy”",
         "fails another of its conditions is given the class “Poor”. The same holds for a unit moving down from a higher class",
         "(1) has a result of 1 or less for “Late” (period H1); (2) has submitted “Summary” on time",
-        "(2) meets at least one of these conditions (is in the class “Good”, and also is supported by at least 2/3 of all members in the ballot “Vote”; does not",
-        "An unused place is added to the places of “Letter”",
+        "(2) meets at least one of these conditions [(a) is in the class “Good”, and also is supported by at least 2/3 of all members in the ballot “Vote”; (b) does not",
+        "no unit is chosen is added to the places of “Letter”",
         "Any unused places of “Flag” are added to this limit",
         "The award “Merit” is open to a person who works in a unit that ranks first",
         "The group “north” consists of: An",
@@ -232,6 +232,8 @@ def test_a_linked_figure_is_named_with_its_source():
 
     assert " is taken from " in text
     assert "gets none here either" in text
+    assert "belongs to the group “Winners of the Emulation flag" in text
+    assert "dan-dau" not in text
 
 
 def test_a_stored_template_gets_the_terms_through_its_old_fields(tmp_path, full_terms):

@@ -490,7 +490,7 @@ def test_a_head_is_told_the_class_of_the_body_that_limits_theirs():
 
 def test_the_minutes_say_why_a_unit_is_classed_under_its_points():
     text = paper("nghi-dinh-335/2026/to-chuc", "bien-ban.docx")
-    assert "Yêu cầu: có “Tỷ lệ nhiệm vụ vượt mức” từ 30% trở lên. Thực tế: 25%" in text
+    assert "Yêu cầu: có số liệu “Tỷ lệ nhiệm vụ vượt mức” từ 30% trở lên. Thực tế: 25%" in text
     assert re.search("Chi cục N.*vi phạm “Kết luận sai phạm", text)
 
 

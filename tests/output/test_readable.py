@@ -260,7 +260,7 @@ def test_the_loser_of_a_tie_learns_to_whom_and_why():
     assert re.findall(".*same total.*", paper(bloc, "bien-ban.docx")) == [
         "An has the same total as Bình, and follows it by the penalty (3 against 1)"
     ]
-    assert "is broken by the following, in this order: the penalty (the lower goes first)." in paper(bloc, "giao-uoc.docx")
+    assert "is broken by the penalty (the lower goes first)." in paper(bloc, "giao-uoc.docx")
 
 
 def test_papers_name_a_shared_rank_and_a_missing_figure():

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from functools import partial
+from itertools import cycle
+from string import ascii_lowercase
 
 from attrs import frozen
 
@@ -138,7 +140,9 @@ def _inline(asked: Part | _Group) -> Part:
 
 
 def _bracketed(group: _Group) -> Part:
-    return _say(f"{group.kind}_nested", joined("; ", map(_inline, group.members)))
+    lettered = zip(cycle(ascii_lowercase), map(_inline, group.members))
+    items = (_say("numbered", letter, member) for letter, member in lettered)
+    return _say(f"{group.kind}_nested", joined("; ", items))
 
 
 def _single(policy: Policy, asked: Phrase) -> tuple[str, Sequence[Part]]:
@@ -186,7 +190,9 @@ def _figure(title: Part, limits: Limits) -> tuple[str, Sequence[Part]]:
     quantity = limits.quantity
     band = limits.band
     if is_named(quantity):
-        answers = filter(band.holds, map(Fraction, range(len(quantity.names) or 2)))
+        answers = list(filter(band.holds, map(Fraction, range(len(quantity.names) or 2))))
+        if quantity.unit is Unit.YES_NO and answers == [1]:
+            return "yes", [title]
         names = [Quoted("", Text.each(partial(quantity.format, answer))) for answer in answers]
         if names:
             return "answer", [title, series(names, "or")]

@@ -447,7 +447,8 @@ class _GeneralTerms:
         if not ranking.tie_breakers:
             yield self.say("ties", at_last)
             return
-        yield self.say("ties_broken", "; ".join(map(self._breaker, ranking.tie_breakers)), at_last)
+        key = key_for_count("ties_broken", len(ranking.tie_breakers))
+        yield self.say(key, "; ".join(map(self._breaker, ranking.tie_breakers)), at_last)
 
     def _breaker(self, breaker: TieBreaker) -> str:
         title = breaker_title(breaker.name, self.covenant).in_(self.year.language)

@@ -9,6 +9,7 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.printed_numbers import format_band, format_number
 from covenant_rules.compiled.titles import item_title, measure_title, with_period
+from covenant_rules.files.links.group_names import group_names
 from covenant_rules.files.links.structuring import ALL_UNITS, EACH_PERIOD, column_key
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.model import links as shapes
@@ -39,8 +40,9 @@ class _LinkedTerms:
         for name, link in self.shape.figures.items():
             title = measure_title(self.year.standings.covenant, name)
             yield self.say("figure", title, "; ".join(self._link(link)))
+        names = group_names(self.year.standings.bloc)
         for name, link in self.shape.groups.items():
-            yield self.say("group", name, "; ".join(self._link(link)))
+            yield self.say("group", names.get(name, f"“{name}”"), "; ".join(self._link(link)))
         if self.shape.earlier:
             yield self.say("earlier", self._labels(self.shape.earlier))
         for name, source in self.shape.sources.items():

@@ -11,6 +11,7 @@ from covenant_rules.awards.terms import PolicyTerms
 from covenant_rules.awards.titled import TitledWording, veto_line_titles
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.titles import upper_first
+from covenant_rules.files.links.group_names import group_names
 from covenant_rules.files.links.history import conditions_of
 from covenant_rules.files.office import Body
 from covenant_rules.formula.table import Band
@@ -54,7 +55,9 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
     covenant = year.standings.covenant
     terms = PolicyTerms(
         policy,
-        TitledWording(covenant, {}, veto_line_titles(covenant), {}),
+        TitledWording(
+            covenant, {}, veto_line_titles(covenant) | group_names(year.standings.bloc), {}
+        ),
         year.language,
         subject=_subject(year),
         bloc_noun=year.kind if year.bloc else "",
