@@ -38,3 +38,10 @@ def test_an_exempt_part_is_weighed_only_if_it_counts(treatment, working):
 def test_an_open_mean_lists_its_weights(parts):
     text = standings_of(parts, {"1": 90, "2": None})["u"].ledger.text("en")
     assert text.count("(weight 37)") == text.count("(weight 13)") == 1
+
+
+def test_a_mean_of_lines_names_its_weights():
+    lines = [cr.Line(award="core.percentage", from_={"value": name}, weight=weight) for name, weight in (("x", 37), ("y", 13))]
+    for terms in ({"lines": lines, "combine": "mean"}, {"lines": [cr.Line(mean=lines)]}):
+        text = cr.evaluate(cr.Criterion("1", "Task", 100, **terms), {"x": 90, "y": 60}).text("en")
+        assert "82.2 points (the mean of its parts, weighted 37 : 13" in text

@@ -22,11 +22,17 @@ from covenant_rules.compiled.covenant import (
     Criterion,
     Effect,
     Group,
+    Item,
     Line,
     groups_of,
     lines_of,
 )
-from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
+from covenant_rules.compiled.printed_numbers import (
+    format_number,
+    format_points,
+    printed_points,
+    rounded_beside,
+)
 from covenant_rules.compiled.titles import line_title, upper_first
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
@@ -282,10 +288,18 @@ class Sentences:
 
     def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
         if effect is Effect.AWARD and criterion.combine is not Combine.SUM:
-            yield self._say(criterion.combine)
+            awards = [item for item in criterion.items if item.effect is Effect.AWARD]
+            yield self._combined(criterion.combine, awards)
         for group in groups_of(criterion.items):
             lines = list(lines_of(group.members))
             if group.combine is not Combine.SUM:
-                yield self._said_of(criterion, lines, self._say(group.combine))
+                yield self._said_of(criterion, lines, self._combined(group.combine, group.members))
             if group.at_most is not None:
                 yield self._cap(criterion, lines, group.at_most)
+
+    def _combined(self, combine: Combine, items: Sequence[Item]) -> str:
+        """Return how *items* give one amount; a mean names their weights if they differ."""
+        weights = [format_number(item.weight, self.language, exactly=True) for item in items]
+        if combine is Combine.MEAN and len(set(weights)) > 1:
+            return self._say("weighted_mean", " : ".join(weights))
+        return self._say(combine)
