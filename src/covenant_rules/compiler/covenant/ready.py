@@ -98,7 +98,9 @@ def expand(
     problems = scope.problems
     problems.idle(shape, ITS_OWN, path, "idle_ready")
     if isinstance(shape, shapes.Criterion):
-        shape = _prepared(shape, path, scope)
+        problems.idle(shape, ITS_OWN_IN_A_CRITERION, path, "idle_ready")
+        settings = _settings_of(shape, scope)
+        shape = evolve(shape, graded=None, like=None, registered=None, with_=settings)
     declared = _declared(shape, path, scope)
     if declared is None:
         return None
@@ -150,14 +152,12 @@ def expand(
     return expanded, None if shape.use is None else ready
 
 
-def _prepared(shape: shapes.Criterion, path: PathKey, scope: LineScope) -> shapes.Criterion:
-    """Return a criterion without its idle keys, and with the bonus of an own indicator in points."""
-    scope.problems.idle(shape, ITS_OWN_IN_A_CRITERION, path, "idle_ready")
-    settings = shape.with_
-    if shape.use is None and settings:  # a sector's `each` may mean something else
-        scope.own_settings[shape.id] = settings
-        settings = _in_points(settings, shape.points)
-    return evolve(shape, graded=None, like=None, registered=None, with_=settings)
+def _settings_of(shape: shapes.Criterion, scope: LineScope) -> dict[str, Plain] | None:
+    """Return the settings of a criterion, with the bonus of an own indicator in points."""
+    if shape.use is not None or not shape.with_:  # a sector's `each` may mean something else
+        return shape.with_
+    scope.own_settings[shape.id] = shape.with_
+    return _in_points(shape.with_, shape.points)
 
 
 def _in_points(settings: Mapping[str, Plain], points: Fraction) -> dict[str, Plain]:
