@@ -105,3 +105,4 @@ def test_a_lapsed_flag_is_questioned_until_it_passes_on(bloc, head):
     head.change(FLAG_PAGE, {"rank": "", "places": "1"})
     assert bloc.awards() == {"xa-b": "co", "xa-a": "khen"}
     assert warning not in head.get().text
+    assert "vi phạm đã ghi sẽ bị xóa" in head.submit(FLAG_PAGE, {"clean_record": None}).text

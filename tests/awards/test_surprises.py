@@ -224,3 +224,29 @@ def test_next_years_workbook_questions_its_ballot_when_a_unit_joins(workbook, tm
     book["Đơn vị"]["A6"] = "Xã D"
     book.save(new / "covenant.xlsx")
     assert "W687" in [warning.code for warning in cr.load(new).warnings]
+
+
+@pytest.mark.slow
+def test_a_merged_row_is_found_by_its_name(workbook, tmp_path):
+    book = openpyxl.load_workbook(workbook / "covenant.xlsx")
+    units = book["Đơn vị"]
+    units["A6"] = "Xã Mới"
+    units.cell(6, [cell.value for cell in units[1]].index("merged_from") + 1, "Xã A, Xã B")
+    book.save(tmp_path / "covenant.xlsx")
+    named = [
+        warning.values["former"].vi
+        for warning in cr.load(tmp_path).warnings
+        if warning.code == "W441"
+    ]
+    assert named == ["Xã A", "Xã B"]
+
+
+@pytest.mark.slow
+def test_the_empty_cell_of_who_moves_up_is_named(workbook, tmp_path):
+    path = with_cell(workbook, tmp_path, "withdrawn", "Xã A: tất cả; xin rút") / "covenant.xlsx"
+    book = openpyxl.load_workbook(path)
+    (cell,) = [row[1] for row in book["Quy định chung"] if row[2].value == "awards.withdrawal"]
+    cell.value = None
+    book.save(path)
+    (error,) = [problem for problem in cr.check(tmp_path) if problem.code == "E878"]
+    assert error.span.within.endswith(cell.coordinate)

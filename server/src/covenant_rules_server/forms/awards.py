@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import covenant_rules as cr
 from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
@@ -14,7 +15,7 @@ from covenant_rules_server.forms.fields import COUNT, PERCENT, ValueField, choic
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.state.facts import ANY_RANK, limits_ranks, values_under
 from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, as_list
-from covenant_rules_server.wording import label, labels, spoken
+from covenant_rules_server.wording import label, labels, language, spoken
 
 SHARES = {
     "> 50 %": _("Quá nửa số thành viên"),
@@ -97,7 +98,7 @@ class EditAwardForm(DraftForm):
     """The name, the numbers and the conditions of an award, which keeps its place among the others."""
 
     title = _("Sửa hình thức khen thưởng")
-    intro = _("Thứ tự xét và những điều kiện không có ô trên trang này được giữ nguyên.")
+    intro: object = _("Thứ tự xét và những điều kiện không có ô trên trang này được giữ nguyên.")
 
     name = ValueField(label=_("Tên"), required=True, max_length=400)
 
@@ -112,6 +113,9 @@ class EditAwardForm(DraftForm):
     def add_fields(self) -> None:
         """Add a field for each number and each usual condition of the award and its ballots."""
         self.initial["name"] = vietnamese(self.award["title"])
+        bloc = self.draft.rules.bloc
+        if self.award["id"] not in bloc.covenant.nodes:  # a criterion of that id would be worded instead
+            self.intro = f"{cr.rule_in_words(bloc, self.award['id'], language=language())}\n\n{self.intro}"
         quota = self.award["quota"]
         self.entries = {"quota": quota}
         amounts = (("at_most", COUNT, _("Số lượng tối đa")), ("percent", PERCENT, _("Tỷ lệ phần trăm")))

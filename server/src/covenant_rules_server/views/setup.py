@@ -132,6 +132,8 @@ def changes(request: Request) -> HttpResponse:
             if request.method == "POST":
                 messages.info(request, _("Chưa áp dụng: xin xem tác động bên dưới rồi bấm Áp dụng."))
             context["review"] = review
+            violations = review.facts.get("violations") or draft.rules.facts().get("violations")
+            context["drops_violations"] = current.facts().get("violations") and not violations
             context["levels"] = list(level_changes(current, review.draft.rules, review.renames))
             context["differences"] = differences(current, draft.rules.with_facts(review.facts))
     return render(request, "changes.html", context)

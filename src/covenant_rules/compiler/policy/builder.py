@@ -297,6 +297,9 @@ class _Checks:
     def silent(self, key: str, path: PathKey) -> None:
         """Say that *key* must be written at *path*, and why: no text decides it for the body."""
         self.problems.add("E878", path, key=True, missing=key, why=word(f"files.why_{key}"))
+        empty_cell = self.problems.places.cells.get((*path, key))
+        if empty_cell is not None:
+            self.problems.found[-1] = evolve(self.problems.found[-1], span=empty_cell)
 
     def names(self) -> None:
         """Hold every name against what there is, and every definition against the names."""

@@ -25,7 +25,7 @@ def exclusions_in_lines(entries: Any) -> Any:
 
 def exclusions_from_lines(lines: Any) -> Any:
     """Return the entries that *lines* state by unit. A line without a semicolon is left without its reason."""
-    if not isinstance(lines, dict) or "unit" in lines:  # written with the keys of `awards.yaml`
+    if not isinstance(lines, dict):  # a list, as in `awards.yaml`
         return lines
     entries = []
     for unit, line in lines.items():
