@@ -183,8 +183,8 @@ def _by_evidence(
     return line.formula, named[figure], 1
 
 
-def _declared_wholes(figure: str, covenant: Covenant) -> tuple[str, ...]:
-    return covenant.measures[figure].part_of if figure in covenant.measures else ()
+def _declared_wholes(figure: str, covenant: Covenant) -> list[str]:
+    return [pair.whole for pair in covenant.parts if pair.part == figure]
 
 
 def _with_symbol(formula: Node, source: Source, symbol: Symbol) -> Node:
