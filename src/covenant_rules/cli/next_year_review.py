@@ -119,7 +119,7 @@ def _target_names(filling: Filling) -> set[str]:
 
 def _dated_titles(parts: Parts, old: Bloc) -> Iterator[str]:
     """Yield the titles that still name the old year."""
-    old_years = set(re.findall(YEAR, dated_edition(old)))
+    old_years = set(re.findall(YEAR, dated_edition(old, parts["covenant"]["edition"])))
     for values in _nested(
         [parts["registrations"], parts["awards"], parts["covenant"] | {"title": ""}]
     ):

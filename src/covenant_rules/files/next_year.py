@@ -45,6 +45,10 @@ PROLONGED = "W590"
 DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
 # Prose, and the days from which a line is in force.
 UNDATED_KEYS = ("id", "title", "source", "because", "owner", "valid")
+_CITED_YEAR = (
+    r"\b(?:theo|luật|nghị định|nghị quyết|quyết định|thông tư|chỉ thị|kế hoạch số|đề án|đến năm"
+    rf"|under|law|act|decree|resolution|decision|circular|towards)\b.*{YEAR}"
+)
 
 Values = dict[str, Any]
 
@@ -74,7 +78,7 @@ def next_year(
     '2018'
     """
     parts = definition(bloc)
-    old_edition = dated_edition(bloc)
+    old_edition = dated_edition(bloc, edition)
     old_years = [int(year) for year in re.findall(YEAR, old_edition)]
     if edition is None and not old_years:
         raise SpecError(diagnostic(NO_YEAR_IN_EDITION, edition=bloc.covenant.edition))
@@ -110,14 +114,21 @@ def next_year(
     }
 
 
-def dated_edition(bloc: Bloc) -> str:
-    """Return the covenant's edition; for the default one, the year or school year that its title names."""
+def dated_edition(bloc: Bloc, following: str | None = None) -> str:
+    """Return the covenant's edition; for the default one, the year or school year that its title names.
+
+    A title may also cite the year of a law or a goal. If the *following* edition is given, that tells which it is.
+    """
     covenant = bloc.covenant
-    years = sorted(set(re.findall(YEAR, covenant.title.vi)))
-    is_one_year = bool(years) and int(years[-1]) - int(years[0]) <= 1
-    if covenant.edition == DEFAULT_EDITION and is_one_year:
-        return "-".join(years)
-    return covenant.edition
+    title = covenant.title.vi
+    years = sorted(set(re.findall(YEAR, title)))
+    if covenant.edition != DEFAULT_EDITION or not years or int(years[-1]) - int(years[0]) > 1:
+        return covenant.edition
+    if following:
+        is_own_year = all(str(int(year) + 1) in str(following) for year in years)
+    else:
+        is_own_year = not re.search(_CITED_YEAR, title.lower())
+    return "-".join(years) if is_own_year else covenant.edition
 
 
 def _move_years(title: Any, years: list[int]) -> Any:
