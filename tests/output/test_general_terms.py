@@ -258,3 +258,16 @@ def test_the_mean_of_periods_is_rounded_as_the_paper_says(at, total):
 
     assert cr.score(bloc)["xa-an"].total == total
     assert ("are not rounded again" in terms_of(bloc)) == (total != round(total, 2))
+
+
+def test_a_veto_line_is_explained_in_a_year_without_awards():
+    bloc = small_year([FULL, per_case("late", 1, "veto")], [{"late": 0}])
+
+    assert "A unit under a veto keeps" in terms_of(bloc)
+    assert "Đơn vị bị loại trừ vẫn giữ" in terms_of(bloc, "vi")
+
+
+def test_earlier_elections_name_the_office_without_its_year():
+    bloc = cr.load(SPECS / "kien-giang/cum-1/2018-illustration")
+
+    assert "won no election for “Head of the cluster” in the 2 years before" in terms_of(bloc)

@@ -6,6 +6,7 @@ A negation moves inwards until it stands on a single condition, so that it has o
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from functools import partial
@@ -164,8 +165,8 @@ def _single(policy: Policy, asked: Phrase) -> tuple[str, Sequence[Part]]:
             return _figure(title, limits)
         case "running" | "within", (title, 1):
             return "last_year", [title]
-        case "within", (title, _) if any(title == office.title for office in offices):
-            key = "elected_within"
+        case "within", (Text() as title, years) if any(title == office.title for office in offices):
+            return "elected_within", [_without_year(title), years]
         case "passed", (Joined(_, (Quoted(name),)),):
             ballot = policy.ballot[name]
             whole = Phrase(f"terms.whole_{ballot.denominator}")
@@ -175,6 +176,11 @@ def _single(policy: Policy, asked: Phrase) -> tuple[str, Sequence[Part]]:
                 key = "office"
             return key, [series(names, "or")]
     return key, asked.values
+
+
+def _without_year(office: Text) -> Text:
+    """Return "Head" for "Head in 2019", since earlier elections were for other years."""
+    return Text.each(lambda language: re.sub(r" (năm |in |for )?20\d\d$", "", office.in_(language)))
 
 
 def _ranks(band: Band) -> tuple[str, Sequence[Part]]:

@@ -90,6 +90,9 @@ class Text:
     def said(self, language: Language, *values: object, **named: object) -> str:
         """Return the text in *language* with its gaps filled; so are values that are texts themselves."""
         told = (one.in_(language) if isinstance(one, Text) else one for one in values)
+        for name, value in named.items():
+            if isinstance(value, Text):
+                named[name] = value.in_(language)
         return self.in_(language).format(*told, **named)
 
     def filled(self, *values: object, **named: object) -> Text:

@@ -521,11 +521,12 @@ class _Checks:
 
     def facts(self) -> None:
         """Say which facts cannot be: an award of this year as an earlier one, two people of one id."""
-        year, own = self.policy.year, self.bloc.covenant.year.first
-        for number, had in enumerate(year.earlier or ()):
-            if own is not None and had.year >= own.year:
+        year = self.policy.year
+        first_day = self.bloc.covenant.year.first
+        for number, award in enumerate(year.earlier or ()):
+            if first_day is not None and award.year >= first_day.year:
                 at = ("facts", "earlier", number, "year")
-                self.problems.add("E888", at, year=had.year, own=own.year)
+                self.problems.add("E888", at, year=award.year, own=first_day.year)
         units = dict.fromkeys(registration.unit for registration in self.bloc.registrations)
         people = {person.person for person in year.people}
         seen = set()
