@@ -261,7 +261,7 @@ def test_the_mean_of_periods_is_rounded_as_the_paper_says(at, total):
 
 
 def test_a_veto_line_is_explained_in_a_year_without_awards():
-    bloc = small_year([FULL, per_case("late", 1, "veto")], [{"late": 0}])
+    bloc = small_year([FULL, per_case("n_done", 1, "veto")], [{"n_done": 0}])
 
     assert "A unit under a veto keeps" in terms_of(bloc)
     assert "Đơn vị bị loại trừ vẫn giữ" in terms_of(bloc, "vi")
