@@ -9,6 +9,8 @@ import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.analysis.proofs.losses import Losses
+from covenant_rules.analysis.proofs.solver import UNKNOWN
 from covenant_rules.plugin import Number, Points, Quantity, Sector
 from covenant_rules.testing import invariants
 
@@ -298,3 +300,17 @@ def test_a_part_above_its_whole_makes_no_middle_value():
 
     assert opening_of(proof) == "Proved: “Covenant” keeps the claims below."
     assert proof.undirected == ("due",)
+
+
+@pytest.mark.slow
+def test_a_fair_rule_that_is_too_hard_keeps_its_verdict(monkeypatch):
+    monkeypatch.setattr(Losses, "against", lambda *_: UNKNOWN)
+
+    def share(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        return points if x + due == 0 or x / (x + due) >= 0.9 else 0
+
+    proof = proof_of(share)
+
+    assert proof
+    assert "(x): the formula of 1/1 was too hard to decide" in opening_of(proof)
+    assert "never loses points" not in proof.text("en")

@@ -45,6 +45,7 @@ class Claim:
         is_yardstick: whether other figures are measured against it, such as a whole. They may then lose by it.
         reason: why the sign is 0.
         is_tentative: whether any line may dispute it. The figure may be a plan, whose ambition a bonus rewards.
+        is_sampled: whether the sign was found at sample values of other figures or targets.
     """
 
     sign: int
@@ -52,6 +53,7 @@ class Claim:
     is_yardstick: bool = False
     reason: NoDirection | None = None
     is_tentative: bool = False
+    is_sampled: bool = False
 
 
 def better_of(claims: Iterable[Claim]) -> Better | None:
@@ -151,7 +153,8 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
         best = best_values(tree.multiply(tree.constant(gain), formula), evidence)
         if best in (Best.HIGHEST, Best.LOWEST):
             sign = into_evidence if best is Best.HIGHEST else -into_evidence
-            return Claim(sign, is_award, is_tentative=not is_first_alone)
+            is_sampled = len(symbols(formula)) > 1
+            return Claim(sign, is_award, is_tentative=not is_first_alone, is_sampled=is_sampled)
         reason = NoDirection[best.name]
     is_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
     if is_whole and not is_first_alone and not _has_own_threshold(line.formula, figure):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from covenant_rules.analysis.proofs.claims import Claim, NoDirection
+from covenant_rules.analysis.proofs.claims import Claim, NoDirection, better_of
 from covenant_rules.analysis.proofs.phrases import figure_title, indented, phrase
 from covenant_rules.analysis.proofs.results import Verdict
 from covenant_rules.analysis.proofs.summary import claims_by_measure, homes_of, is_plain_divisor
@@ -37,6 +37,8 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
 
 def _reason(claims: Mapping[str, Claim]) -> Text:
     """Return why the *claims* of some lines give their figure no direction."""
+    if better_of(claims.values()) is not None:
+        return phrase("because_unsettled", lines=", ".join(claims))
     for reason in NoDirection:
         lines = [line for line, claim in claims.items() if claim.reason is reason]
         if lines:

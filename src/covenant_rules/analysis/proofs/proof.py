@@ -34,7 +34,7 @@ class Proof:
 
     Attributes:
         answers: each has a `question`, a `verdict`, and `witnesses` with their `figures` and `points`.
-        undirected: the figures of which the rules call neither more nor less better, such as wholes.
+        undirected: the figures for which neither more nor less was shown to be better, such as wholes.
         supposed: what is not registered yet, and was taken to be anything within its limits.
 
     >>> import covenant_rules as cr
@@ -128,7 +128,11 @@ def prove(
     prover = Prover(loaded(covenant, registry), solver)
     answers = [*prover.extremes(), *prover.limits(limits_of(total))]
     answers += [*prover.improvements(), *prover.reach()]
-    return Proof(tuple(answers), prover.undirected(), prover.supposed(), prover.bloc)
+    withdrawn = prover.withdrawn(answers)
+    answers = [answer for answer in answers if answer not in withdrawn]
+    unsettled = (answer.figure.partition("@")[0] for answer in withdrawn if answer.figure)
+    undirected = tuple(dict.fromkeys([*prover.undirected(), *unsettled]))
+    return Proof(tuple(answers), undirected, prover.supposed(), prover.bloc)
 
 
 def loaded(covenant: Provable, registry: Registry | None) -> Bloc:

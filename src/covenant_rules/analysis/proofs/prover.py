@@ -78,6 +78,21 @@ class Prover:
         )
         return tuple(dict.fromkeys(measures))
 
+    def withdrawn(self, answers: Iterable[Answer]) -> list[Answer]:
+        """Return the undecided *answers* about a direction that only samples suggested.
+
+        The covenant never made such a claim, so its figure is named as not examined and the verdict stands.
+        """
+        sampled = {
+            (figure, part)
+            for party in self.unlinked_parties
+            for figure, by_part in claims_by_figure(self.reports(party)).items()
+            for part, claims in by_part.items()
+            if any(claim.is_sampled for claim in claims)
+        }
+        undecided = (answer for answer in answers if answer.verdict is Verdict.UNDECIDED)
+        return [answer for answer in undecided if (answer.figure, answer.subject) in sampled]
+
     def supposed(self) -> tuple[str, ...]:
         """Return what some party has not registered yet."""
         names = (name for party in self.parties for name in self.reports(party).supposed)

@@ -135,7 +135,8 @@ class _Suite:
             for trial in extreme_trials(subjects):
                 _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
             self._attack(subjects, partial(laws.better_never_scores_less, measures=measures))
-        self._warn(answers)
+        withdrawn = self.prover.withdrawn(answers)
+        self._warn([answer for answer in answers if answer not in withdrawn])
         # A table whose best points lie in the middle calls neither end better, so nothing was asked of it.
         for problem in self.prover.bloc.warnings:
             if problem.code == TABLE_OUT_OF_ORDER:
