@@ -56,6 +56,11 @@ class Criterion:
     def has_targets(self):
         return self.kind in (ASSIGNED, SLOT)
 
+    @property
+    def adds_up(self):
+        """Whether it counts cases, or its rule says “cộng lại”."""
+        return self.kind == DEDUCTION or (self.kind == ASSIGNED and self.counted_in != PERCENT)
+
     def typed(self, amount):
         """Return a target or figure in the unit of measure that is asked for."""
         return amount * {MILLIONS: 100, BILLIONS: Fraction(1, 10)}.get(self.counted_in, 1)

@@ -428,6 +428,10 @@ def merge_units(office, random):
     year.merged = random.sample(year.units, 2)
     year.units = [unit for unit in year.units if unit not in year.merged]
     _register(office, {"merged_from": ", ".join(unit.id for unit in year.merged)})
+    for criterion in year.criteria:
+        figures = [criterion.last_year.get(unit) for unit in year.merged]
+        if criterion.adds_up and None not in figures:
+            criterion.last_year[year.units[-1]] = sum(figures)
     year.votes = len(year.units) // 2 + 1
     office.book.type_votes()
     office.withdraw_reports()
