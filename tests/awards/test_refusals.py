@@ -54,7 +54,7 @@ def test_a_veto_is_named_by_its_figure_and_case(language, reason):
 
 
 @pytest.mark.parametrize(("language", "reason"), [
-    ("vi", "Theo quy định, vi phạm điều kiện loại trừ thì xếp loại “Poor”, không xét theo điểm. Thực tế: Debts: 1 (bị loại trừ khi có số liệu “Debts” từ 1 trở lên)"),
+    ("vi", "Theo quy định, vi phạm điều kiện loại trừ thì xếp loại “Poor”, không xét theo điểm. Thực tế: Debts: 1 (bị loại trừ nếu có số liệu “Debts” từ 1 trở lên)"),
     ("en", "By the rules, a veto gives the class “Poor” whatever the points. Actual: Debts: 1 (a veto strikes whoever has a result of 1 or more for “Debts”)"),
 ])
 def test_a_veto_of_the_policy_is_named_where_the_points_give_the_same_class(language, reason):

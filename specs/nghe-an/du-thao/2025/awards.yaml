@@ -33,7 +33,7 @@ classes:
     points: "< 70"
 awards:
   - id: cong-nhan-xuat-sac
-    title: {vi: Được biểu quyết công nhận hoàn thành xuất sắc, en: Voted excellent}
+    title: {vi: Đơn vị hoàn thành xuất sắc nhiệm vụ, en: Voted excellent}
     when:
       - class: xuat-sac
       - passed: bieu-quyet
