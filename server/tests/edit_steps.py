@@ -110,14 +110,11 @@ class EditSteps(YearEditor):
         criterion = pick(self.model.criteria, n // 2)
         criterion.points += 5
         if n % 2:
-            self.edit(criterion.name, {"points": criterion.points, "words_only": "on"})
+            self.edit(criterion.name, {"points": criterion.points})
         else:
             self.upload_table()
         if criterion.has_share:
             criterion.bonus = criterion.points // 5
-            if "số điểm thưởng vẫn như cũ" in self.proposal.text:
-                self.was_told = True
-                self.state_rule(criterion)
 
     @step
     def cap_bonuses_in_per_cent(self, n):

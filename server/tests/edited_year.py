@@ -30,6 +30,10 @@ class Criterion:
         return self.heading, self.title
 
     @property
+    def most(self):
+        return "20%" if self.has_share else str(self.bonus)
+
+    @property
     def words(self):
         if self.kind == "deduction":
             return f"Mỗi trường hợp trừ 0,{self.tenths} điểm"

@@ -51,7 +51,7 @@ class EditedYear(EditSteps):
                 in_force = registration.targets.get((next(node.lines).id, "target"))
             assert in_force == self.model.targets.get((criterion, unit)), criterion
             written_rule = find_node(now.rules.definition("covenant"), node.id).get("with", {})
-            assert int(written_rule.get("most", 0)) == criterion.bonus, criterion
+            assert written_rule.get("most", "0") == criterion.most, criterion
             shown = now.answers(unit).shown(FINAL, keys_of(now.rules, criterion.name, unit)["target"]).value
             assert (int(shown) if shown else in_force) == self.model.typed.get((criterion, unit), in_force), criterion
 
@@ -160,5 +160,8 @@ def test_the_campaign(start, pytestconfig):
         except AssertionError as error:
             outcomes["wrongly refused" if isinstance(error, WronglyRefusedError) else "silently wrong"] += 1
             print(seed, steps, error, flush=True)
+        except Exception as error:
+            outcomes["crashed"] += 1
+            print(seed, steps, repr(error), flush=True)
         print(dict(outcomes), flush=True)
     assert outcomes.keys() <= {"equal", "told"}

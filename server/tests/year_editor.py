@@ -109,7 +109,7 @@ class YearEditor(RuleBasedStateMachine):
             typed |= {"way": "assigned", "counted_in": criterion.counted_in, "better": criterion.better}
             typed |= {"adds_up": "sum", "wording": criterion.words, "words_only": "on", "each": "", "at_most": ""}
             if criterion.bonus:
-                typed |= {"each": 1, "per": 10, "counted": "relative", "steps_of": "whole", "at_most": criterion.bonus}
+                typed |= {"each": 1, "per": 10, "counted": "relative", "steps_of": "whole", "at_most": criterion.most}
             self.edit(criterion.name, typed, became)
 
     def add_award(self):
