@@ -166,7 +166,7 @@ def full_terms():
         "1/3 of the number of units in the class “Good” or “Fair”. For this share, those moved down for lack of places count in their new class",
         "is considered for the class “Fair”, under all the terms of that class except its range of totals",
         "(1) has a total of at least 50 but less than 80 points; (2) meets the condition “Tidy”",
-        "fails another of its conditions is given the class “Poor”. The same holds for a unit moving down from a higher class",
+        "fails another of its conditions is given the class “Poor”. The same holds for a unit that moves down from a higher class and misses this one too",
         "(1) has a result of 1 or less for “Late” (period H1); (2) has submitted “Summary” on time",
         "(2) meets at least one of these conditions [(a) is in the class “Good”, and also is supported by at least 2/3 of all members in the ballot “Vote”; (b) does not",
         "no unit is chosen is added to the places of “Letter”",
@@ -270,4 +270,11 @@ def test_a_veto_line_is_explained_in_a_year_without_awards():
 def test_earlier_elections_name_the_office_without_its_year():
     bloc = cr.load(SPECS / "kien-giang/cum-1/2018-illustration")
 
-    assert "won no election for “Head of the cluster” in the 2 years before" in terms_of(bloc)
+    assert "not elected “Head of the cluster” at any of the year-end reviews of 2016 to 2017" in terms_of(bloc)
+
+
+def test_an_unlimited_award_for_a_rank_says_that_ties_count():
+    flag = {"id": "co", "title": "Flag", "when": [{"rank": 1}], "quota": {"at_most": "none"}}
+    bloc = small_year([FULL, per_case("n_late", 1)], [{"n_late": 0}], awards={"covenant": "k", "compare": "rounded", "awards": [flag]})
+
+    assert "ranks first. Every unit that qualifies is proposed for it, even if several share a rank" in terms_of(bloc)

@@ -163,8 +163,11 @@ class PolicyTerms:
             yield self.sentence("to_people")
             if _borrows_results(rule):
                 yield self.sentence("results_of_unit")
+        has_rank = any(isinstance(asked, Measured) and asked.what == "rank" for asked in rule.when)
+        if has_rank and self.bloc_noun:
+            yield self.sentence("rank_within_bloc", self.bloc_noun)
         if quota is None:
-            yield self.sentence("no_limit")
+            yield self.sentence("all_of_a_rank" if has_rank else "no_limit")
             return
         yield from self._quota(rule, quota)
         always_fills = quota.of is not None and quota.of.kind == "candidates"

@@ -77,6 +77,11 @@ class TitledWording(Wording):
                 return self.words(value, language)
             case Phrase("awards.total_exact", (Interval() as total,)) if _is_shortened(total):
                 return self.words(evolve(part, key="awards.total_shortened"), language)
+            case Phrase(key, (office, int(years))) if key.endswith("elected_within"):
+                first_day = self.covenant.year.first
+                assert first_day is not None  # E889
+                span = (str(first_day.year - years), str(first_day.year - 1))
+                return self.words(Phrase(key, (office, *span)), language)
         return super().words(part, language)
 
     def number(self, value: Fraction, language: Language) -> str:
