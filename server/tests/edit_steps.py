@@ -110,7 +110,8 @@ class EditSteps(YearEditor):
         criterion = pick(self.model.criteria, n // 2)
         criterion.points += 5
         if n % 2:
-            self.edit(criterion.name, {"points": criterion.points})
+            # The words of the model omit a bonus, which the page rightly questions.
+            self.edit(criterion.name, {"points": criterion.points, "words_only": "on" if criterion.bonus else None})
         else:
             self.upload_table()
         if criterion.has_share:
