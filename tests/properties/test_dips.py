@@ -253,6 +253,27 @@ def test_a_middle_value_may_be_best_and_the_opening_says_so(function):
     assert 'better="higher"' in opening_of(proof)
 
 
+def grown_or_kept_high(x: Figure, due: Figure, /, *, points: Points) -> Points:
+    if due >= 95 and x >= 95:
+        return points
+    return points if x >= due + 2 else 0
+
+
+def eased_for_the_busy(due: Figure, x: Figure, /, *, points: Points) -> Points:
+    if due == 0:
+        return points
+    return points if x >= (90 if due >= 100 else 95) else 0
+
+
+@pytest.mark.parametrize("function", [grown_or_kept_high, eased_for_the_busy])
+def test_a_baseline_or_a_workload_is_no_result(function):
+    proof = proof_of(function)
+
+    assert proof
+    assert proof.undirected == ("due",)
+    assert "(due)" in opening_of(proof)
+
+
 def test_any_rule_may_divide_by_its_result():
     fine = m.Line(
         penalty="core.per_case", with_={"each": 1}, from_={"count": "faults"}, only_if="full"
@@ -272,7 +293,7 @@ def test_a_bonus_for_an_ambitious_plan_is_no_flaw():
     proof = proof_of(short_of_the_plan, bonus)
 
     assert proof
-    assert "(due): no common direction was found in 1/1, 1/2" in opening_of(proof)
+    assert "(due): the best points of 1/1 can be earned" in opening_of(proof)
 
 
 def test_only_a_plain_divisor_stays_out_of_the_opening():

@@ -32,18 +32,22 @@ class Best(Enum):
     MIDDLE = auto()
     BOTH_ENDS = auto()
     VARYING = auto()  # one end or the other, as the other figures decide
+    CONTEXT = auto()  # either end, if the other figures are good enough
 
 
 @lru_cache(maxsize=1024)
-def best_values(formula: Node, figure: Symbol) -> Best:
+def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
     """Return where *formula* is greatest along *figure*, at many values of its other symbols."""
     curve = _Curve(formula, figure)
     tops: dict[Best, Fraction] = {}
+    usual_curves = []
     for others in _backgrounds(formula, figure):
         points = list(curve.points(others).values())
         top = max(points)
         place = _place_of_top(points)
         tops[place] = max(top, tops.get(place, top))
+        if all(others.values()):  # any result meets a plan of 0
+            usual_curves.append(points)
 
     ends = tops.keys() & {Best.HIGHEST, Best.LOWEST}
     # A peak that is lower than the best end is what a dip leaves behind. One as high may be meant.
@@ -51,7 +55,21 @@ def best_values(formula: Node, figure: Symbol) -> Best:
         return Best.MIDDLE
     if len(ends) > 1:
         return Best.VARYING
+    if ends and _is_context(usual_curves, max(tops.values()), is_first=is_first):
+        return Best.CONTEXT
     return ends.pop() if ends else Best.BOTH_ENDS
+
+
+def _is_context(curves: Sequence[Sequence[Fraction]], top: Fraction, *, is_first: bool) -> bool:
+    """Say whether a figure is like a baseline or a workload: the *top* can be earned at both of its ends."""
+    at_lowest = {points[0] for points in curves}
+    at_highest = {points[-1] for points in curves}
+    if top not in at_lowest or top not in at_highest:
+        return False
+    if not is_first:
+        return True
+    # A rule's first figure is its result, unless its lowest value alone excuses all else, as "no cases" does.
+    return at_lowest == {top} and any(points[1] < top for points in curves)
 
 
 def _place_of_top(points: Sequence[Fraction]) -> Best:

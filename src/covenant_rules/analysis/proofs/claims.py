@@ -30,6 +30,7 @@ class NoDirection(StrEnum):
     MIDDLE = "middle"
     BOTH_ENDS = "both_ends"
     VARYING = "varying"
+    CONTEXT = "context"
     LEVELS = "levels"
     COMPARED = "compared"  # it counts only through the bloc's mean, a rank or the like
     DIVISOR_AND_RESULT = "divisor_and_result"
@@ -150,7 +151,8 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
     elif evidence.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
         reason = NoDirection.LEVELS
     else:
-        best = best_values(tree.multiply(tree.constant(gain), formula), evidence)
+        gained = tree.multiply(tree.constant(gain), formula)
+        best = best_values(gained, evidence, is_first=is_first_alone)
         if best in (Best.HIGHEST, Best.LOWEST):
             sign = into_evidence if best is Best.HIGHEST else -into_evidence
             is_sampled = len(symbols(formula)) > 1
