@@ -38,4 +38,4 @@ def test_no_example_is_left_out() -> None:
     """Every awards.yaml of the page is followed by what it concludes."""
     for language, page in PAGES.items():
         ran = [one for one in EXAMPLES if one[0] == language]
-        assert len(ran) == page.count("```yaml awards.yaml") == {"en": 17, "vi": 6}[language]
+        assert len(ran) == page.count("```yaml awards.yaml") == {"en": 15, "vi": 6}[language]

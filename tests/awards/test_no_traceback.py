@@ -21,11 +21,27 @@ from covenant_rules.text.diagnostics import CovenantError
 
 PAGE = Path(__file__).parents[2] / "docs" / "awards.md"
 ODD = ["none", "any", "0", "-1", "1000000", "1e9", "~", "[]", "{}", '""', "next", '">= 0 %"', '"80 ..< 70"']
+# The page has these conditions only in its table.
+MORE_CONDITIONS = """\
+covenant: vi-du
+compare: rounded
+awards:
+  - id: co
+    title: Flag
+    when:
+      - percent: {of: "1", is: ">= 90"}
+      - earlier: {award: co, running: 1}
+      - any: [{rank: "<= 2"}, {weakest: {of: criteria, is: ">= 80"}}]
+    quota: {at_most: none}
+facts:
+  earlier: [{unit: b, award: co, year: 2025}]
+"""
 
 
 @cache
 def examples() -> tuple[str, ...]:
-    return tuple(re.findall(r"```yaml awards\.yaml\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL))
+    shown = re.findall(r"```yaml awards\.yaml\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
+    return (*shown, MORE_CONDITIONS)
 
 
 @cache
