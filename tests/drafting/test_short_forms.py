@@ -170,6 +170,11 @@ def test_new_words_reach_just_the_rows_that_had_the_old_ones(tmp_path):
         (f"{WORDS} Cứ vượt 5% cộng 1 điểm.", rule("1", "6").partition(";")[0], True),
         (f"{WORDS} Riêng mục 1 phải đủ mới có điểm.", OR_NOTHING, False),
         (WORDS, rule("2", "6"), False),
+        ("Không đạt chỉ tiêu: 0 điểm. Hội đồng xét khi có bão.", rule("2", "6"), True),
+        ("Chưa đạt thì tính theo % thực hiện, không thực hiện 0 điểm.", rule("2", "6"), False),
+        ("Không đạt thì không được điểm tối đa mà tính theo phần trăm.", rule("2", "6"), False),
+        ("Đạt thì đủ điểm, không đạt thì không tính theo tỷ lệ.", OR_NOTHING, False),
+        (f"{OR_NOTHING} Đơn vị vượt tất cả chỉ tiêu được thưởng 5 điểm.", OR_NOTHING, False),
     ],
 )
 def test_no_confirmation_hides_that_the_words_state_another_rule(

@@ -35,7 +35,16 @@ _OF_A_SLOT = {
     "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
     "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
 }
-_BONUS_FOR_EXCESS = rf"\bvượt[^.;\n]{{0,60}}?\b(?:cộng|thưởng)(?: thêm)? ({_NUMBER})"
+# No confirmation ends a warning that rests on the next two patterns, so they allow no other subject.
+_PLAIN_MISS = (
+    r"\b(?:không|chưa) (?:đạt|hoàn thành)"
+    r"(?:[,:]? (?:chỉ tiêu|kế hoạch|được|giao|đăng ký|thì|tính|chấm|trừ|điểm|bằng|lấy|kết quả|thực hiện))*"
+    r"[,:]? (?:theo t[ỷỉ] lệ|chia |(?:không (?:được |tính |có |chấm )+|0 )điểm(?! \w))"
+)
+_BONUS_FOR_EXCESS = (
+    rf"(?:\bvượt(?: thêm| mức| chỉ tiêu| kế hoạch| mỗi)* {_NUMBER}|% vượt)"
+    rf"[^.;\n]{{0,60}}?\b(?:cộng|thưởng)(?: thêm)? ({_NUMBER})"
+)
 # An exception may be worded in a way that no pattern knows. The formula for ceilings is none.
 _EXCEPTION = (
     r"(?:\briêng\b|ngoại (?:lệ|trừ)|\btrừ (?:các|chỉ tiêu|trường hợp|mục)|[.;\n]\W{0,4}(?:đối )?với)"
@@ -87,9 +96,10 @@ def contradicted_target(criterion: Criterion) -> Text | None:
     if not lines or criterion.ready is not None or re.search(_EXCEPTION, words, re.IGNORECASE):
         return None
     award = lines[0]
-    for below, rule in AWARDS.items():
-        if rule.startswith(f"{award.rule.id}@") and (difference := _changed_miss(words, below)):
-            return difference
+    if re.search(_PLAIN_MISS, words, re.IGNORECASE):
+        for below, rule in AWARDS.items():
+            if rule.startswith(f"{award.rule.id}@") and (difference := _changed_miss(words, below)):
+                return difference
     stated = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
     for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
         stated.add(percent * criterion.points / 100)
