@@ -105,6 +105,7 @@ def read_entries(
         name: what bytes are called in diagnostics. Like a file name, it may say whose table it is.
         carry: whether to read an Excel form that an edit of the covenant has outdated, as `form --prefill` does.
             Show the warnings to a person: W940 names each answer that is left out, and W941 each to check.
+            A form of another `edition`, such as last year's, is still refused.
 
     Raises:
         CovenantError: with every invalid cell.

@@ -59,7 +59,7 @@ def with_carried_reports(
     An answer on an outdated form is left out if its question is gone, or no longer takes it.
     Whatever else is wrong with the reports is added to *problems*.
     """
-    cells, carriers = _read_files(bloc, path, problems)
+    cells, carriers = _read_files(bloc, path, problems, of_any_edition=True)
     reported = _take_what_fits(bloc, cells, carriers, problems)
     shown = (stage_key(stage), *corrected_stages(stage, bloc.covenant.corrects))
     to_check: list[Diagnostic] = []
@@ -73,7 +73,7 @@ def carry_reports(
     bloc: Bloc, source: Path | Given, problems: list[Diagnostic]
 ) -> tuple[Bloc, list[Cell]]:
     """Return *bloc* with the reports in *source*, and their cells. The answers to check are among the *problems*."""
-    cells, carriers = _read_files(bloc, source, problems)
+    cells, carriers = _read_files(bloc, source, problems, of_any_edition=False)
     reported = _take_what_fits(bloc, cells, carriers, problems)
     for carrier in carriers:
         cells += carrier.form.cells
@@ -82,7 +82,7 @@ def carry_reports(
 
 
 def _read_files(
-    bloc: Bloc, source: Path | Given, problems: list[Diagnostic]
+    bloc: Bloc, source: Path | Given, problems: list[Diagnostic], *, of_any_edition: bool
 ) -> tuple[list[Cell], list[_Carrier]]:
     """Return the cells of the current files, and a carrier for each outdated form."""
     cells: list[Cell] = []
@@ -91,7 +91,8 @@ def _read_files(
     if isinstance(source, Path) and source.is_dir():
         files = files_in(source, problems)
     for file in files:
-        if form := _outdated_form(file, bloc):
+        form = _outdated_form(file, bloc)
+        if form and (of_any_edition or form.passport.edition == bloc.covenant.edition):
             carrier = _Carrier(form)
             carrier.carry()
             carriers.append(carrier)
