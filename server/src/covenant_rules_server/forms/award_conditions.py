@@ -117,7 +117,7 @@ def _possible_values(field: forms.Field, stored: Condition) -> list[Any]:
     if isinstance(field, forms.BooleanField):
         return [True]
     if isinstance(field, ValueField):
-        return ["", *re.findall(r"\d+(?:\.\d+)?", str(stored))]
+        return ["", *re.findall(r"\d+(?:\.\d*[1-9])?", str(stored))]
     return [value for value, _title in field.widget.choices]
 
 
@@ -130,4 +130,6 @@ def _normalised(value: Any, key: str = "") -> Any:
     text = str(value).replace(" ", "")
     if key == "rank":
         text = "<=1" if text == "1" else re.sub(r"^1\.\.", "<=", text)
+    if key == "points" and text.count(".") == 1:  # a field reads `90.0` as 90
+        text = text.rstrip("0").removesuffix(".")
     return [text]

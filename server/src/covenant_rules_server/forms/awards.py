@@ -143,6 +143,8 @@ class EditAwardForm(DraftForm):
             if ballot["id"] not in (*asked, ordering):
                 continue
             entry = f"ballot-{position}"
+            if self.is_bound and not any(name.startswith(f"{entry}:") for name in self.data):
+                continue  # earlier releases showed fewer ballots
             self.entries[entry] = ballot
             fields = {f"{entry}:members": _members_field(ballot["members"])}
             if ballot["denominator"] == "members":
