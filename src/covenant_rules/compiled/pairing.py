@@ -120,11 +120,15 @@ def _for_any_year(
 
 def _without_year_and_level(title: str, unit: str) -> str:
     """Drop “năm 2026” and the amount of “800 ha”. Any other number, as in “loại 2”, tells things apart."""
-    units = ["%"]
+    unit = unit.lower()
+    endings = ["(?=%)"]
     if unit:
-        units.append(rf"{re.escape(unit.lower())}\b")
+        endings.append(rf"(?:{_SCALE} )?(?={re.escape(unit)}\b)")
+    # Where projects are counted, “trên 5 tỷ” says which ones.
+    if not unit or re.search(rf"{_SCALE}|đồng", unit):
+        endings.insert(0, _SCALE)
     title = _ASKED_LEVEL.sub("", title.lower())
-    title = re.sub(rf"{_AMOUNT}(?:{_SCALE}|(?={'|'.join(units)}))", "", title)
+    title = re.sub(rf"{_AMOUNT}(?:{'|'.join(endings)})", "", title)
     return _YEAR.sub("", title)
 
 
