@@ -55,6 +55,7 @@ PROPERTIES = (
     "sentences_of_two_years",
     "edits",
     "twins",
+    "dips",
 )
 PACKAGES = {
     "demo": ["--editable=./server"],

@@ -72,6 +72,7 @@ LOOKUPS = {
     "Conclusions.classes": lambda y: y.conclusions.classes.get(y.unit) == y.conclusions.classes[y.unit] == y.class_id,
     "Conclusions.of": lambda y: y.conclusions.of(y.unit, with_class=True) == (y.class_id,),
     "Conclusions.verdict": lambda y: y.conclusions.verdict(y.grade, y.unit).state == "given",
+    "Conclusions.why": lambda y: "Good — An Bình: YES" in y.conclusions.why(y.unit, y.grade, language="en"),
     "Scorecard.score": lambda y: [y.card.score(node).points.exact for node in (y.criterion, y.heading)] == [4, 9],
     "Scorecard.criteria": lambda y: pickle.loads(pickle.dumps(y.card)).criteria[y.criterion].points.exact == 4,
     "Ledger.text": lambda y: titles_in(y.ledger.text("en", y.criterion)) == ["Late files"],

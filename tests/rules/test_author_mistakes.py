@@ -131,7 +131,7 @@ def test_a_day_may_limit_a_quantity():
         (lambda: health.profile("typed", vi="a", en="b", slots=[m.Filling()]), "model.to_dict"),
         (lambda: cr.Registry.of("health"), "wanted is Sector"),
         (lambda: cr.load(covenant_with(rule=coverage), registry=health), "Registry.of"),
-        (lambda: cr.load(covenant_with(graded=1), registrations=unit_with().units), "model.Registrations"),
+        (lambda: cr.load(covenant_with(graded=1), awards=[]), "model.Awards"),
         (lambda: cr.load(evolve(covenant_with(graded=1), year=2026)), "a dict"),
     ],
 )
@@ -145,7 +145,7 @@ def test_a_record_asks_for_the_registry_of_its_bloc():
     bloc = cr.load(covenant, reports=ROWS, registry=cr.Registry.of(health))
 
     with pytest.raises(cr.SpecError, match="same `registry=`"):
-        cr.record(bloc)
+        cr.record(bloc, registry=cr.Registry.of())
 
 
 def test_a_misspelt_rule_does_not_blame_the_targets():

@@ -73,13 +73,12 @@ def test_a_function_is_not_replaced_by_an_installed_sector_of_its_name(imported,
     assert scored(as_rule, 1).points == 5
 
 
-def test_a_namesake_is_recorded_only_with_its_own_sector(imported):
+def test_a_namesake_is_recorded_with_its_own_sector(imported):
     module = imported(text_of(HALF, "police", "no_hot_spots"))
     bloc = cr.load(covenant_of(module.no_hot_spots), reports=[{"unit": "a", "x": 1}])
     own = cr.Registry.discover(module.sector)
 
-    with pytest.raises(cr.CovenantError):
-        cr.record(bloc)
+    assert cr.record(bloc) == cr.record(bloc, registry=own)
     assert cr.verify(cr.record(bloc, registry=own), registry=own).standings["a"].total == 5
 
 
