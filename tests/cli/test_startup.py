@@ -24,7 +24,7 @@ OF_OTHER_FORMATS = ("xls", "docx", "ooxml", "ods_", "form_", "scoring_table", "h
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "libraries", "layers"),
-    [("score", {"rich"}, {"output", "account"}), ("check", set(), {"awards", "analysis", "output", "wording"})],
+    [("score", {"rich"}, {"output", "account"}), ("check", {"durable_rules_engine"}, {"awards", "analysis", "output", "wording"})],
 )
 def test_modules_that_a_command_loads(command, libraries, layers):
     process = subprocess.run(
