@@ -169,7 +169,7 @@ class Reader:
             count = max((count - self.number(start)) * (1 if side in ("above", "after") else -1), 0)
         if count and step.endswith("of that threshold"):
             count = 100 * count / self.number(start)
-        count /= 1 if step in ("case", "day", "unit") else self.number(step.removesuffix(" of that threshold"))
+        count /= 1 if step in ("case", "day", "unit of measure") else self.number(step.removesuffix(" of that threshold"))
         assert is_said or count.denominator == 1, "nothing says whether a part of a step counts"
         sign, size = self.unlimited(base[0]) if base else (-1 if rate.startswith("minus") else 1, 0)
         per_step = self.number(re.sub(r"^(plus|minus) | (more|less)$| of those points", "", rate))
