@@ -58,7 +58,9 @@ def _sizes_before_one_change(bloc: Bloc, size: int) -> Iterator[int]:
 
 def _sizes_of_last_year(bloc: Bloc) -> Iterator[int]:
     links = bloc.links
-    for name in links.shape.earlier if links.shape else ():
+    if not links.shape:
+        return
+    for name in links.shape.earlier:
         if name in links.extracts:
             yield len(links.extracts[name].units)
         if name in links.standings:  # a record keeps only the extract

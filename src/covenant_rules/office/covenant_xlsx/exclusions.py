@@ -51,7 +51,9 @@ def complete_exclusions(
         return
     for section in SECTIONS:
         entries = facts.get(section) or []
-        for entry in entries if isinstance(entries, list) else [entries]:
+        if not isinstance(entries, list):
+            entries = [entries]
+        for entry in entries:
             if isinstance(entry, dict) and "because" in entry:
                 continue
             text = str(entry.get("from", "")) if isinstance(entry, dict) else ""
