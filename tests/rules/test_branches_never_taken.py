@@ -41,6 +41,9 @@ def warnings_of(function):
         ("0 if None in (x, n) else x + n", ["x", "n"]),
         ("match n:\n    case None:\n        return x\nreturn x + n", ["n"]),
         ("0 if level is None else int(level == 'tốt')", ["level"]),
+        ("assert x is not None and n is not None\nreturn x + n", []),
+        ("if x is None or n is None:\n    raise ValueError('missing')\nreturn x + n", []),
+        ("if x is None:\n    raise TypeError\nelif n is None:\n    return x\nreturn x + n", ["n"]),
         ("capped(x, n)", ["n"]),
         ("capped(x) + capped(n, 5)", []),
         (

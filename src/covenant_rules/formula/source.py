@@ -124,8 +124,27 @@ def _call(name: str, at: ast.expr, *arguments: ast.expr) -> ast.expr:
     return ast.copy_location(ast.Call(_helper(name), list(arguments), []), at)
 
 
+def _is_none_test(node: ast.Compare) -> bool:
+    match node:
+        case ast.Compare(ops=[ast.Is() | ast.IsNot()], comparators=[ast.Constant(value=None)]):
+            return True
+    return False
+
+
 class _AsWritten(ast.NodeTransformer):
     """Rewrites what Python would compute in floats, or decide without asking a symbol."""
+
+    def __init__(self) -> None:
+        self.in_guards: set[ast.AST] = set()
+
+    def visit_Assert(self, node: ast.Assert) -> ast.AST:
+        self.in_guards.update(ast.walk(node.test))
+        return self.generic_visit(node)
+
+    def visit_If(self, node: ast.If) -> ast.AST:
+        if isinstance(node.body[0], ast.Raise):
+            self.in_guards.update(ast.walk(node.test))
+        return self.generic_visit(node)
 
     def visit_Constant(self, node: ast.Constant) -> ast.expr:
         if isinstance(node.value, float) and math.isfinite(node.value):
@@ -163,6 +182,8 @@ class _AsWritten(ast.NodeTransformer):
         self.generic_visit(node)
         if not any(isinstance(op, ast.Is | ast.IsNot | ast.In | ast.NotIn) for op in node.ops):
             return node
+        if node in self.in_guards and _is_none_test(node):
+            return node  # a guard gives no points for None, so there is nothing to warn of
         operands = pairwise([node.left, *node.comparators])
         tests = [
             self._test(node, op, left, right, is_fixed=is_named or is_literal)
