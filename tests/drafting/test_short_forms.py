@@ -183,3 +183,23 @@ def test_no_confirmation_hides_that_the_words_state_another_rule(
     book = workbook(tmp_path, ([50], words, "1"))
     book.review("1", correction=exception, state="Càng cao càng tốt")
     assert ("W905" in book.warnings()) == is_told
+
+
+@pytest.mark.parametrize(
+    ("title", "figure", "is_told"),
+    [("Điểm thưởng", "1", False), ("Thưởng vượt chỉ tiêu", "2", False), ("Sáng kiến", "2", True)],
+)
+def test_another_criterion_may_pay_the_bonus_of_a_target(title, figure, is_told):
+    target = {
+        "id": "1",
+        "title": "Mục 1",
+        "points": 50,
+        "wording": f"{WORDS} Cứ vượt 5% cộng 1 điểm, chấm ở mục 2.",
+        "indicator": {"figure": "1", "better": "higher"},
+        "with": {"target": "registered", "below": "proportion"},
+    }
+    steps = {"over": 80, "first": 0, "step": 5, "each": 1}
+    bonus = {"bonus": "core.stepped", "from": {"value": figure}, "with": steps, "at_most": 4}
+    bloc = cr.load(covenant([target, {"id": "2", "title": title, "points": 0, "lines": [bonus]}]))
+
+    assert any(warning.code == "W905" for warning in bloc.warnings) == is_told

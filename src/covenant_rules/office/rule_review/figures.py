@@ -89,7 +89,7 @@ def changed_figure(criterion: Criterion) -> Text | None:
     return None
 
 
-def contradicted_target(criterion: Criterion) -> Text | None:
+def contradicted_target(criterion: Criterion, covenant: Covenant) -> Text | None:
     """Return what the words of a target plainly state of a miss or of the bonus, and its rule does otherwise."""
     words = criterion.wording or ""
     lines = [line for line in criterion.lines if line.is_of_indicator]
@@ -103,9 +103,23 @@ def contradicted_target(criterion: Criterion) -> Text | None:
     stated = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
     for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
         stated.add(percent * criterion.points / 100)
-    if stated and all(line.effect is not Effect.BONUS for line in criterion.lines):
-        return word("rule_review.lacks_each").filled(_listed(stated))
-    return None
+    if not stated or _has_bonus(criterion):
+        return None
+    if any(_may_pay_excess(other, award) for other in covenant.criteria):
+        return None
+    return word("rule_review.lacks_each").filled(_listed(stated))
+
+
+def _has_bonus(criterion: Criterion) -> bool:
+    return any(line.effect is Effect.BONUS for line in criterion.lines)
+
+
+def _may_pay_excess(criterion: Criterion, target: Line) -> bool:
+    """Say whether *criterion* is a row of bonuses that reads the figure of *target*, or is about exceeding."""
+    if not _has_bonus(criterion) or any(line.is_of_indicator for line in criterion.lines):
+        return False
+    figures = {name for line in criterion.lines for name in line.measures}
+    return not figures.isdisjoint(target.measures) or "vượt" in criterion.title.vi.lower()
 
 
 def _changed_miss(words: str, below: str) -> Text | None:

@@ -99,7 +99,8 @@ def _difference(
     if comparison is not None and comparison.difference is not None and counts:
         return comparison.difference, False
     guess = None if is_confirmed else changed_figure(criterion)
-    return guess or contradicted_target(criterion) or outdated_question(criterion, covenant), False
+    difference = guess or contradicted_target(criterion, covenant)
+    return difference or outdated_question(criterion, covenant), False
 
 
 def _text(value: str | Mapping[str, str] | None) -> Text | None:
