@@ -24,7 +24,16 @@ from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of_operator
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.table import Table
-from covenant_rules.formula.tree import CONDITIONS, Apply, Calculation, Node, Op, Symbol, symbols
+from covenant_rules.formula.tree import (
+    COMPARING,
+    CONDITIONS,
+    Apply,
+    Calculation,
+    Node,
+    Op,
+    Symbol,
+    symbols,
+)
 from covenant_rules.scoring.compiled import Compiled
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import (
@@ -42,7 +51,6 @@ Numbers = list[Pair | None]
 Turn = tuple[int, int | Pair]
 
 _DECIDING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.TABLE)
-_COMPARING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.MINIMUM, Op.MAXIMUM)
 
 
 @frozen(eq=False)
@@ -184,7 +192,7 @@ class Frame:
         node = self.calculation.nodes[place]
         assert isinstance(node, Apply)
         arguments = self.calculation.arguments[place]
-        if node.op in _COMPARING:
+        if node.op in COMPARING:
             yield from (pair for pair in combinations(arguments, 2) if moving.intersection(pair))
         elif node.op is Op.STEPS:
             yield arguments[0], arguments[1]

@@ -19,6 +19,7 @@ from covenant_rules.formula.labels import figure_at
 from covenant_rules.formula.quantity import ANY, IN_WORDS, Quantity, Unit
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import (
+    COMPARING,
     CONDITIONS,
     Apply,
     Constant,
@@ -156,9 +157,6 @@ def _computed(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator
         yield known
 
 
-_COMPARING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.MINIMUM, Op.MAXIMUM)  # numbers of one kind
-
-
 def _read_as(op: Op, given: Sequence[_Known]) -> Quantity:
     """Return the quantity by which the result of *op* is read.
 
@@ -216,7 +214,7 @@ def _worked(known: _Known, language: Language) -> str:
     """Return one operation on numbers, with its result."""
     node, given = known.node, known.given
     assert isinstance(node, Apply)
-    if node.op in _COMPARING:  # what stands beside a day is a day
+    if node.op in COMPARING:  # what stands beside a day is a day
         kind = _read_as(Op.MAXIMUM, given)
         given = [
             one if one.quantity.unit in IN_WORDS else one._replace(quantity=kind) for one in given

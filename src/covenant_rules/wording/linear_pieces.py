@@ -15,6 +15,7 @@ from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import IN_WORDS, Unit
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import (
+    COMPARING,
     Apply,
     Constant,
     Node,
@@ -27,7 +28,6 @@ from covenant_rules.formula.tree import (
 )
 from covenant_rules.text.diagnostics import SpecError
 
-_COMPARING = (Op.MINIMUM, Op.MAXIMUM, Op.AT_LEAST, Op.MORE, Op.EQUAL)
 _BENT = (Op.ROUND, Op.ROOT, Op.LOGARITHM, Op.STEPS)
 
 
@@ -97,7 +97,7 @@ def _limits(root: Node, answer: Symbol, limits: Interval) -> set[Fraction]:
         if divides or (node.op is Op.MULTIPLY and len(moving) > 1) or (moving and node.op in _BENT):
             raise _NotStraight
         pairs: Iterable[tuple[Node, Node]] = ()
-        if node.op in _COMPARING:
+        if node.op in COMPARING:
             pairs = combinations(node.args, 2)
         elif node.op in (Op.WHEN, Op.ALL, Op.ANY, Op.NOT):
             pairs = [(arg, constant(0)) for arg in node.args[: 1 if node.op is Op.WHEN else None]]

@@ -17,11 +17,10 @@ from random import Random
 from covenant_rules.analysis.proofs.space import ROUND_NUMBERS
 from covenant_rules.formula import tree
 from covenant_rules.formula.table import Table
-from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
+from covenant_rules.formula.tree import COMPARING, Apply, Calculation, Constant, Node, Symbol
 
 MOST_COMBINATIONS = 64
 MOST_REFINEMENTS = 6
-_COMPARING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.MINIMUM, Op.MAXIMUM)
 
 
 class Best(Enum):
@@ -132,7 +131,7 @@ class _Curve:
 def _margins(nodes: Sequence[Node]) -> Iterator[Node]:
     """Yield, for each comparison among *nodes*, a formula that is 0 at its threshold."""
     for node in nodes:
-        if isinstance(node, Apply) and node.op in _COMPARING:
+        if isinstance(node, Apply) and node.op in COMPARING:
             yield from (tree.subtract(one, other) for one, other in pairwise(node.args))
         elif isinstance(node, Apply) and isinstance(node.data, Table):
             for row in node.data.rows:
