@@ -96,6 +96,13 @@ def test_nothing_is_asked_where_quotas_take_the_next_unit(bloc, head):
     assert bloc.awards() == {}
 
 
+def test_a_new_award_does_not_answer_for_the_office(head):
+    head.change("setup/awards/remove", {"award": "co"})
+    head.change("setup/awards", {"name": "Giấy khen"})
+    head.change("setup/awards/khen/edit", {"rank": "1"})
+    assert "withdrawn-below" in head.get("facts?section=withdrawn").content.decode()
+
+
 @pytest.mark.parametrize(("members", "is_warned"), [("3", True), ("9", False)])
 def test_a_unit_that_joins_questions_the_ballots_of_units_only(head, members, is_warned):
     head.change(FLAG_PAGE, {"passes": "> 50 %", "members": members})

@@ -13,8 +13,8 @@ from covenant_rules_server.forms.award_conditions import AwardConditions, condit
 from covenant_rules_server.forms.drafts import DraftForm, new_id, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import COUNT, PERCENT, ValueField, choices_of, keeping_choice
 from covenant_rules_server.services.editions import Draft
-from covenant_rules_server.state.facts import ANY_RANK, limits_ranks, values_under
-from covenant_rules_server.state.rules import MOVE_UP, MOVING_KEYS, as_list
+from covenant_rules_server.state.facts import ANY_RANK, values_under
+from covenant_rules_server.state.rules import as_list
 from covenant_rules_server.wording import label, labels, language, spoken
 
 SHARES = {
@@ -67,9 +67,6 @@ class AwardForm(DraftForm):
         self.conditions.write(typed, policy)
         if typed["passes"]:
             _add_ballot(policy, self.award, typed)
-        if not limits_ranks(policy):  # its quotas take the next unit anyway
-            for key in MOVING_KEYS.values():
-                policy.setdefault(key, MOVE_UP)
         return self.with_policy(policy)
 
     def _insert(self, before: str | None) -> None:
