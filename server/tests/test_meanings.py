@@ -93,3 +93,25 @@ def test_a_row_without_points_revokes_no_approval():
     covenant["contents"][0]["criteria"].append({"id": "3", "title": "Quy định khác", "points": 0, "rule": "core.full"})
     head.change("setup/texts", {"covenant": json.dumps(covenant)})
     assert bloc.statuses() == ["approved"]
+
+
+@pytest.mark.parametrize(("heading", "is_kept"), [("Khối văn phòng (cấp xã)", True), ("Văn phòng", True), ("Khối trường học", False)])
+def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
+    def table_with(second_heading):
+        rows = ["TT;Nội dung;Điểm;Cách chấm", "I;Nhiệm vụ;60;"]
+        for number, title in enumerate(("Khối đoàn thể", second_heading), 1):
+            rows += [f"{number};{title};30;", f"{number}.1;{HOURS}", f"{number}.2;{TRAFFIC}"]
+        return upload("bang.csv", "\n".join(rows))
+
+    head = account("thu-ky", (None, "admin", ""))
+    bloc = head.open_year("Khối", covenant=table_with("Khối văn phòng"))
+    head.change("setup/units", {"names": "Xã A"})
+    head.fill("xa-a", dict.fromkeys(draft_of(bloc.year).rules.bloc.covenant.measures, "1"), "theo sổ")
+
+    page = head.submit("setup/upload", {"covenant": table_with(heading)})
+    _, shown = page.form()
+    applied = head.post("setup/changes", {"reviewed": shown.get("reviewed", "")})  # as a program for 0.11.0 does
+
+    assert "“Nhiệm vụ: Khối văn phòng: Giờ giấc làm việc" in page.text
+    assert ("Đã áp dụng" in applied.text) is is_kept
+    assert bloc.total("xa-a") == 60 - 2 * (1 + 5)

@@ -130,7 +130,11 @@ class RenamesForm(forms.Form):
     def __init__(self, data: Any, draft: Draft, doubts: list[Doubt]) -> None:
         self.draft = draft
         self.doubts = {f"{doubt.kind}:{doubt.old}": doubt for doubt in doubts}
-        super().__init__(data or {name: doubt.suggestion for name, doubt in self.doubts.items() if not doubt.is_sure})
+        # A question that a post leaves out keeps the answer that its page showed.
+        answers = {name: doubt.suggestion for name, doubt in self.doubts.items() if not doubt.is_sure}
+        if data:
+            answers.update(data.items())
+        super().__init__(answers)
         # A page of an earlier version asked about sure pairs and offered the repeats, so such answers stay valid.
         self.unasked = {
             name: doubt.suggestion for name, doubt in self.doubts.items() if doubt.is_sure and name not in self.data

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Mapping
 from hashlib import blake2s
@@ -44,11 +45,23 @@ class Meaning:
 
     def stands_with(self, other: Meaning) -> bool:
         """Say whether both have an owner in common, if they have any, and the place that tells namesakes apart."""
-        if (self.has_namesake or other.has_namesake) and self.place != other.place:
+        if (self.has_namesake or other.has_namesake) and not _are_alike(self.place, other.place):
             return False
         if not self.owners or not other.owners:
             return True
         return any(own.vi == theirs.vi for own in self.owners for theirs in other.owners)
+
+
+def _are_alike(old_place: tuple[str, ...], new_place: tuple[str, ...]) -> bool:
+    """Say whether each heading has at most gained words or lost some, as from “Cây lúa” to “Cây lúa nước”."""
+    if len(old_place) != len(new_place):
+        return False
+    for old_title, new_title in zip(old_place, new_place, strict=True):
+        old_words = set(re.findall(r"\w+", old_title.casefold()))
+        new_words = set(re.findall(r"\w+", new_title.casefold()))
+        if old_words - new_words and new_words - old_words:
+            return False
+    return True
 
 
 @cached(MAX_YEARS)
