@@ -64,6 +64,13 @@ OUTCOMES = {
         ["W688 c"],
     ),
     "a joint leader gets nothing": (TIED, awards(praise="{rank: 2..3}") + CHOICE, ["W689 a"]),
+    "a joint leader is excluded": (TIED, awards(praise="{not: {rank: 1}}") + CHOICE, ["W689 a"]),
+    "a worse rank wins by its group": (
+        RANKED,
+        awards(praise="{any: [{rank: 2}, {all: [{group: nui}, {rank: '<= 4'}]}]}")
+        + "facts: {groups: {nui: [d]}}",
+        [],
+    ),
     "a choice without a tie": (RANKED, awards() + CHOICE, ["W683 b"]),
 }
 

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from fractions import Fraction
 from functools import cached_property
 
 from attrs import evolve, frozen
@@ -28,6 +29,7 @@ UNRANKED_WINNER = "W690"
 
 Located = tuple[tuple[str | int, ...], Diagnostic]
 """A path in `awards.yaml`, and the warning about what stands there."""
+_Easing = Callable[[Condition], Condition]
 
 
 def surprises(
@@ -80,15 +82,6 @@ class _Outcome:
         return Evaluator(facts)
 
     @cached_property
-    def ignoring_ranks(self) -> Evaluator:
-        """An evaluator for which the named conditions ask for no rank."""
-        named = tuple(
-            evolve(condition, when=[_without_ranks(part) for part in condition.when])
-            for condition in self.policy.conditions
-        )
-        return Evaluator(evolve(self.evaluator.facts, policy=evolve(self.policy, conditions=named)))
-
-    @cached_property
     def ranks(self) -> Mapping[str, int]:
         """The ranks that are decided, by unit."""
         return {result.unit: result.rank for result in self.standings if result.rank is not None}
@@ -101,6 +94,15 @@ class _Outcome:
         for result in sorted(self.standings, key=lambda result: result.rank or last):
             blocs[result.card.bloc].append(result.unit)
         return list(blocs.values())
+
+    def qualified(self, award: AwardRule, ease: _Easing) -> Container[str]:
+        """Return who meets the conditions of *award* once *ease* has changed each, also the named ones."""
+        named = tuple(
+            evolve(condition, when=[_eased(part, ease) for part in condition.when])
+            for condition in self.policy.conditions
+        )
+        facts = evolve(self.evaluator.facts, policy=evolve(self.policy, conditions=named))
+        return Evaluator(facts).truth(_eased(required(self.policy, award), ease), award.id).sure
 
     def awards_of(self, unit: str) -> set[str]:
         """Return the awards that *unit* has or still may get, without offices."""
@@ -139,6 +141,7 @@ def _stopped_by_rank(outcome: _Outcome, award: AwardRule) -> Iterator[Diagnostic
         return
     conditions = required(outcome.policy, award)
     states = outcome.states[award.id]
+    qualified: dict[_Easing, Container[str]] = {}
     for units in outcome.blocs:
         if any(states.get(unit) is State.OPEN for unit in units):
             continue
@@ -149,8 +152,11 @@ def _stopped_by_rank(outcome: _Outcome, award: AwardRule) -> Iterator[Diagnostic
         if not losers:
             continue
         candidates = outcome.evaluator.truth(conditions, award.id).possible
-        qualified = outcome.ignoring_ranks.truth(_without_ranks(conditions), award.id).sure
-        stopped = [unit for unit in losers if unit in qualified and unit not in candidates]
+        # A worse rank may win by another condition, so only a rank that is too good surprises then.
+        ease = _from_first_rank if winners else _any_rank
+        if ease not in qualified:
+            qualified[ease] = outcome.qualified(award, ease)
+        stopped = [unit for unit in losers if unit in qualified[ease] and unit not in candidates]
         if winners:
             winner = outcome.name(winners[-1])
             for unit in stopped:
@@ -216,11 +222,26 @@ def _rank_bands(policy: Policy, conditions: Sequence[Condition]) -> list[Band]:
     return [part.band for part in parts if isinstance(part, Measured) and part.what == "rank"]
 
 
-def _without_ranks(condition: Condition) -> Condition:
-    """Return *condition* with each demand for a rank taken as met."""
+def _eased(condition: Condition, ease: _Easing) -> Condition:
+    match condition:
+        case AllOf(parts) | AnyOf(parts):
+            return type(condition)([_eased(part, ease) for part in parts])
+    return ease(condition)
+
+
+def _any_rank(condition: Condition) -> Condition:
+    """Take a demand for a rank as met."""
     match condition:
         case Measured("rank") | Not(Measured("rank")):
             return AllOf(())
-        case AllOf(parts) | AnyOf(parts):
-            return type(condition)([_without_ranks(part) for part in parts])
+    return condition
+
+
+def _from_first_rank(condition: Condition) -> Condition:
+    """Let a demand for a rank also admit all better ranks."""
+    match condition:
+        case Measured("rank", band=band):
+            return evolve(condition, band=evolve(band, low=Fraction(1), with_low=True))
+        case Not(Measured("rank", band=band)) if band.holds(Fraction(1)):
+            return AllOf(())
     return condition
