@@ -15,12 +15,12 @@ Key = TypeVar("Key", bound=Hashable)
 Description = tuple[str, ...]
 
 _YEAR = re.compile(r"(?<![\w/.,])(?:năm )?20\d\d(?![\w/])")
-_AMOUNT = r"\b\d+(?:[.,]\d+)*+ ?+"
+_AMOUNT = r"\b\d++(?:[.,]\d+)*+ ?+"
 _SCALE = r"(?:nghìn|ngàn|triệu|tỷ|tỉ)\b"
 # In “đạt 3 sao” the number says what is counted, and not how much is asked for.
-_ASKED_LEVEL = re.compile(
+_ASKED_LEVEL = (
     r"(?:\b(?:đạt(?: từ| trên)?|cho|tối thiểu|ít nhất|tối đa|không quá|at least|at most)|[≥≤]) ?"
-    rf"{_AMOUNT}(?!sao|tuổi|tiêu chí|tháng)(?:{_SCALE})?"
+    rf"{_AMOUNT}(?!sao|tuổi|tiêu chí|tháng)"
 )
 
 
@@ -121,14 +121,17 @@ def _for_any_year(
 def _without_year_and_level(title: str, unit: str) -> str:
     """Drop “năm 2026” and the amount of “800 ha”. Any other number, as in “loại 2”, tells things apart."""
     unit = unit.lower()
-    endings = ["(?=%)"]
+    # Where projects or villages are counted, “trên 5 tỷ” or “đạt 80%” says which ones.
+    endings = []
+    if not unit or re.match(rf"{_SCALE}|đồng", unit):
+        endings += [_SCALE, "(?=%)"]
+    elif "%" in unit:
+        endings.append("(?=%)")
     if unit:
         endings.append(rf"(?:{_SCALE} )?(?={re.escape(unit)}\b)")
-    # Where projects are counted, “trên 5 tỷ” says which ones.
-    if not unit or re.search(rf"{_SCALE}|đồng", unit):
-        endings.insert(0, _SCALE)
-    title = _ASKED_LEVEL.sub("", title.lower())
-    title = re.sub(rf"{_AMOUNT}(?:{'|'.join(endings)})", "", title)
+    in_own_unit = "|".join(endings)
+    title = re.sub(rf"{_ASKED_LEVEL}(?:{in_own_unit}|(?!%|{_SCALE}))", "", title.lower())
+    title = re.sub(rf"{_AMOUNT}(?:{in_own_unit})", "", title)
     return _YEAR.sub("", title)
 
 
