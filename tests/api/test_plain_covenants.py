@@ -72,6 +72,7 @@ def test_an_unclear_next_year_is_not_guessed(title, edition):
         "Giao ước theo Luật Thi đua, khen thưởng năm 2022",
         "Giao ước năm 2026 theo Quyết định ngày 5 tháng 12 năm 2025",
         "Thi đua thực hiện Đề án 2030",
+        "Giao ước thi đua theo Quy chế năm 2026",
         "Thực hiện Kế hoạch số 2045-KH/TU",
     ],
 )

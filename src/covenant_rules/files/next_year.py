@@ -46,7 +46,8 @@ DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
 # Prose, and the days from which a line is in force.
 UNDATED_KEYS = ("id", "title", "source", "because", "owner", "valid")
 _CITED_YEAR = (
-    r"\b(?:theo|luật|nghị định|nghị quyết|quyết định|thông tư|chỉ thị|kế hoạch số|đề án|đến năm"
+    r"\b(?:theo(?! khối| cụm)|luật|nghị định|nghị quyết|quyết định|thông tư|chỉ thị"
+    r"|kế hoạch số|đề án|đến năm"
     rf"|under|law|act|decree|resolution|decision|circular|towards)\b.*{YEAR}"
 )
 
@@ -117,18 +118,18 @@ def next_year(
 def dated_edition(bloc: Bloc, following: str | None = None) -> str:
     """Return the covenant's edition; for the default one, the year or school year that its title names.
 
-    A title may also cite the year of a law or a goal. If the *following* edition is given, that tells which it is.
+    The year of a cited law or goal does not count, nor one that the *following* edition does not follow.
     """
     covenant = bloc.covenant
     title = covenant.title.vi
     years = sorted(set(re.findall(YEAR, title)))
     if covenant.edition != DEFAULT_EDITION or not years or int(years[-1]) - int(years[0]) > 1:
         return covenant.edition
-    if following:
-        is_own_year = all(str(int(year) + 1) in str(following) for year in years)
-    else:
-        is_own_year = not re.search(_CITED_YEAR, title.lower())
-    return "-".join(years) if is_own_year else covenant.edition
+    if re.search(_CITED_YEAR, title.lower()):
+        return covenant.edition
+    if following and not all(str(int(year) + 1) in str(following) for year in years):
+        return covenant.edition
+    return "-".join(years)
 
 
 def _move_years(title: Any, years: list[int]) -> Any:
