@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from covenant_rules import model
-from covenant_rules.awards.terms import PolicyTerms
-from covenant_rules.awards.titled import TitledWording, veto_line_titles
 from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
-from covenant_rules.files.links.group_names import group_names
 from covenant_rules.files.recent import load_covenant
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.rules.ready import Ready
@@ -118,6 +115,11 @@ def describe_targets(
 
 def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> str:
     """Return the terms of a class or an award, as the covenant to sign words them."""
+    # A program that only words criteria should not wait for these.
+    from covenant_rules.awards.terms import PolicyTerms  # noqa: PLC0415
+    from covenant_rules.awards.titled import TitledWording, veto_line_titles  # noqa: PLC0415
+    from covenant_rules.files.links.group_names import group_names  # noqa: PLC0415
+
     assert bloc.awards is not None
     covenant = bloc.covenant
     blocs = {registration.bloc for registration in bloc.registrations}

@@ -42,6 +42,14 @@ def test_modules_that_a_command_loads(command, libraries, layers):
     assert command == "check" or "covenant_rules.model.policy" not in own
 
 
+@pytest.mark.slow
+def test_the_words_of_criteria_load_nothing_of_awards():
+    program = "import sys; from covenant_rules import rule_in_words; print(*sys.modules)"
+    modules = subprocess.check_output([sys.executable, "-c", program], text=True).split()
+
+    assert "covenant_rules.awards" not in modules
+
+
 @pytest.mark.bulk
 @pytest.mark.parametrize("command", ["score", "check"])
 @pytest.mark.parametrize("argument", [YEAR, "--help"], ids=["folder", "help"])
