@@ -24,6 +24,12 @@ def test_each_kind_is_one_message():
     assert skipped.startswith("warning[W614]: skipped: Thu ngân sách")
 
 
+def test_one_further_place_is_singular():
+    (text,) = told(rounded_cells("reports", 2, 1), "en")
+
+    assert "1 more place with W163" in text
+
+
 def test_no_file_with_a_message_of_its_own_is_left_out():
     (text,) = told(rounded_cells("reports", 30, 2), "en")
 

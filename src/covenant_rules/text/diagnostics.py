@@ -17,7 +17,15 @@ from typing import Any, Self
 from attrs import field, frozen
 
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import CATALOGUE, Language, Text, exact_text, say, word
+from covenant_rules.text.language import (
+    CATALOGUE,
+    Language,
+    Text,
+    exact_text,
+    key_for_count,
+    say,
+    word,
+)
 
 
 class Severity(StrEnum):
@@ -492,7 +500,8 @@ def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
         lines.append("    …")
     first = alike[0]
     within = say("commands.alike_files", language, file_count) if file_count > 1 else _file(first)
-    head = say("commands.alike", language, len(alike), first.code, _shown(within))
+    key = key_for_count("commands.alike", len(alike))
+    head = say(key, language, len(alike), first.code, _shown(within))
     return "\n".join([head, *lines])
 
 
