@@ -8,7 +8,7 @@ from covenant_rules_server.models import Round
 from covenant_rules_server.services.editions import draft_of
 
 from .pages import text_of
-from .people import account, upload
+from .people import Bloc, account, edit, upload
 from .sample_years import open_sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("any_database", "database")]
@@ -115,3 +115,36 @@ def test_equal_rows_need_an_answer_only_under_another_heading(heading, is_kept):
     assert "“Nhiệm vụ: Khối văn phòng: Giờ giấc làm việc" in page.text
     assert ("Đã áp dụng" in applied.text) is is_kept
     assert bloc.total("xa-a") == 60 - 2 * (1 + 5)
+
+
+@pytest.mark.parametrize(("second_row", "waits"), [("Vi phạm", True), ("Trễ hạn", False)])
+def test_a_folder_waits_for_the_head_if_equal_rows_get_another_heading(tmp_path, second_row, waits):
+    def content(name, heading, row):
+        criterion = {"id": f"{name}1", "title": row, "points": 10, "rule": "core.declining", "with": {"each": 1}, "from": {"count": name}}
+        return {"id": name.upper(), "title": heading, "points": 10, "criteria": [criterion]}
+
+    covenant = {
+        "covenant": "khoi",
+        "edition": "2026",
+        "title": "Khối",
+        "rounding": {"decimals": 2, "mode": "half_up", "at": "criterion"},
+        "ranking": {"method": "competition", "precision": "rounded", "ties": "shared"},
+        "when_missing": "pending",
+        "measures": {name: {"title": "Số vụ", "unit": "count", "low": 0, "high": 100} for name in "ab"},
+        "contents": [content("a", "Dịch vụ", "Vi phạm"), content("b", "Nông nghiệp", second_row)],
+    }
+    folder = tmp_path / "year"
+    folder.mkdir()
+    (folder / "covenant.yaml").write_text(json.dumps(covenant, ensure_ascii=False), encoding="utf-8")
+    (folder / "reports.csv").write_text("unit,a,b\nxa-a,1,3\n", encoding="utf-8")
+    (folder / "registrations.yaml").write_text("covenant: khoi\nunits: [{unit: xa-a, title: Xã A}]", encoding="utf-8")
+    Bloc.from_folder(folder)
+
+    edit(folder / "covenant.yaml", "Nông nghiệp", "Phi nông nghiệp")
+    bloc = Bloc.from_folder(folder)
+
+    assert ("The folder has changed" in bloc.notices) is waits
+    if waits:
+        assert "Đã áp dụng" in bloc.enter("@head").submit("setup/changes").text
+    assert Bloc.from_folder(folder).notices == ""
+    assert bloc.total("xa-a") == 20 - 1 - 3

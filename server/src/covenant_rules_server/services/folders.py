@@ -122,7 +122,7 @@ def _take_texts(year: Year, rules: Rules, changed: list[str], *, needs_review: b
         needs_review = True
     editions.keep_proposal(Actor(), year, evolve(draft, rules=rules))
     current = Snapshot.of(year.final_round()).rules
-    if needs_review or any(doubt.suggestion != doubt.old for doubt in doubts(year, current, rules)):
+    if needs_review or any(doubt.needs_review for doubt in doubts(year, current, rules)):
         return
     with suppress(cr.CovenantError, RefusedError):  # the page of the proposal says why
         review = editions.review(year, editions.draft_of(year), Renames())

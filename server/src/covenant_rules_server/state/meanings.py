@@ -43,9 +43,13 @@ class Meaning:
             above.append(self.owners[0])
         return cr.Text.joined(": ", [*above, self.title])
 
+    def has_other_heading(self, other: Meaning) -> bool:
+        """Say whether both differ in the place that tells namesakes apart."""
+        return (self.has_namesake or other.has_namesake) and self.place != other.place
+
     def stands_with(self, other: Meaning) -> bool:
         """Say whether both have an owner in common, if they have any, and the place that tells namesakes apart."""
-        if (self.has_namesake or other.has_namesake) and not _are_alike(self.place, other.place):
+        if self.has_other_heading(other) and not _are_alike(self.place, other.place):
             return False
         if not self.owners or not other.owners:
             return True

@@ -64,6 +64,7 @@ class Doubt:
     candidates: Mapping[str, cr.Text]
     suggestion: str
     is_sure: bool  # it has only moved, so nobody is asked
+    needs_review: bool  # a changed folder waits for the head
 
 
 def doubts(year: Year, old: Rules, new: Rules) -> list[Doubt]:
@@ -122,4 +123,6 @@ def _doubts(
         offered = labels[sort_of(name)]
         likeliest_first = sorted(offered, key=lambda other: (new[other].title != meaning.title, other != name))
         candidates = {other: offered[other] for other in likeliest_first}
-        yield Doubt(kind, name, meaning.label, candidates, suggestion, is_sure=name in pairs)
+        # One more word can reverse a heading, as in “Phi nông nghiệp”.
+        needs_review = suggestion != name or meaning.has_other_heading(new[name])
+        yield Doubt(kind, name, meaning.label, candidates, suggestion, is_sure=name in pairs, needs_review=needs_review)
