@@ -44,6 +44,10 @@ def warnings_of(function):
         ("assert x is not None and n is not None\nreturn x + n", []),
         ("if x is None or n is None:\n    raise ValueError('missing')\nreturn x + n", []),
         ("if x is None:\n    raise TypeError\nelif n is None:\n    return x\nreturn x + n", ["n"]),
+        ("assert x != None and None is not n\nreturn x + n", []),
+        ("if None in (x, n):\n    raise ValueError\nreturn x + n", []),
+        ("if x == None:\n    why = 'missing'\n    raise ValueError(why)\nreturn x + n", []),
+        ("if x is None:\n    if n:\n        return n\n    raise ValueError\nreturn x + n", ["x"]),
         ("capped(x, n)", ["n"]),
         ("capped(x) + capped(n, 5)", []),
         (

@@ -125,10 +125,14 @@ def _call(name: str, at: ast.expr, *arguments: ast.expr) -> ast.expr:
 
 
 def _is_none_test(node: ast.Compare) -> bool:
-    match node:
-        case ast.Compare(ops=[ast.Is() | ast.IsNot()], comparators=[ast.Constant(value=None)]):
-            return True
-    return False
+    operands = (node.left, *node.comparators)
+    return any(isinstance(one, ast.Constant) and one.value is None for one in operands)
+
+
+def _always_raises(body: list[ast.stmt]) -> bool:
+    parts = (part for statement in body for part in ast.walk(statement))
+    may_leave = any(isinstance(part, ast.Return | ast.Break | ast.Continue) for part in parts)
+    return isinstance(body[-1], ast.Raise) and not may_leave
 
 
 class _AsWritten(ast.NodeTransformer):
@@ -142,7 +146,7 @@ class _AsWritten(ast.NodeTransformer):
         return self.generic_visit(node)
 
     def visit_If(self, node: ast.If) -> ast.AST:
-        if isinstance(node.body[0], ast.Raise):
+        if _always_raises(node.body):
             self.in_guards.update(ast.walk(node.test))
         return self.generic_visit(node)
 
@@ -174,6 +178,14 @@ class _AsWritten(ast.NodeTransformer):
         return _call("member", node, node) if isinstance(node.ctx, ast.Load) else node
 
     def visit_Compare(self, node: ast.Compare) -> ast.expr:
+        comparison = self._comparison(node)
+        if node not in self.in_guards or not _is_none_test(node):
+            return comparison
+        # A guard gives no points for None, so its place counts as one that has met None: no W350.
+        meets_none = _call("is_same", node, ast.Constant(None), ast.Constant(None))
+        return ast.copy_location(ast.BoolOp(ast.And(), [meets_none, comparison]), node)
+
+    def _comparison(self, node: ast.Compare) -> ast.expr:
         is_named = isinstance(node.comparators[-1], ast.Name | ast.Attribute)
         last = node.comparators[-1]
         is_literal = isinstance(last, ast.Set) and not any(
@@ -182,8 +194,6 @@ class _AsWritten(ast.NodeTransformer):
         self.generic_visit(node)
         if not any(isinstance(op, ast.Is | ast.IsNot | ast.In | ast.NotIn) for op in node.ops):
             return node
-        if node in self.in_guards and _is_none_test(node):
-            return node  # a guard gives no points for None, so there is nothing to warn of
         operands = pairwise([node.left, *node.comparators])
         tests = [
             self._test(node, op, left, right, is_fixed=is_named or is_literal)
