@@ -187,7 +187,14 @@ def test_no_confirmation_hides_that_the_words_state_another_rule(
 
 @pytest.mark.parametrize(
     ("title", "figure", "is_told"),
-    [("Điểm thưởng", "1", False), ("Thưởng vượt chỉ tiêu", "2", False), ("Sáng kiến", "2", True)],
+    [
+        ("Điểm thưởng", "1", False),
+        ("Thưởng vượt chỉ tiêu", "2", False),
+        ("Vượt sản lượng", "2", False),
+        ("Sáng kiến", "2", True),
+        ("Vượt khó vươn lên", "2", True),
+        ("Thành tích vượt trội", "2", True),
+    ],
 )
 def test_another_criterion_may_pay_the_bonus_of_a_target(title, figure, is_told):
     target = {

@@ -45,6 +45,8 @@ _BONUS_FOR_EXCESS = (
     rf"(?:\bvượt(?: thêm| mức| chỉ tiêu| kế hoạch| mỗi)* {_NUMBER}|% vượt)"
     rf"[^.;\n]{{0,60}}?\b(?:cộng|thưởng)(?: thêm)? ({_NUMBER})"
 )
+# These compounds speak of overcoming, excelling or bypassing, and not of a target.
+_EXCEEDING = r"\bvượt\b(?! (?:khó|qua|lên|trội|bậc|cấp)\b)"
 # An exception may be worded in a way that no pattern knows. The formula for ceilings is none.
 _EXCEPTION = (
     r"(?:\briêng\b|ngoại (?:lệ|trừ)|\btrừ (?:các|chỉ tiêu|trường hợp|mục)|[.;\n]\W{0,4}(?:đối )?với)"
@@ -119,7 +121,8 @@ def _may_pay_excess(criterion: Criterion, target: Line) -> bool:
     if not _has_bonus(criterion) or any(line.is_of_indicator for line in criterion.lines):
         return False
     figures = {name for line in criterion.lines for name in line.measures}
-    return not figures.isdisjoint(target.measures) or "vượt" in criterion.title.vi.lower()
+    is_about_exceeding = bool(re.search(_EXCEEDING, criterion.title.vi, re.IGNORECASE))
+    return is_about_exceeding or not figures.isdisjoint(target.measures)
 
 
 def _changed_miss(words: str, below: str) -> Text | None:
