@@ -99,6 +99,8 @@ def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | 
     """
     if not stages:
         return None
+    if len(stages) == 1:
+        return stages[0]
     superseded = {HALF_YEAR, SELF}
     for stage in stages:
         superseded.update(corrected_stages(stage, corrects))

@@ -40,8 +40,10 @@ def _stated_units(table: Table) -> Iterator[tuple[str, str, Position]]:
     """Yield the name of a measure, its unit and the cell of that, for each row with a figure of one measure."""
     roles = table.layout.roles
     column = roles.get(UNIT_OF_MEASURE)
+    if column is None:
+        return
     in_header = {figures.measure.partition("@")[0] for figures in table.layout.figures.values()}
-    if column is None or len(in_header) != 1:
+    if len(in_header) != 1:
         return
     (of_table,) = in_header
     grid = table.grid
