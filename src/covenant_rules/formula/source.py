@@ -126,7 +126,7 @@ def _call(name: str, at: ast.expr, *arguments: ast.expr) -> ast.expr:
 
 def _is_none_test(node: ast.Compare) -> bool:
     operands = (node.left, *node.comparators)
-    return any(isinstance(one, ast.Constant) and one.value is None for one in operands)
+    return any(isinstance(operand, ast.Constant) and operand.value is None for operand in operands)
 
 
 def _always_raises(body: list[ast.stmt]) -> bool:
