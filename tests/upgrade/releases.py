@@ -24,6 +24,7 @@ RELEASES = {
     "57331fa9": 11,
     "58098b31": 12,
     "bab19375": 13,
+    "9ce31bdb": 14,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
