@@ -21,7 +21,7 @@ def error_paths(covenant, **parts):
 
 
 @pytest.mark.parametrize("combine", [None, "mean", "best_of"])
-@settings(max_examples=10, derandomize=True, deadline=None)
+@settings(max_examples=10, deadline=None)
 @given(st.lists(GROUPS, min_size=2, max_size=3))
 def test_each_content_has_its_figures_cap_and_weight(combine, groups):
     contents = []

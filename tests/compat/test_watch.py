@@ -77,7 +77,7 @@ def tell(watch: Watch, arrival):
     return watch.withdraw(unit, what, "nhường")
 
 
-@settings(max_examples=8, deadline=None, derandomize=True)
+@settings(max_examples=8, deadline=None)
 @for_all(st.dictionaries(units, points, min_size=2, max_size=4), st.lists(arrivals, min_size=1, max_size=5))
 @pytest.mark.slow
 def test_after_every_arrival_as_if_concluded_afresh(start, told) -> None:

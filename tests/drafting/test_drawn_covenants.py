@@ -102,7 +102,7 @@ def imported_shape(nodes):
 
 
 @pytest.mark.slow
-@settings(max_examples=60, deadline=None, derandomize=True)
+@settings(max_examples=60, deadline=None)
 @given(drawn_covenants())
 def test_a_drawn_covenant_comes_back_and_scores(drawn):
     root, table, write = drawn

@@ -205,7 +205,7 @@ def worded(draw):
 
 
 @pytest.mark.slow
-@settings(max_examples=EXAMPLES, deadline=None, derandomize=True)
+@settings(max_examples=EXAMPLES, deadline=None)
 @given(worded())
 def test_a_worded_rule_gives_its_points_at_the_thresholds(drawn):
     rule, text, place = drawn
@@ -235,7 +235,7 @@ ADDITIONS = (
 
 
 @pytest.mark.slow
-@settings(max_examples=EXAMPLES, deadline=None, derandomize=True)
+@settings(max_examples=EXAMPLES, deadline=None)
 @given(worded(), st.sampled_from((*DAMAGES, *ADDITIONS)))
 def test_a_damaged_rule_is_right_or_listed(drawn, damage):
     rule, text, place = drawn

@@ -35,7 +35,6 @@ def test_one_process_and_the_pool_give_the_rows_of_each_folder(tmp_path):
 @pytest.mark.slow
 @settings(
     max_examples=8,
-    derandomize=True,
     deadline=None,
     phases=[Phase.generate],
     suppress_health_check=list(HealthCheck),

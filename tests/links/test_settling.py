@@ -53,7 +53,7 @@ def outcome(year):
 @pytest.mark.slow
 @pytest.mark.parametrize("link", LINKS, ids=str)
 @pytest.mark.parametrize("staff", [TWO_LEVELS, THREE_LEVELS], ids=["two levels", "three levels"])
-@settings(max_examples=15, deadline=None, derandomize=True)
+@settings(max_examples=15, deadline=None)
 @given(figures=st.lists(st.sampled_from([20, 49, 50, 90, None]), min_size=7, max_size=7))
 def test_results_and_diagnostics_are_those_of_plain_rounds(link, staff, figures):
     year = parts(dict.fromkeys([*staff, *"abcd"]), periods=MONTHS)

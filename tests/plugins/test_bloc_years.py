@@ -101,7 +101,7 @@ def test_every_mark_of_a_report_is_drawn_for_the_year_and_for_a_period(years):
 
 
 @pytest.mark.slow
-@settings(max_examples=15, phases=[Phase.generate], derandomize=True, deadline=None, suppress_health_check=list(HealthCheck))
+@settings(max_examples=15, phases=[Phase.generate], deadline=None, suppress_health_check=list(HealthCheck))
 @given(bloc_years(units=3, complete=False, without=["awards"]))
 def test_a_year_is_as_it_was_asked_for(year):
     bloc = year.load()

@@ -24,5 +24,5 @@ def never_few(count: int) -> int:
 
 
 def seeded(count: int) -> settings:
-    """Return the settings of a property that draws the same *count* examples in every run."""
-    return settings(max_examples=count, derandomize=True, deadline=None, report_multiple_bugs=False, suppress_health_check=list(HealthCheck))
+    """Return the settings of a property with *count* examples, which the profile or `--hypothesis-seed` seeds."""
+    return settings(max_examples=count, deadline=None, report_multiple_bugs=False, suppress_health_check=list(HealthCheck))

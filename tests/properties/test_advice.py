@@ -84,7 +84,7 @@ def bloc_of_drawn_rule(seed):
 def test_advice_on_drawn_covenants_earns_more():
     counts = []
 
-    @settings(max_examples=examples(200), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
+    @settings(max_examples=examples(200), deadline=None, suppress_health_check=list(HealthCheck))
     @given(strategies.blocs(count=3, complete=True))
     def check(bloc):
         counts.append(follow_all_advice(bloc))

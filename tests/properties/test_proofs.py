@@ -33,7 +33,6 @@ pytestmark = pytest.mark.bulk
 MANY = settings(
     max_examples=examples(1000),
     deadline=None,
-    derandomize=True,
     suppress_health_check=list(HealthCheck),
 )
 # Each of these examples loads and proves a covenant, so shrinking one would take minutes.

@@ -49,7 +49,7 @@ def test_a_plain_scorer_agrees(bloc):
     assert_as_the_plain_scorer(bloc)
 
 
-@settings(MANY, max_examples=examples(300), derandomize=True)
+@settings(MANY, max_examples=examples(300))
 @given(st.integers(0, 10**6))
 def test_a_plain_scorer_computes_the_same_figures(seed):
     years = (draw_year(seeded_tape(f"{seed}/{n}"), core(), without=BEYOND_PLAIN - {"figures", "parts"}) for n in count())

@@ -49,7 +49,7 @@ def test_a_table_of_any_format_is_recorded(name, registered, tmp_path):
 
 
 @pytest.mark.slow
-@settings(max_examples=25, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
+@settings(max_examples=25, deadline=None, suppress_health_check=list(HealthCheck))
 @given(bloc_years() | bloc_years(complete=False))
 def test_any_year_is_recorded_whole(year):
     with tempfile.TemporaryDirectory() as folder:
