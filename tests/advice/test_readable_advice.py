@@ -49,3 +49,15 @@ def test_among_equal_whole_points_the_nearest_miss_comes_first():
     section = gains_section(*advised(criteria, {name: figure for name, (figure, _) in rows.items()}))
 
     assert [line.en.partition(":")[0] for line in section.lines] == ["large", "near", "far", "zero"]
+
+
+def test_under_one_point_the_larger_gain_comes_first():
+    rows = {"hundredths": (99, 0.02), "most": (10, 0.9), "near": (98, 0.5), "far": (20, 0.5), "whole": (5, 1)}
+    criteria = [
+        cr.Criterion(name, name, points, rule="core.banded", with_={"table": {">= 100": points, "< 100": 0}})
+        for name, (_, points) in rows.items()
+    ]
+
+    section = gains_section(*advised(criteria, {name: figure for name, (figure, _) in rows.items()}))
+
+    assert [line.en.partition(":")[0] for line in section.lines] == ["whole", "most", "near", "far", "hundredths"]

@@ -68,15 +68,16 @@ def gains_section(found: Gains, card: Scorecard) -> Section:
     return Section(_say("gains"), tuple(lines) or (_say("none"),))
 
 
-def _nearness(gain: Gain) -> tuple[int, Fraction | float]:
+def _nearness(gain: Gain) -> tuple[Fraction | int, Fraction | float]:
     """Return the key that sorts gains by their whole points, and then by the relative change that they need.
 
     The search asks for one point, so a fraction beyond it only says how far the answer overshoots.
+    A gain under one point has no whole points, and counts as it is.
     """
-    whole_points = floor(gain.exact)
+    points = floor(gain.exact) or gain.exact
     if gain.quantity.unit in IN_WORDS or gain.before == 0:
-        return -whole_points, inf
-    return -whole_points, abs((gain.after - gain.before) / gain.before)
+        return -points, inf
+    return -points, abs((gain.after - gain.before) / gain.before)
 
 
 def goal_section(found: Seeking, bloc: Bloc, card: Scorecard) -> Section:
