@@ -433,7 +433,8 @@ def test_the_command_line_prints_every_place(
     for name in CASES:
         for line in expected(name):
             code, place = re.match(r"(\S+) (.*?:\d+:\d+)", line).groups()  # type: ignore[union-attr]
-            wanted.append((code, f"{tmp_path / name}/{place}"))
+            if code not in ("W315", "W316", "W420"):  # Remarks are printed without a code or place.
+                wanted.append((code, f"{tmp_path / name}/{place}"))
     assert sorted(found) == sorted(wanted)
 
 

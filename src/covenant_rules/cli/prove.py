@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import Literal
 
 from covenant_rules.analysis.proofs.proof import Proof, prove
-from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, show, write
+from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, show, show_remarks, write
 from covenant_rules.files.loader import load
 from covenant_rules.output.data.standings import json_document
 from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import Diagnostic, Severity, SpecError
+from covenant_rules.text.diagnostics import Diagnostic, Severity, SpecError, is_remark
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.progress import tracked
 
@@ -33,7 +33,9 @@ def show_with_proofs(
         diagnostics = [problem.to_dict() for problem in problems]
         write(json_document({"diagnostics": diagnostics, "proofs": documents}))
     else:
-        if problems or not proofs:  # "no errors" would stand oddly before a refutation
+        if proofs and all(map(is_remark, problems)):
+            show_remarks(problems, language)  # "No errors" would stand oddly before a refutation.
+        else:
             show(problems, language)
         texts = (_text(path, proof, language) for path, proof in proofs.items())
         write("\n".join(map(fitted, texts)))

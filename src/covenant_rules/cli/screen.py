@@ -13,7 +13,14 @@ from textwrap import wrap
 from typing import TYPE_CHECKING, Literal
 
 from covenant_rules.files.disk import MOVED_ASIDE, Backups
-from covenant_rules.text.diagnostics import Diagnostic, Severity, told, without_repeats
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Severity,
+    is_remark,
+    render_remark,
+    told,
+    without_repeats,
+)
 from covenant_rules.text.language import Language, Text, environment_language, harmless, say
 
 if TYPE_CHECKING:
@@ -96,15 +103,23 @@ def _folded(line: str, width: int) -> str:
 
 
 def show(found: Iterable[Diagnostic], language: Language, *, is_scoring: bool = True) -> None:
-    """Write diagnostics to stderr, those of one kind together, and count all of them.
+    """Write diagnostics to stderr, those of one kind together, and count them. Remarks follow uncounted.
 
     After an error, a command that *is_scoring* says that nothing was scored.
     """
-    shown = without_repeats(found)
+    problems = without_repeats(found)
+    shown = [problem for problem in problems if not is_remark(problem)]
     for one in told(shown, language):
         sys.stderr.write(one + "\n\n")
     if any(not one.code.startswith("P") for one in shown) or not shown:  # plugins score nothing
         sys.stderr.write(_closing(shown, language, is_scoring=is_scoring) + "\n")
+    show_remarks(problems, language)
+
+
+def show_remarks(problems: Iterable[Diagnostic], language: Language) -> None:
+    """Write a line to stderr for each remark among *problems*."""
+    for remark in filter(is_remark, problems):
+        sys.stderr.write(render_remark(remark, language) + "\n")
 
 
 @contextmanager

@@ -419,8 +419,24 @@ def render(found: Diagnostic, language: Language) -> str:
     return "\n".join(lines)
 
 
+# These describe a year that may well be correct, so commands do not count them as warnings.
+_REMARKS = ("W315", "W316", "W420")
+
+
+def is_remark(problem: Diagnostic) -> bool:
+    """Say whether *problem* only describes the year, and asks for no correction."""
+    return problem.code in _REMARKS
+
+
+def render_remark(remark: Diagnostic, language: Language) -> str:
+    """Return a remark as one line, with its file but without a code or help."""
+    return say("commands.remark", language, _shown(_file(remark)), remark.message(language))
+
+
+_MISSING_TARGET = "W410"
 MOST_ALIKE = 3  # of one kind in full; what reads the same as another one never is
-_OF_ONE_EDIT = ("W410", "W981", "W983")  # one inserted row or new heading brings several
+# One inserted row or new heading brings several of these.
+_OF_ONE_EDIT = (_MISSING_TARGET, "W981", "W983")
 MOST_LINES, MOST_PLACES = 20, 5  # of the others
 
 
@@ -446,7 +462,7 @@ def without_repeats(found: Iterable[Diagnostic]) -> list[Diagnostic]:
     kept = []
     seen = set()
     for problem in found:
-        if problem.code == "W410":
+        if problem.code == _MISSING_TARGET:
             target = (problem.span, problem.message("en"))
             if target in seen:
                 continue
@@ -482,11 +498,31 @@ def _texts_of_kind(alike: Mapping[int, Diagnostic], language: Language) -> dict[
 
 
 def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
-    """Return a line for each message with its places. Of too many lines, each file keeps its share."""
+    """Return a heading that counts diagnostics of one kind, and under it their list."""
     file_count = len(set(map(_file, alike)))
     by_message: dict[str, list[Diagnostic]] = {}
     for problem in alike:
         by_message.setdefault(problem.message(language), []).append(problem)
+    first = alike[0]
+    if first.code == _MISSING_TARGET and len(by_message) > MOST_LINES:
+        lines = [_units_line(alike, language)]
+    else:
+        lines = _message_lines(by_message, file_count)
+    within = say("commands.alike_files", language, file_count) if file_count > 1 else _file(first)
+    key = key_for_count("commands.alike", len(alike))
+    head = say(key, language, len(alike), first.code, _shown(within))
+    return "\n".join([head, *lines])
+
+
+def _units_line(missing_targets: Sequence[Diagnostic], language: Language) -> str:
+    """Return a line that names each unit once, since a new year lacks every target of every unit."""
+    units = list(dict.fromkeys(problem.values["unit"] for problem in missing_targets))
+    named = fitted_list(units, ", ", word("commands.more_units"), LONGEST_LIST)
+    return "    " + _shown(say("commands.without_targets", language, named.in_(language)))
+
+
+def _message_lines(by_message: Mapping[str, Sequence[Diagnostic]], file_count: int) -> list[str]:
+    """Return a line for each message with its places. Of too many lines, each file keeps its share."""
     share = MOST_LINES if len(by_message) <= MOST_LINES else max(1, MOST_LINES // file_count)
     lines = []
     lines_by_file: Counter[str] = Counter()
@@ -498,11 +534,7 @@ def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
             lines.append(f"    {_few(places)}: {message}")
     if len(lines) < len(by_message):
         lines.append("    …")
-    first = alike[0]
-    within = say("commands.alike_files", language, file_count) if file_count > 1 else _file(first)
-    key = key_for_count("commands.alike", len(alike))
-    head = say(key, language, len(alike), first.code, _shown(within))
-    return "\n".join([head, *lines])
+    return lines
 
 
 def _place(problem: Diagnostic, *, with_file: bool) -> str:
