@@ -71,6 +71,11 @@ OUTCOMES = {
         + "facts: {groups: {nui: [d]}}",
         [],
     ),
+    "a place that the rules pass on": (
+        RANKED,
+        awards(CLEAN_LEADER).replace("unused: lost", "unused: khen", 1) + LATE,
+        [],
+    ),
     "a choice without a tie": (RANKED, awards() + CHOICE, ["W683 b"]),
 }
 
@@ -79,6 +84,59 @@ OUTCOMES = {
 def test_only_a_surprising_outcome_is_questioned(name):
     points, policy, expected = OUTCOMES[name]
     assert questioned(concluded(points, policy)) == expected
+
+
+def election(votes, withdrawn="{unit: b, because: xin}", seats=1, when="", more=""):
+    """Return a policy whose head is the unit with the most votes, if it has any."""
+    ballot = (BALLOT % 6).replace("> 50 %", ">= 1 %")
+    return f"""{awards()}{ballot}withdrawal: stay
+disqualification: stay
+elections: [{{id: truong, title: Trưởng, ballot: bau, seats: {seats}, ties: undecided, when: [{when}]}}]
+facts: {{{more}withdrawn: [{withdrawn}], ballots: {{{votes}}}}}
+"""
+
+
+def counted(votes):
+    return f"bau: {{present: 6, votes: {{{votes}}}}}"
+
+
+FROM_AWARDS = "{unit: b, from: co, because: xin}, {unit: b, from: khen, because: xin}"
+FROM_OFFICE = "{unit: b, from: truong, because: xin}"
+ELECTIONS = {
+    "all votes": (election(counted("b: 6")), [], ["W693 b"]),
+    "one vote beats five": (election(counted("b: 5, c: 1")), ["c"], ["W693 b"]),
+    "a tie": (election(counted("b: 3, c: 3")), ["c"], ["W693 b"]),
+    "a stated result": (election("bau: {stated: [b]}"), [], ["W693 b"]),
+    "the second seat": (election(counted("a: 6, b: 4, c: 2"), seats=2), ["a", "c"], ["W693 b"]),
+    "one withdrawal twice": (
+        election(counted("b: 6"), "{unit: b, because: xin}, {unit: b, because: rút}"),
+        [],
+        ["W693 b"],
+    ),
+    "only the awards are declined": (election(counted("b: 6"), FROM_AWARDS), ["b"], []),
+    "the office is declined": (election(counted("b: 6"), FROM_OFFICE), [], []),
+    "both are named": (election(counted("b: 6"), f"{FROM_AWARDS}, {FROM_OFFICE}"), [], []),
+    "a rival has more votes": (election(counted("b: 2, c: 4")), ["c"], []),
+    "two seats are taken": (election(counted("a: 6, b: 2, c: 4"), seats=2), ["a", "c"], []),
+    "no vote": (election(counted("b: 0")), [], []),
+    "no count yet": (election(""), [], []),
+    "no majority": (election(counted("b: 3, c: 3")).replace(">= 1 %", "> 50 %"), [], []),
+    "a condition bars it": (election(counted("b: 6"), when="{rank: 1}"), [], []),
+    "a rule bars another": (election(counted("a: 6"), when="{not: {award: co}}"), [], []),
+    "it is disqualified too": (
+        election(counted("b: 6"), more="disqualified: [{unit: b, because: sai}], "),
+        [],
+        [],
+    ),
+}
+
+
+@pytest.mark.parametrize("name", ELECTIONS)
+def test_an_election_that_a_withdrawal_from_everything_undoes_is_questioned(name):
+    policy, elected, expected = ELECTIONS[name]
+    conclusions = concluded(RANKED, policy)
+    assert given(conclusions, "truong") == elected
+    assert questioned(conclusions) == expected
 
 
 @pytest.mark.parametrize(

@@ -345,6 +345,7 @@ ELSEWHERE = {
             *(f"W{n}" for n in range(687, 691)),
             "E691",
             "W692",
+            "W693",
         ),
         "made in the tests of awards",
     ),

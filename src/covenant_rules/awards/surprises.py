@@ -15,7 +15,7 @@ from covenant_rules.awards.parts import divide
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, inside
-from covenant_rules.model.policy import AwardRule, ClassRule, Policy, Ties
+from covenant_rules.model.policy import ALL, LOST, AwardRule, ClassRule, Policy, Ties
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.language import Text
@@ -26,6 +26,7 @@ CHOSEN_IN_VAIN = "W683"
 LAPSED = "W688"
 PASSED_OVER = "W689"
 UNRANKED_WINNER = "W690"
+ELECTED_IN_VAIN = "W693"
 
 Located = tuple[tuple[str | int, ...], Diagnostic]
 """A path in `awards.yaml`, and the warning about what stands there."""
@@ -45,6 +46,7 @@ def surprises(
     for number, rule in enumerate(policy.classes):
         for warning in _unranked_winners(outcome, rule):
             yield ("classes", number, "quota", "order"), warning
+    yield from _void_elections(outcome)
     for number, award in enumerate(policy.awards):
         if award.elected or award.to_people:
             continue
@@ -135,6 +137,35 @@ def _idle_decisions(outcome: _Outcome) -> Iterator[Located]:
         yield ("facts", "decided", number, key), warning
 
 
+def _void_elections(outcome: _Outcome) -> Iterator[Located]:
+    """Warn of each unit that has the votes for an office, and is barred only by its withdrawal from everything."""
+    policy = outcome.policy
+    withdrawn = policy.year.withdrawn
+    numbers = {entry.unit: number for number, entry in enumerate(withdrawn) if entry.from_ == ALL}
+    for unit, number in numbers.items():
+        others = [entry for entry in withdrawn if (entry.unit, entry.from_) != (unit, ALL)]
+        without = evolve(policy, year=evolve(policy.year, withdrawn=others))
+        had_it_stayed = evolve(outcome, policy=without)
+        for office in policy.awards:
+            if office.elected and _has_the_votes(had_it_stayed, office, unit):
+                warning = diagnostic(ELECTED_IN_VAIN, who=outcome.name(unit), office=office.title)
+                yield ("facts", "withdrawn", number, "unit"), warning
+
+
+def _has_the_votes(outcome: _Outcome, office: AwardRule, unit: str) -> bool:
+    """Say whether *unit* is a candidate for *office*, and those with more votes leave it a seat."""
+    quota = office.quota
+    count = None if quota is None else outcome.policy.year.ballots.get(quota.ballot or "")
+    if quota is None or count is None:
+        return False
+    votes = count.votes or {}
+    if not votes.get(unit) and unit not in count.stated:
+        return False
+    candidates = outcome.evaluator.truth(required(outcome.policy, office), office.id)
+    ahead = [rival for rival in candidates.possible if votes.get(rival, 0) > votes.get(unit, 0)]
+    return unit in candidates.sure and len(ahead) < (quota.at_most or 0)
+
+
 def _stopped_by_rank(outcome: _Outcome, award: AwardRule) -> Iterator[Diagnostic]:
     """Warn where a unit lacks only the rank for *award*, which goes to nobody or to a worse rank."""
     if not _rank_bands(outcome.policy, award.when):
@@ -169,6 +200,8 @@ def _stopped_by_rank(outcome: _Outcome, award: AwardRule) -> Iterator[Diagnostic
 
 def _lapse(outcome: _Outcome, award: AwardRule, stopped: Sequence[str]) -> Iterator[Diagnostic]:
     """Name the best of the units *stopped* by their rank. A winner of the first prize does not miss the second."""
+    if award.quota is not None and award.quota.unused != LOST:
+        return  # the rules provide for this case: another award inherits the place
     bands = _rank_bands(outcome.policy, award.when)
     last_rank = max((limit for band in bands for limit in band.limits), default=0)
     for unit in stopped:
