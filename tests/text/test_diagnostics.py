@@ -182,3 +182,8 @@ def test_nothing_that_a_file_says_steers_a_terminal():
     found = diagnostic("E701", file=hostile, reason=Text.same(hostile), suggestion=hostile)
     for language in ("vi", "en"):
         assert not {"\x1b", "\x9b", "\u202e"} & {*render(found, language)}
+
+
+def test_advice_affects_results_once_it_has_cost_a_unit_something():
+    assert not diagnostic("W317", line="1").affects_results
+    assert diagnostic("W317", line="1", affected="an-binh").affects_results

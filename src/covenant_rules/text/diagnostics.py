@@ -182,14 +182,15 @@ class Diagnostic:
     def affects_results(self) -> bool:
         """Whether a result may be other than was meant: input was skipped, assumed, or looks like a slip.
 
-        Every error does. Other warnings are advice on a covenant that is applied as it is written.
+        Every error does. Other warnings are advice on a covenant that is applied as it is written,
+        until that has cost a unit its class or rank.
 
         >>> import covenant_rules as cr
         >>> bloc = cr.load("specs/nam-dinh/noi-chinh/2023")
         >>> {warning.code for warning in bloc.warnings if warning.affects_results}
         {'W410'}
         """
-        return template_of(self.code).affects_results
+        return AFFECTED in self.values or template_of(self.code).affects_results
 
     def message(self, language: Language) -> str:
         """Return what is wrong, in *language*."""
@@ -288,6 +289,7 @@ def _worded(value: object) -> Text:
 
 
 OWN_HELP = "own_help"  # among the values of a diagnostic that the help of its code would mislead
+AFFECTED = "affected"  # among the values of advice on a rule that has cost a unit something
 MOST_PROBLEMS = 100  # errors at once; more are read by nobody, and take long
 
 
