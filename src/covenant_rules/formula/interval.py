@@ -6,21 +6,36 @@ and the reach of a whole covenant are the same arithmetic.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+import operator
+from collections.abc import Callable, Iterable, Sequence
+from decimal import ROUND_DOWN, ROUND_HALF_UP, Context, Decimal, localcontext
 from fractions import Fraction
+from numbers import Rational, Real
+from typing import TYPE_CHECKING, TypeAlias
 
 from attrs import frozen
 
-from covenant_rules.text.language import exact_text
+from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.text.language import decimal_places, exact_text
 
 End = Fraction | None
+Operand: TypeAlias = "Interval | int | Fraction | Decimal"
 NOTHING = Fraction(0)
+FORMAT_DIGITS = 200  # far more than any format asks for
+ACCOUNT_DECIMALS = 2
 
 
-@frozen
+@frozen(eq=False)
 class Interval:
     """All numbers from *low* to *high*, both included; None means without limit.
 
+    Points are an interval, since a missing figure leaves them open. Settled points hold one number. They equal it,
+    and compare and compute with an `int`, a `Fraction` or a `Decimal`. A format rounds them half up.
+    An open range equals no number, and raises `TypeError` for `<`, `float` and a format.
+
+    >>> points = Interval.of("45.325", "45.325")
+    >>> points > 45, points * 2 == Fraction("90.65"), f"{points:.2f}"
+    (True, True, '45.33')
     >>> Interval.of(0, 10).contains(Fraction(10))
     True
     """
@@ -49,6 +64,67 @@ class Interval:
         """Return the interval as `0..10`, an open end as `…`."""
         return "..".join("…" if e is None else exact_text(e) for e in (self.low, self.high))
 
+    def __format__(self, specification: str) -> str:
+        """Format settled points as a `Decimal`, rounded half up; without a specification, return `str`."""
+        if not specification:
+            return str(self)
+        value = self._settled()
+        if "." not in specification and decimal_places(value) is None:
+            value = round_exact(value, ACCOUNT_DECIMALS, RoundingMode.HALF_UP)
+        # The quotient is cut off, so that only the format rounds.
+        digits = Context(FORMAT_DIGITS, ROUND_DOWN).divide(value.numerator, value.denominator)
+        with localcontext(Context(FORMAT_DIGITS, ROUND_HALF_UP)):
+            return format(digits, specification)
+
+    def __float__(self) -> float:
+        return float(self._settled())
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, Interval):
+            return (self.low, self.high) == (other.low, other.high)
+        value = self.exact
+        return NotImplemented if value is None else value == other
+
+    def __hash__(self) -> int:
+        value = self.exact
+        return hash((self.low, self.high) if value is None else value)
+
+    def __lt__(self, other: Operand) -> bool:
+        return self._compare(operator.lt, other)
+
+    def __le__(self, other: Operand) -> bool:
+        return self._compare(operator.le, other)
+
+    def __gt__(self, other: Operand) -> bool:
+        return self._compare(operator.gt, other)
+
+    def __ge__(self, other: Operand) -> bool:
+        return self._compare(operator.ge, other)
+
+    def _compare(
+        self, holds: Callable[[Fraction, Fraction | Decimal], bool], other: Operand
+    ) -> bool:
+        if isinstance(other, Decimal):  # it may be infinite, as no fraction is
+            return holds(self._settled(), other)
+        interval = _as_interval(other)
+        if interval is None:
+            return NotImplemented  # type: ignore[no-any-return]
+        return holds(self._settled(), interval._settled())  # noqa: SLF001
+
+    def _settled(self) -> Fraction:
+        """Return the only number of the interval.
+
+        Raises:
+            TypeError: it holds several. Programs that try `float` on any value catch this kind.
+        """
+        value = self.exact
+        if value is None:
+            raise TypeError(
+                f"{self} is an open range, not one number; use its `low` and `high` while "
+                "`exact` is None. `card.missing` names the figures that are awaited"
+            )
+        return value
+
     def contains(self, value: Fraction) -> bool:
         """Say whether *value* lies in the interval, ends included."""
         return (self.low is None or self.low <= value) and (self.high is None or value <= self.high)
@@ -59,7 +135,9 @@ class Interval:
         high = other.high is None or (self.high is not None and self.high <= other.high)
         return low and high
 
-    def __add__(self, other: Interval) -> Interval:
+    def __add__(self, other: Operand) -> Interval:
+        if not isinstance(other, Interval):
+            return _computed(operator.add, self, other)
         return Interval(
             None if self.low is None or other.low is None else self.low + other.low,
             None if self.high is None or other.high is None else self.high + other.high,
@@ -73,14 +151,21 @@ class Interval:
             None if self.high is None else -self.high, None if self.low is None else -self.low
         )
 
-    def __sub__(self, other: Interval) -> Interval:
+    def __abs__(self) -> Interval:
+        return maximum([self, -self, Interval.point(NOTHING)])
+
+    def __sub__(self, other: Operand) -> Interval:
+        if not isinstance(other, Interval):
+            return _computed(operator.sub, self, other)
         return Interval(
             None if self.low is None or other.high is None else self.low - other.high,
             None if self.high is None or other.low is None else self.high - other.low,
         )
 
-    def __mul__(self, other: Interval) -> Interval:
+    def __mul__(self, other: Operand) -> Interval:
         """Return the interval of all products; zero times an open end is zero."""
+        if not isinstance(other, Interval):
+            return _computed(operator.mul, self, other)
         if not (self.low is None or self.high is None or other.low is None or other.high is None):
             if (
                 self.low.numerator >= 0 and other.low.numerator >= 0
@@ -101,12 +186,14 @@ class Interval:
                 highs += [product] if sign >= 0 else []
         return Interval(least(lows), greatest(highs))
 
-    def __truediv__(self, other: Interval) -> Interval:
+    def __truediv__(self, other: Operand) -> Interval:
         """Return the interval of all quotients.
 
         Raises:
             ZeroDivisionError: *other* holds zero.
         """
+        if not isinstance(other, Interval):
+            return _computed(operator.truediv, self, other)
         if self.low is not None and self.high is not None and other.low and other.high:  # noqa: SIM102
             if self.low.numerator >= 0 and other.low.numerator > 0:  # as in most ratios
                 return Interval(self.low / other.high, self.high / other.low)
@@ -117,6 +204,57 @@ class Interval:
             NOTHING if other.high is None else 1 / other.high,
             NOTHING if other.low is None else 1 / other.low,
         )
+
+    def __radd__(self, other: int | Fraction | Decimal) -> Interval:
+        return _computed(operator.add, other, self)
+
+    def __rsub__(self, other: int | Fraction | Decimal) -> Interval:
+        return _computed(operator.sub, other, self)
+
+    def __rmul__(self, other: int | Fraction | Decimal) -> Interval:
+        return _computed(operator.mul, other, self)
+
+    def __rtruediv__(self, other: int | Fraction | Decimal) -> Interval:
+        return _computed(operator.truediv, other, self)
+
+    if not TYPE_CHECKING:  # a type checker would accept the call
+
+        def __round__(self, decimals: int | None = None) -> None:
+            raise TypeError(
+                '`round` would take a half to the even digit; write `f"{points:.2f}"`, which '
+                "rounds as the account does, or take the `Fraction` in `points.exact`"
+            )
+
+
+def _as_interval(operand: object) -> Interval | None:
+    """Return an exact number as an interval, and None for what is no number.
+
+    Raises:
+        TypeError: it is a float. The float 27.3 lies above 27.3, so these points would not reach it.
+    """
+    if isinstance(operand, Interval):
+        return operand
+    if isinstance(operand, Decimal):
+        return Interval.point(Fraction(operand))
+    if isinstance(operand, Rational):  # numpy's integers would overflow
+        return Interval.point(Fraction(int(operand.numerator), int(operand.denominator)))
+    if isinstance(operand, Real):
+        raise TypeError(
+            f'points are exact, and a float is not; write `Decimal("{operand}")`, '
+            "or take `float(points)`"
+        )
+    return None
+
+
+def _computed(
+    operation: Callable[[Interval, Interval], Interval], left: object, right: object
+) -> Interval:
+    """Return the result of *operation* where one operand is a plain number."""
+    first = _as_interval(left)
+    second = _as_interval(right)
+    if first is None or second is None:
+        return NotImplemented  # type: ignore[no-any-return]
+    return operation(first, second)
 
 
 def hull(intervals: Iterable[Interval]) -> Interval:

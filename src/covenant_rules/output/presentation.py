@@ -6,6 +6,7 @@
 from covenant_rules.output.data.rows import card_row
 from covenant_rules.output.data.standings import conclusions_data, json_text, standings_data
 from covenant_rules.output.html.notebook import conclusions_block, standings_table
+from covenant_rules.output.terminal.result_lines import result_lines
 from covenant_rules.output.wording.awards import why_text
 
 __all__ = [
@@ -13,6 +14,7 @@ __all__ = [
     "conclusions_block",
     "conclusions_data",
     "json_text",
+    "result_lines",
     "standings_data",
     "standings_table",
     "why_text",

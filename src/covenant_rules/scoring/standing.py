@@ -6,18 +6,19 @@ from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, overload
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, unknown_unit
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField
-from covenant_rules.text.diagnostics import UnknownUnitError
+from covenant_rules.text.diagnostics import OWN_HELP, UnknownUnitError
 from covenant_rules.text.former import also_accepts, former_position, was_called
-from covenant_rules.text.language import Text, environment_language
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.names import UnitKey, unit_id
 
 if TYPE_CHECKING:
@@ -48,6 +49,12 @@ class Position:
     worst: int | None = None
     tied: tuple[str, ...] = field(default=(), repr=lambda units: str(len(units)))
     broken_by: str | None = None
+
+    def __str__(self) -> str:
+        return self.shown
+
+    def __format__(self, specification: str) -> str:
+        return format(self.shown, specification)
 
     @property
     def tied_with(self) -> tuple[str, ...]:
@@ -92,6 +99,12 @@ class Result:
     def __repr__(self) -> str:
         """Return place, unit and total."""
         return f"Result({self.position.shown} {self.card.unit!r}, total {self.card.total})"
+
+    def __str__(self) -> str:
+        """Return place, name and total for a reader."""
+        from covenant_rules.output.presentation import result_lines  # noqa: PLC0415
+
+        return result_lines([self])
 
     @property
     def standing(self) -> Position:
@@ -151,6 +164,8 @@ class Result:
 class Standings:
     """The results of a bloc at one stage, best first; units without a rank come last, as they are listed.
 
+    They iterate, reverse and slice by place. An index is always a unit's id, so the first result is `results[0]`.
+
     >>> import covenant_rules as cr
     >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
     >>> standings = cr.score(bloc)
@@ -169,8 +184,17 @@ class Standings:
         more = ["…"] if len(self) > len(first) else []
         return f"Standings({self.stage!r}, {', '.join([*first, *more])})"
 
+    def __str__(self) -> str:
+        """Return a line for each unit, with its place, name and total."""
+        from covenant_rules.output.presentation import result_lines  # noqa: PLC0415
+
+        return result_lines(self.results)
+
     def __iter__(self) -> Iterator[Result]:
         return iter(self.results)
+
+    def __reversed__(self) -> Iterator[Result]:
+        return reversed(self.results)
 
     def __len__(self) -> int:
         return len(self.results)
@@ -179,16 +203,30 @@ class Standings:
         """Say whether a unit is registered, by its id."""
         return self.get(unit) is not None  # type: ignore[arg-type]
 
-    def __getitem__(self, unit: UnitKey) -> Result:
-        """Return the result of *unit*.
+    @overload
+    def __getitem__(self, unit: UnitKey) -> Result: ...
+
+    @overload
+    def __getitem__(self, unit: slice) -> tuple[Result, ...]: ...
+
+    def __getitem__(self, unit: UnitKey | slice) -> Result | tuple[Result, ...]:
+        """Return the result of *unit*, or a slice of the results.
 
         Raises:
             UnknownUnitError: no such unit is registered; the message names the one that is meant. It is a `KeyError`.
         """
+        if isinstance(unit, slice):
+            return self.results[unit]
         found = self.get(unit)
-        if found is None:
-            raise UnknownUnitError(unknown_unit(str(unit), {one.unit: one.title for one in self}))
-        return found
+        if found is not None:
+            return found
+        problem = unknown_unit(str(unit), {one.unit: one.title for one in self})
+        if isinstance(unit, int) and -len(self) <= unit < len(self):
+            advice = Text.each(problem.help)
+            advice = word("standings.index_is_an_id").filled(advice, unit)
+            values = FrozenDict({**problem.values, OWN_HELP: advice})
+            problem = evolve(problem, values=values, suggestion=None)
+        raise UnknownUnitError(problem)
 
     def get(self, unit: UnitKey) -> Result | None:
         """Return the result of *unit*, or None where no such unit is registered."""

@@ -74,14 +74,21 @@ def id_of(name: str) -> str:
 
 @frozen(order=True)
 class Text:
-    """A piece of text in Vietnamese and in English.
+    """A piece of text in Vietnamese and in English. It prints in Vietnamese.
 
-    >>> Text(vi="Công an", en="Police").in_("vi")
-    'Công an'
+    >>> title = Text(vi="Công an", en="Police")
+    >>> title.in_("en"), f"{title}"
+    ('Police', 'Công an')
     """
 
     vi: str = field(converter=normalise)
     en: str = field(converter=normalise)
+
+    def __str__(self) -> str:
+        return self.vi
+
+    def __format__(self, specification: str) -> str:
+        return format(self.vi, specification)
 
     def in_(self, language: Language) -> str:
         """Return the text in *language*."""
