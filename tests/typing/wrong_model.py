@@ -16,7 +16,14 @@ m.Link(from_="s", take="rank", over="mean")
 m.Ranking("dense", precision=1, ties="shared")
 numbered = cr.covenant_of("2026", [cr.Content(1, "Nhiệm vụ", 4, [cr.Criterion(2, "Dự họp", 4)])])
 cr.load(numbered, registrations=[m.Registration(7, "X", targets={2: {"target": None}})])
+cr.Awards(compare="rounded", awards=[m.AwardRule("co", "Cờ", [], m.Quota(at_most=1, order="rank"))])
+standings = cr.score(cr.load(numbered))
+points = standings[:2][0].card.score(2).points
+is_high: bool = (100 - points) / 2 >= 40
 
+print(points >= 27.3)  # type: ignore[operator]
+m.Quota(at_most=1)  # type: ignore[call-arg]
+m.Quota(at_most=1, order="rnak")  # type: ignore[arg-type]
 m.Criterion(1.1, "Dự họp", 4)  # type: ignore[arg-type]
 m.Ranking("dence", precision=1, ties="shared")  # type: ignore[arg-type]
 cr.Criterium("1.1", "Dự họp", 4)  # type: ignore[attr-defined]

@@ -11,7 +11,7 @@ from typing import Any, Literal
 from attrs import evolve
 
 from covenant_rules import model
-from covenant_rules.compiler.lone_criterion import Declarer, on_usual_terms
+from covenant_rules.compiler.lone_criterion import Declarer
 from covenant_rules.formula.quantity import ANY, as_decimal, number_from_text
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.text.arguments import expect
@@ -35,6 +35,8 @@ def covenant_of(
 
     Unless `from_` names it, a criterion's only figure is reported under the criterion's id. Several figures are
     called `ID_PARAMETER`, after the parameters of its rules. A ready criterion takes its sector's figures.
+    A target such as `{"from": "planned"}` is a further figure, in the unit of the result.
+    Without settings, `rule="core.yes_no"` gives all points or none.
 
     A figure has the unit and the limits that its rule declares. Where a rule takes any number or count, as
     `core.achievement` does, the figure has no useful upper limit: declare it in *measures*, so that 950 % is refused.
@@ -66,14 +68,14 @@ def covenant_of(
         for content in listed:
             expect(content, model.Content, "criteria[…]")
             contents.append(evolve(content, criteria=_with_figures(content.criteria, declarer)))
-        return on_usual_terms(title, contents, declarer.measures, {"combine": combine, **terms})
+        return declarer.covenant(title, contents, {"combine": combine, **terms})
 
     listed = _with_figures(listed, declarer)
     points = _standard_points(listed, combine)
     content = model.Content(
         _content_id(listed), word("ledger.all_criteria"), points, listed, combine
     )
-    return on_usual_terms(title, [content], declarer.measures, terms)
+    return declarer.covenant(title, [content], terms)
 
 
 def _with_figures(criteria: Iterable[model.Criterion], declarer: Declarer) -> list[model.Criterion]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from fractions import Fraction
 from typing import Any, TypeVar
 
 from attrs import evolve, field, frozen
@@ -11,9 +10,9 @@ from attrs import evolve, field, frozen
 from covenant_rules import model
 from covenant_rules.compiled.bloc import FACTS
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.quantity import ENDLESS_FIGURE, IN_WORDS, Quantity, Unit
-from covenant_rules.model.terms import DEFAULT_EDITION
+from covenant_rules.compiler.implied_measures import measure_for, with_reported_settings
+from covenant_rules.formula.quantity import Quantity, Unit
+from covenant_rules.model.terms import DEFAULT_EDITION, DEFAULT_ID
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
@@ -22,6 +21,7 @@ from covenant_rules.text.language import Text
 from covenant_rules.text.names import key_text
 
 GROUPS = ("best_of", "mean", "sum")
+YES_NO = "core.yes_no"
 Leaf = TypeVar("Leaf", model.Criterion, model.Line)
 
 
@@ -35,7 +35,7 @@ def covenant_around(
         ((name, measure),) = declarer.measures.items()
         declarer.measures[name] = evolve(measure, title=criterion.title)
     content = model.Content("_", criterion.title, criterion.points, [criterion])
-    return on_usual_terms(criterion.title, [content], declarer.measures, {"covenant": "criterion"})
+    return declarer.covenant(criterion.title, [content], {"covenant": "criterion"})
 
 
 def on_usual_terms(
@@ -46,7 +46,7 @@ def on_usual_terms(
 ) -> model.Covenant:
     """Return a covenant of *contents*; *terms* replace the usual ones."""
     chosen: dict[str, Any] = {
-        "covenant": "covenant",
+        "covenant": DEFAULT_ID,
         "edition": DEFAULT_EDITION,
         "when_missing": model.Unknown.PENDING,
         **model.USUAL,
@@ -64,6 +64,14 @@ class Declarer:
     # The measure of each parameter that `from` leaves out; one that is not here is added under its own name.
     default_names: dict[str, str] = field(factory=dict)
     own_figures: dict[str, list[str]] = field(factory=dict)  # those named after each criterion
+    all_or_none: set[str] = field(factory=set)  # the criteria whose `yes` is their standard points
+
+    def covenant(
+        self, title: str | Text, contents: Sequence[model.Content], terms: Mapping[str, Any]
+    ) -> model.Covenant:
+        """Return the covenant of *contents*, whose criteria have been declared, on the usual terms."""
+        covenant = on_usual_terms(title, contents, self.measures, terms)
+        return with_reported_settings(covenant, self.registry)
 
     def with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Name the figures after *criterion*, so that two criteria with one rule do not share them."""
@@ -98,12 +106,20 @@ class Declarer:
             return evolve(criterion, lines=[self._line(line) for line in criterion.lines])
         if criterion.indicator is not None:
             self._declare(criterion.indicator.figure, Quantity(Unit.ANY, decimals=None))
+        if not criterion.with_ and str(criterion.rule).partition("@")[0] == YES_NO:
+            criterion = self._with_all_or_none(criterion)
         return self._with_sources(criterion, criterion.rule)
+
+    def _with_all_or_none(self, criterion: model.Criterion) -> model.Criterion:
+        self.all_or_none.add(key_text(criterion.id))
+        return evolve(criterion, with_={"yes": criterion.points, "no": 0})
 
     def _like_with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Give *criterion* a copy of each figure that is named after the one that it is like."""
         own_id = key_text(criterion.id)
         other = key_text(criterion.like)
+        if other in self.all_or_none and not (criterion.with_ or criterion.rule or criterion.lines):
+            criterion = self._with_all_or_none(criterion)  # its points may differ from the other's
         sources = dict(criterion.from_ or {})
         for name in self.own_figures.get(other, ()):
             if name in sources:
@@ -145,7 +161,7 @@ class Declarer:
     def _declare(self, source: Any, quantity: Quantity) -> None:
         name = python_values(source)
         if isinstance(name, str) and not self._is_known(name):
-            self.measures[name] = _measure(name, quantity)
+            self.measures[name] = measure_for(name, quantity)
 
     def _is_known(self, name: str) -> bool:
         if name in self.default_names.values():
@@ -170,22 +186,3 @@ def _quantity(rule: Rule, parameter: str, leaf: model.Criterion | model.Line) ->
         names = [key_text(name) for table in tables for name in table if name != "otherwise"]
         return evolve(quantity, names=tuple(names))
     return quantity
-
-
-def _measure(name: str, quantity: Quantity) -> model.Measure:
-    if quantity.unit is Unit.DATE:
-        return model.Measure(name, Unit.DATE, low="1900-01-01", high="2199-12-31")
-    if quantity.unit in IN_WORDS:
-        return model.Measure(name, quantity.unit, names=quantity.names)
-    unit = quantity.unit
-    low = quantity.low
-    if unit is Unit.ANY:
-        unit = Unit.NUMBER
-        low = low or Fraction(0)
-    return model.Measure(
-        name,
-        unit,
-        low=-ENDLESS_FIGURE if low is None else low,
-        high=ENDLESS_FIGURE if quantity.high is None else quantity.high,
-        decimals=SURE_DIGITS if quantity.decimals is None else quantity.decimals,
-    )

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from attrs import field, frozen
+from typing import Any, Literal
+
+from attrs import NOTHING, field, frozen
 from attrs.converters import optional
 
 from covenant_rules.model import conditions, policy
 from covenant_rules.model.converters import Items, freeze_items, to_text
-from covenant_rules.model.terms import Id, Stated, Whole
+from covenant_rules.model.terms import DEFAULT_ID, Id, Stated, Whole
 from covenant_rules.text.language import Text
 from covenant_rules.text.reprs import brief_repr
+
+# `compare` follows a parameter with a default, so Python cannot require it.
+_REQUIRED: Any = NOTHING
 
 
 @frozen(field_transformer=freeze_items)
@@ -39,13 +44,13 @@ class Election:
         return policy.Office(self.id, self.title, when, quota, source=self.source)
 
 
-@frozen(field_transformer=freeze_items)
+@frozen(init=False, field_transformer=freeze_items)
 class Awards:
     """A bloc's rules for classes and awards, with the facts of its year, as in `awards.yaml`.
 
     Attributes:
-        covenant: the id of its covenant.
-        compare: whether limits are compared with the `rounded` or the `exact` total.
+        covenant: the id of its covenant; by default the one that `covenant_of` gives.
+        compare: whether limits are compared with the `rounded` or the `exact` total; it must be given.
         source: the document that it rests on.
         classes: the classes, the best one first.
         vetoed: the class of a vetoed unit, or `none` for no class.
@@ -63,7 +68,7 @@ class Awards:
 
     >>> from covenant_rules import model
     >>> classes = [model.ClassRule("dat", "Đạt", ">= 50"), model.ClassRule("kem", "Kém", "< 50")]
-    >>> awards = model.Awards("khoi-xa", model.Compare.ROUNDED, classes=classes)
+    >>> awards = model.Awards(compare="rounded", classes=classes)
     """
 
     covenant: Id
@@ -82,5 +87,49 @@ class Awards:
     withdrawal: policy.Below | None = field(default=None, converter=optional(policy.to_below))
     disqualification: policy.Below | None = field(default=None, converter=optional(policy.to_below))
     facts: policy.Facts | None = None
+
+    # The field `covenant` has no default of its own, so that files still state it.
+    def __init__(  # noqa: PLR0913, PLR0917
+        self,
+        covenant: Id = DEFAULT_ID,
+        compare: policy.Compare | Literal["rounded", "exact"] = _REQUIRED,
+        source: str | None = None,
+        classes: Items[policy.ClassRule] = (),
+        vetoed: str | None = None,
+        vetoes: Items[policy.Named] = (),
+        unclassified: Items[policy.Unclassified] = (),
+        conditions: Items[policy.Named] = (),
+        awards: Items[policy.AwardRule] = (),
+        elections: Items[Election] = (),
+        ballots: Items[policy.Ballot] = (),
+        reports: Items[policy.Due] = (),
+        shares: Items[policy.ShareRule] = (),
+        withdrawal: policy.Below | Literal["stay", "move_up"] | None = None,
+        disqualification: policy.Below | Literal["stay", "move_up"] | None = None,
+        facts: policy.Facts | None = None,
+    ) -> None:
+        if compare is _REQUIRED:
+            raise TypeError(
+                '`Awards` needs `compare="rounded"` or `compare="exact"`: '
+                "it decides whether a total of 89.996 reaches a limit of 90"
+            )
+        self.__attrs_init__(
+            covenant=covenant,
+            compare=compare,
+            source=source,
+            classes=classes,
+            vetoed=vetoed,
+            vetoes=vetoes,
+            unclassified=unclassified,
+            conditions=conditions,
+            awards=awards,
+            elections=elections,
+            ballots=ballots,
+            reports=reports,
+            shares=shares,
+            withdrawal=withdrawal,
+            disqualification=disqualification,
+            facts=facts,
+        )
 
     __repr__ = brief_repr

@@ -1,7 +1,7 @@
 """A policy of awards: classes, awards, quotas, ballots, and the facts of the year, as frozen values.
 
-They are what `awards.yaml` writes, key by key; `awards` concludes from them. Whatever the law leaves open
-(ties at the cut, the rounding of a quota, who moves up) is stated and has no default.
+They are what `awards.yaml` writes, key by key; `awards` concludes from them. A file states whatever the law leaves
+open: ties at the cut, the rounding of a quota, who moves up.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import Condition, Measured
 from covenant_rules.model.converters import (
+    ExactNumber,
     Items,
     freeze_items,
     to_band,
@@ -32,8 +33,10 @@ from covenant_rules.model.converters import (
 from covenant_rules.model.lifetimes import EMPTIED, LASTS, ONE_YEAR, REVIEWED
 from covenant_rules.model.plain_converters import to_ready_name
 from covenant_rules.model.terms import Id, Stated, Whole
+from covenant_rules.rules.ready import Ready
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import SpecError, diagnostic
+from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import UnitKey, key_text
 from covenant_rules.text.reprs import brief_repr
@@ -52,6 +55,7 @@ else:
     Portion = NewType("Portion", Fraction)  # of a whole, such as 1/3
 
 NEXT, NONE, LOST, ALL = "next", "none", "lost", "all"
+_NO_CLASSES: Mapping[str, Amount] = FrozenDict()
 
 
 class Denominator(StrEnum):
@@ -267,11 +271,13 @@ def to_counted(word: Counted | Literal["before", "after"]) -> Counted:
     return to_member(Counted, word)
 
 
-@frozen(field_transformer=freeze_items)
+@frozen(init=False, field_transformer=freeze_items)
 class Quota(AddedFields):
     """How many may have an award or a class, and who: a number, a percentage, or an amount by class.
 
     Attributes:
+        order: who comes first: by `rank`, `points`, `votes`, or as `listed`.
+        ties: who gets the last place in a tie: `all`, `none`, or `undecided` until the meeting chooses.
         of, rounding: of what a percentage is taken, and how the result becomes whole.
         share: a part of the base in place of *percent*, such as 1/3.
         use: a sector's ready quota, which gives the amount.
@@ -282,7 +288,7 @@ class Quota(AddedFields):
         unused: `lost`, or the award that inherits what is not used.
 
     >>> from covenant_rules import model
-    >>> best_two = model.Quota(model.Order.RANK, model.Ties.UNDECIDED, unused="lost", at_most=2)
+    >>> best_two = model.Quota(at_most=2, order="rank")
     """
 
     order: Stated[Order] = field(converter=to_order)
@@ -301,6 +307,48 @@ class Quota(AddedFields):
     except_groups: Items[Annotated[str, "group"]] = ()
     share: Portion | None = field(default=None, converter=to_optional_number, kw_only=True)
     use: str | None = field(default=None, converter=to_ready_name, kw_only=True)
+
+    # The fields `ties` and `unused` have no defaults of their own, so that files still state them.
+    def __init__(  # noqa: PLR0913, PLR0917
+        self,
+        order: Order | Literal["rank", "points", "votes", "listed"],
+        ties: Ties | Literal["all", "none", "undecided"] = "undecided",
+        unused: str = LOST,
+        at_most: Places | None = None,
+        percent: ExactNumber | None = None,
+        by_class: Mapping[str, Amount] = _NO_CLASSES,
+        of: str | Base | None = None,
+        counted: Counted | Literal["before", "after"] | None = None,
+        rounding: RoundingMode
+        | Literal["half_up", "half_even", "down", "floor", "ceiling"]
+        | None = None,
+        at_least: Whole = 0,
+        ballot: BallotId | None = None,
+        within: str | None = None,
+        exception: Amount | None = None,
+        except_groups: Items[str] = (),
+        *,
+        share: ExactNumber | None = None,
+        use: str | Ready | None = None,
+    ) -> None:
+        self.__attrs_init__(
+            order=order,
+            ties=ties,
+            unused=unused,
+            at_most=at_most,
+            percent=percent,
+            by_class=by_class,
+            of=of,
+            counted=counted,
+            rounding=rounding,
+            at_least=at_least,
+            ballot=ballot,
+            within=within,
+            exception=exception,
+            except_groups=except_groups,
+            share=share,
+            use=use,
+        )
 
     @property
     def amount(self) -> Amount | None:

@@ -29,6 +29,7 @@ if TYPE_CHECKING:  # programs write a plain str or int; the names are for cattrs
 else:
     Id = NewType("Id", str)  # letters, digits, dots and dashes
     Whole = NewType("Whole", int)  # how many votes, units, people or places
+DEFAULT_ID = "covenant"
 DEFAULT_EDITION = "1"  # that of `covenant_of`; it says nothing about the year
 Weight = Annotated[Fraction, "above zero"]
 T = TypeVar("T")

@@ -1,0 +1,213 @@
+"""The measures that a program need not declare, since its rules say which values they take."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from datetime import date
+from fractions import Fraction
+from typing import Any
+
+from attrs import astuple, evolve, has
+
+from covenant_rules import model
+from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.covenant import Effect
+from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.quantity import ANY, ENDLESS_FIGURE, IN_WORDS, Quantity, Unit, like
+from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.model.plain_converters import to_plain
+from covenant_rules.model.terms import Combine
+from covenant_rules.model.values import Scalar, python_values
+from covenant_rules.rules.indicators import TARGET
+from covenant_rules.rules.ready import Ready, indicator_of
+from covenant_rules.rules.registry import Registry
+from covenant_rules.text.diagnostics import CovenantError
+from covenant_rules.text.language import Text
+from covenant_rules.text.names import key_text
+
+_DAYS = Quantity(Unit.DATE, low=date(1900, 1, 1), high=date(2199, 12, 31))
+_RATE = Quantity(Unit.PERCENT, low=0, decimals=None)
+
+
+def measure_for(name: str, quantity: Quantity) -> model.Measure:
+    """Return a measure with the values of *quantity*; an open end gets a limit beyond any figure."""
+    if quantity.unit is Unit.DATE:
+        days = like(_DAYS, quantity) or _DAYS
+        return model.Measure(name, Unit.DATE, low=_day(days.low), high=_day(days.high))
+    if quantity.unit in IN_WORDS:
+        return model.Measure(name, quantity.unit, names=quantity.names)
+    unit = quantity.unit
+    low = quantity.low
+    if unit is Unit.ANY:
+        unit = Unit.NUMBER
+        low = low or Fraction(0)
+    return model.Measure(
+        name,
+        unit,
+        low=-ENDLESS_FIGURE if low is None else low,
+        high=ENDLESS_FIGURE if quantity.high is None else quantity.high,
+        decimals=SURE_DIGITS if quantity.decimals is None else quantity.decimals,
+    )
+
+
+def _day(number: Fraction | None) -> date | None:
+    return None if number is None else date.fromordinal(int(number))
+
+
+def with_reported_settings(covenant: model.Covenant, registry: Registry) -> model.Covenant:
+    """Return *covenant* with a measure for each setting, such as `{"from": "planned"}`, that names a new figure.
+
+    Nothing is added while a declared measure is read by nothing, since the new name may be its misspelling.
+    """
+    declared = covenant.measures or {}
+    criteria: dict[str, model.Criterion] = {}
+    added: dict[str, model.Measure] = {}
+    for content in covenant.contents:
+        for criterion in _scored(content.criteria):
+            own_id = key_text(criterion.id)
+            criteria[own_id] = _unliked(criterion, criteria)
+            for name, quantity in _named_figures(criteria[own_id], declared, registry):
+                # Any other name with a dot is a sector's, whose misspelling must be told.
+                is_own = "." not in name.removeprefix(own_id)
+                if is_own and name not in declared and name not in FACTS:
+                    title = Text.same("{} ({})").filled(criterion.title, name)
+                    added.setdefault(name, evolve(measure_for(name, quantity), title=title))
+    if not added or not added.keys().isdisjoint(criteria):
+        return covenant
+    named = set(_words([evolve(covenant, measures=None), *declared.values()]))
+    if not declared.keys() <= named:
+        return covenant
+    return evolve(covenant, measures={**declared, **added})
+
+
+def _scored(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:
+    """Yield the criteria, with the parts of a heading in its place."""
+    for criterion in criteria:
+        if criterion.criteria is None:
+            yield criterion
+        else:
+            yield from _scored(criterion.criteria)
+
+
+def _unliked(criterion: model.Criterion, earlier: Mapping[str, model.Criterion]) -> model.Criterion:
+    """Return the criterion whose rule takes the settings of *criterion*, with these settings."""
+    if criterion.like is None or key_text(criterion.like) not in earlier:
+        return criterion
+    return evolve(earlier[key_text(criterion.like)], with_=criterion.with_)
+
+
+def _named_figures(
+    leaf: model.Criterion | model.Line, measures: Mapping[str, model.Measure], registry: Registry
+) -> Iterator[tuple[str, Quantity]]:
+    """Yield each figure that a setting of *leaf* or of its lines names, with the values that it may take."""
+    for line in _lines_of(leaf):
+        yield from _named_figures(line, measures, registry)
+    if not isinstance(leaf.with_, Mapping):
+        return
+    for setting, value in leaf.with_.items():
+        if not isinstance(value, Mapping) or list(value) != ["from"]:
+            continue
+        name = python_values(value["from"])
+        if isinstance(name, str):
+            with suppress(CovenantError):  # loading names a faulty rule or measure, with its place
+                quantity = _setting_quantity(leaf, setting, measures, registry)
+                if quantity is not None:
+                    yield name, quantity
+
+
+def _lines_of(leaf: model.Criterion | model.Line) -> Iterator[model.Line]:
+    for group in ("lines", *Combine):
+        yield from getattr(leaf, group, None) or ()
+
+
+def _setting_quantity(
+    leaf: model.Criterion | model.Line,
+    setting: str,
+    measures: Mapping[str, model.Measure],
+    registry: Registry,
+) -> Quantity | None:
+    """Return the values that a *setting* may take, or None where only loading can tell them."""
+    if isinstance(leaf, model.Line):
+        rule_name = next(filter(None, (getattr(leaf, effect) for effect in Effect)), None)
+    elif leaf.use is not None:
+        return _ready_quantity(registry.ready(leaf.use), setting, measures, registry)
+    elif leaf.indicator is not None and setting == TARGET:
+        return _like(ANY, leaf.indicator.figure, measures, registry)
+    else:
+        rule_name = leaf.rule
+    if rule_name is None:
+        return None
+    for parameter in registry[rule_name].settings:
+        if parameter.name == setting and parameter.table is None and not parameter.choices:
+            if parameter.like is None:
+                return parameter.quantity
+            source = (leaf.from_ or {}).get(parameter.like)
+            return _like(parameter.quantity, source, measures, registry)
+    return None
+
+
+def _ready_quantity(
+    ready: Ready, setting: str, measures: Mapping[str, model.Measure], registry: Registry
+) -> Quantity | None:
+    """Return the values of a ready criterion's *setting*: those of its own rule, or else of its indicator."""
+    for line in ready.definition.get("lines", ()):
+        for parameter, value in line.get("with", {}).items():
+            if value == f"${setting}" and "award" in line:
+                award = model.Line(award=line["award"], from_=line.get("from"))
+                return _setting_quantity(award, parameter, measures, registry)
+    indicator = indicator_of(ready)
+    if indicator is None or setting != TARGET:
+        return None
+    return _like(ANY, indicator.figure, measures, registry)
+
+
+def _like(
+    allowed: Quantity, source: Any, measures: Mapping[str, model.Measure], registry: Registry
+) -> Quantity | None:
+    """Return the values of the result in *source* that are *allowed* for a setting."""
+    result = _source_quantity(python_values(to_plain(source)), measures, registry)
+    shared = None if result is None else like(allowed, result)
+    if shared is None or shared.low is None or shared.decimals is None:
+        return shared
+    # The least divisor is a millionth, which a measure of whole numbers cannot have as its limit.
+    return evolve(shared, low=round_exact(shared.low, shared.decimals, RoundingMode.CEILING))
+
+
+def _source_quantity(
+    source: object, measures: Mapping[str, model.Measure], registry: Registry
+) -> Quantity | None:
+    """Return the values of a reported figure or of a rate; None for what is computed in another way."""
+    if not isinstance(source, str):
+        return _RATE if _is_rate(source) else None
+    if source not in measures:
+        of_sector = registry.measure(source)
+        return None if of_sector is None else of_sector.quantity
+    measure = measures[source]
+    if _is_rate(measure.from_):
+        return _RATE
+    if not isinstance(measure.unit, Unit) or not isinstance(measure.decimals, int | None):
+        return None
+    quantity = Quantity(measure.unit, decimals=measure.decimals or 0, names=tuple(measure.names))
+    if measure.low is None or measure.high is None:
+        return quantity
+    return quantity.within(quantity.read(measure.low), quantity.read(measure.high))
+
+
+def _is_rate(source: object) -> bool:
+    return isinstance(source, Mapping) and "ratio" in source
+
+
+def _words(value: Any) -> Iterator[str]:
+    """Yield every key and word of a definition, among which are the ids of the measures that it reads."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, Scalar):
+        yield value.text
+    elif isinstance(value, Mapping):
+        yield from _words([*value, *value.values()])
+    elif isinstance(value, list | tuple):
+        for item in value:
+            yield from _words(item)
+    elif has(type(value)) and not isinstance(value, Text):
+        yield from _words(astuple(value, recurse=False))
