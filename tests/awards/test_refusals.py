@@ -28,13 +28,14 @@ def why(standings, name, language):
     return "\n".join(awards.why_lines(conclusions, conclusions.verdict(name, "a"), language))
 
 
-@pytest.mark.parametrize(("language", "nobody", "tie"), [("vi", "Flag: không có", "ngang với b mà không đủ suất"), ("en", "Flag: nobody", "tied for too few places with b")])
+@pytest.mark.parametrize(("language", "nobody", "tie"), [("vi", "Flag: không có", "ngang nhau mà không đủ suất"), ("en", "Flag: nobody", "too few places for those who are tied")])
 def test_an_award_lost_by_a_tie_names_those_who_qualified(language, nobody, tie):
     lines = Year(year_of((90, 90), awards=[FLAG]), language).decisions("award")
 
     assert lines[0] == nobody
+    assert lines[1].startswith("a; b ")
     assert tie in lines[1]
-    assert len(lines) == 3
+    assert len(lines) == 2
 
 
 @pytest.mark.parametrize(
@@ -60,7 +61,7 @@ def test_a_veto_is_named_by_its_figure_and_case(language, reason):
 def test_a_veto_of_the_policy_is_named_where_the_points_give_the_same_class(language, reason):
     veto = {"id": "debt", "title": "In debt", "when": [{"measure": {"of": "debts", "is": ">= 1"}}]}
 
-    assert Year(year_of((40, 90), debts=1, vetoes=[veto], vetoed="poor"), language).class_reasons("a") == [reason]
+    assert Year(year_of((40, 90), debts=1, vetoes=[veto], vetoed="poor"), language).own_reasons("a") == [reason]
 
 
 @pytest.mark.parametrize(("language", "barred"), [("vi", "✗ Không được xét, vì: đã xin rút"), ("en", "✗ Not considered, because: withdrew")])

@@ -88,7 +88,7 @@ def test_a_late_leader_is_told_in_both_signed_papers(rank, others):
 
     assert sentence in word_text(write_minutes(year))
     assert sentence in word_text(write_account(year, "a"))
-    assert year.award_reasons("c") == []
+    assert year.own_reasons("c") == []
 
 
 def test_a_program_gets_a_units_reasons():

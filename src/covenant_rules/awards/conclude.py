@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from contextvars import copy_context
 from functools import cached_property
-from typing import Any
+from typing import TYPE_CHECKING, Any, Literal
 from warnings import warn
 
 from attrs import evolve, field, frozen
@@ -41,6 +41,9 @@ from covenant_rules.text.diagnostics import Diagnostic
 from covenant_rules.text.language import Language, environment_language
 from covenant_rules.text.names import UnitKey, key_text, unit_id
 from covenant_rules.text.semantics import undone
+
+if TYPE_CHECKING:
+    from covenant_rules.output.presentation import Explanations
 
 
 @frozen
@@ -173,29 +176,57 @@ class Conclusions(AddedFields):
         name = key_text(name)
         return {(one.name, one.who): one for one in self._by_subject.get(who, ())}[name, who]
 
-    def why(self, who: UnitKey, name: UnitKey | None = None, *, language: Language = "vi") -> str:
+    def why(
+        self,
+        who: UnitKey,
+        name: UnitKey | None = None,
+        *,
+        language: Language = "vi",
+        paper: Literal["account", "staff_form"] | None = None,
+    ) -> str:
         """Return why a unit or person gets or misses the award or class *name*, as `awards --why` prints it.
 
         Without *name*, there is a paragraph for each class and award.
+        With *paper*, there are only the sentences that a unit signs, one on each line: what it gets, and why it
+        got no more. Those of its `account` may name rivals; those of a civil servant's `staff_form` name nobody else.
 
         Raises:
             KeyError: there is no such unit or person, or *name* was not decided for them.
+            ValueError: there is no such *paper*, or it is given with *name*.
 
         >>> import covenant_rules as cr
         >>> conclusions = cr.conclude(cr.score(cr.load("specs/nghe-an/du-thao/2025")))
         >>> print(conclusions.why("don-vi-a", "xuat-sac", language="en"))  # doctest: +ELLIPSIS
         E... YES
           ✓ Required: has a total of 90 points or more. Actual: ...
+        >>> print(conclusions.why("don-vi-a", paper="account", language="en"))  # doctest: +ELLIPSIS
+        Proposed for: ...
         """
-        from covenant_rules.output.presentation import why_text  # noqa: PLC0415
-
         who = unit_id(who)
+        if paper is not None:
+            return self._on_paper(who, name, paper, language)
         if name is not None:
-            return why_text(self, [self.verdict(name, who)], language)
-        people = (person.person for person in self.policy.year.people)
-        if who not in self.standings and who not in people:
+            return self._explanations.in_full([self.verdict(name, who)], language)
+        if who not in self._explanations.grounds.names:
             raise KeyError(f"no unit or person has the id {who!r}")
-        return why_text(self, self._by_subject.get(who, ()), language)
+        return self._explanations.in_full(self._by_subject.get(who, ()), language)
+
+    def _on_paper(self, unit: str, name: UnitKey | None, paper: str, language: Language) -> str:
+        if paper not in ("account", "staff_form"):
+            raise ValueError(f"`paper` is {paper!r}; wanted is 'account' or 'staff_form'")
+        if name is not None:
+            raise ValueError("a paper covers all classes and awards; leave out `name` or `paper`")
+        if unit not in self.standings:
+            raise KeyError(f"no unit has the id {unit!r}, and only a unit has a paper of its own")
+        sentences = self._explanations.on_paper(unit, language, is_personal=paper == "staff_form")
+        return "\n".join(f"{sentence}." for sentence in sentences)
+
+    @cached_property
+    def _explanations(self) -> Explanations:
+        from covenant_rules.output.presentation import Explanations  # noqa: PLC0415
+
+        # It gets a copy: a reference back would be a cycle, which keeps the whole year alive.
+        return Explanations(evolve(self))
 
 
 def conclude(standings: Standings, policy: Policy | None = None) -> Conclusions:

@@ -35,7 +35,7 @@ from covenant_rules.output.wording.advice import (
     reasons_sections,
     render,
 )
-from covenant_rules.output.wording.ties import broken_ties
+from covenant_rules.output.wording.ties import ties_by_unit
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.scoring.subtotals import criteria_of
@@ -144,7 +144,7 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         account = ledger.text if format == "text" else ledger.markdown
         told = account(language, criterion, arithmetic=arithmetic, notes=notes)
         remarks = [word("sentences.arithmetic")] if arithmetic else []
-        remarks += [*broken_ties(standings, unit), *awaited(bloc, [result.card])]
+        remarks += [*ties_by_unit(standings).get(unit, ()), *awaited(bloc, [result.card])]
         told += "".join(f"{remark.in_(language)}\n" for remark in remarks)
         told += render(sections, format, language)
         write(fitted(told) if format == "text" else told)

@@ -7,9 +7,10 @@ from covenant_rules.output.data.rows import card_row
 from covenant_rules.output.data.standings import conclusions_data, json_text, standings_data
 from covenant_rules.output.html.notebook import conclusions_block, standings_table
 from covenant_rules.output.terminal.result_lines import result_lines
-from covenant_rules.output.wording.awards import why_text
+from covenant_rules.output.wording.awards import Explanations
 
 __all__ = [
+    "Explanations",
     "card_row",
     "conclusions_block",
     "conclusions_data",
@@ -17,5 +18,4 @@ __all__ = [
     "result_lines",
     "standings_data",
     "standings_table",
-    "why_text",
 ]

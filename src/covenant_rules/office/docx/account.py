@@ -10,12 +10,11 @@ from covenant_rules.office.docx.tables import Row, number_width, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.letterhead import text_or
 from covenant_rules.output.wording.standings import total_text
-from covenant_rules.output.wording.ties import broken_ties
 from covenant_rules.text.language import say
 
 
 def write_account(year: Year, unit: str) -> bytes:
-    """Return a sentence and the points for each criterion, with the class and the reasons of a lost award."""
+    """Return a sentence and the points for each criterion, with the class, the awards, and why there are no more."""
     language = year.language
     rows = []
     for row in statement(year.standings[unit].ledger, language):
@@ -42,11 +41,7 @@ def write_account(year: Year, unit: str) -> bytes:
             heads, rows, [number_width(rows), 0, 19, 20], "clrr", together=False, signed=True
         ),
         rating=policy.title(given).in_(language) if policy and given else "",
-        reasons=[
-            *(tie.in_(language) for tie in broken_ties(year.standings, unit)),
-            *year.class_reasons(unit),
-            *year.award_reasons(unit),
-        ],
+        reasons=year.own_reasons(unit),
         representative=text_or(year.member(unit).name, "", language),
         total=total_text(year.standings[unit].card, year.standings.covenant.rounding, language),
         rank=year.standings[unit].rank or "",

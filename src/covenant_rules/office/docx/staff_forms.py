@@ -88,10 +88,7 @@ def write_form_02(year: Year, unit: str) -> bytes:
         ),
         classes=classes
         or [{"title": title, "given": False} for title in year.say("decree_classes").split("; ")],
-        reasons=[
-            *year.class_reasons(unit, is_personal=True),
-            *year.award_reasons(unit, is_personal=True),
-        ],
+        reasons=year.own_reasons(unit, is_personal=True),
         **_person(year, unit),
     )
 

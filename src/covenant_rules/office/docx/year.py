@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 
-from attrs import evolve, field, frozen
+from attrs import field, frozen
 
 from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.awards.conclude import Conclusions, conclude
@@ -23,7 +23,12 @@ from covenant_rules.office.docx.notices import Notices
 from covenant_rules.office.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.office.docx.template_builder import default_template
 from covenant_rules.office.docx.template_renderer import fill_template, uses_field
-from covenant_rules.output.wording.awards import is_illustrative, receivers, share_remark
+from covenant_rules.output.wording.awards import (
+    Explanations,
+    is_illustrative,
+    receivers,
+    share_remark,
+)
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.passed_over import PassedOver
@@ -215,15 +220,16 @@ class Year:
         return {who: title.in_(self.language) for who, title in names.items()}
 
     @cached_property
+    def explanations(self) -> Explanations:
+        """What words the conclusions; without a policy of awards it has only ties to tell."""
+        if self.whole is not None:
+            return self.whole.explanations
+        return Explanations(self.conclusions or conclude(self.standings))
+
+    @property
     def grounds(self) -> Grounds:
         """The reasons of the conclusions, in words."""
-        assert self.conclusions is not None
-        return Grounds(self.conclusions)
-
-    @cached_property
-    def personal_grounds(self) -> Grounds:
-        """The same for a person's own paper, which names no colleague."""
-        return evolve(self.grounds, is_personal=True)
+        return self.explanations.grounds
 
     def say(self, key: str, *values: object) -> str:
         """Return a word of the papers."""
@@ -254,7 +260,7 @@ class Year:
         for rule in self.conclusions.policy.decisions if self.conclusions else ():
             is_election = isinstance(rule, AwardRule) and rule.elected
             if kind == ("election" if is_election else rule.sort):
-                lines += self._decision(rule, self._refusals)
+                lines += self._decision(rule, self._passed_over)
         if kind == "class":
             lines += self._class_remarks()
         elif kind == "award":
@@ -265,11 +271,12 @@ class Year:
         """Yield a line for each award, which counts people; the proposal has their names and grounds."""
         if not self.conclusions:
             return
+        passed_over = self._sentences_of(PassedOver(self.grounds, is_brief=True))
         for rule in self.conclusions.policy.awards:
             if rule.elected:
                 continue
             if not rule.to_people:
-                yield from self._decision(rule, PassedOver(self.grounds, is_brief=True))
+                yield from self._decision(rule, passed_over)
                 continue
             given, undecided = self.receivers(rule)
             text = self._people(len(given))
@@ -280,7 +287,9 @@ class Year:
     def _people(self, count: int) -> str:
         return say(key_for_count("minutes.people", Fraction(count)), self.language, count)
 
-    def _decision(self, rule: ClassRule | AwardRule, refusals: PassedOver) -> Iterator[str]:
+    def _decision(
+        self, rule: ClassRule | AwardRule, passed_over: Mapping[str, list[Text]]
+    ) -> Iterator[str]:
         given, undecided = ([self.names[who] for who in units] for units in self.receivers(rule))
         is_award = isinstance(rule, AwardRule)
         is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
@@ -295,7 +304,7 @@ class Year:
         if is_award and len(self.standings) <= MAX_ACCOUNTS:
             yield from self._grounds_of_people(rule)
         if is_award:
-            yield from self._passed_over(rule, refusals)
+            yield from (text.in_(self.language) for text in passed_over[rule.id])
 
     def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         """Yield who settled a tie for an award, and for whom."""
@@ -318,40 +327,35 @@ class Year:
                 unit = self.names[person.unit]
                 yield self.say("person_grounds", person.title, unit, rule.title, grounds)
 
-    def _passed_over(self, rule: ClassRule | AwardRule, refusals: PassedOver) -> Iterator[str]:
-        """Yield why those of this bloc who could expect an award do not get it."""
-        verdicts = (
-            verdict
-            for verdict in self.grounds.conclusions.verdicts
-            if (verdict.sort, verdict.name) == (rule.sort, rule.id) and verdict.who in self.names
-        )
-        for text in refusals.of_award(verdicts, is_large=len(self.standings) > MAX_ACCOUNTS):
-            yield text.in_(self.language)
+    def _sentences_of(self, refusals: PassedOver) -> Mapping[str, list[Text]]:
+        """Return for each award why those of this bloc who could expect it do not get it."""
+        return refusals.by_award(self.names, is_large=len(self.standings) > MAX_ACCOUNTS)
+
+    @cached_property
+    def _passed_over(self) -> Mapping[str, list[Text]]:
+        return self._sentences_of(self._refusals)
 
     @cached_property
     def _refusals(self) -> PassedOver:
         return PassedOver(self.grounds) if self.whole is None else self.whole._refusals  # noqa: SLF001
 
-    @cached_property
-    def _personal_refusals(self) -> PassedOver:
-        return PassedOver(self.personal_grounds)
-
-    def award_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
-        """Return why a unit does not get the awards that it could expect."""
-        if self.conclusions is None:
-            return []
-        refusals = self._personal_refusals if is_personal else self._refusals
-        return [text.in_(self.language) for text in refusals.of_unit(unit)]
+    def own_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
+        """Return what a unit gets, and why it got no more; a person's paper names no colleague."""
+        return self.explanations.on_paper(unit, self.language, is_personal=is_personal)
 
     def _class_remarks(self) -> Iterator[str]:
-        """Yield the reasons of unexpected classes."""
+        """Yield the reasons of unexpected classes, each once after all units that it is about."""
         if self.conclusions is None:
             return
         decided = {entry.unit for entry in self.conclusions.policy.year.decided}
+        sharing = defaultdict[str, list[str]](list)
         for unit, name in self.classes.items():
             is_unusual = name is None or unit in decided
             if unit in self.standings and (is_unusual or len(self.standings) <= MAX_ACCOUNTS):
-                yield from (f"{self.names[unit]}: {text}" for text in self.class_reasons(unit))
+                for reason in self._refusals.class_reasons(unit, is_shared=True):
+                    sharing[reason.in_(self.language)].append(self.names[unit])
+        for text, names in sharing.items():
+            yield f"{'; '.join(names)}: {text}"
 
     def missed_shares(self) -> Iterator[str]:
         """Yield the shares that the awards do not meet; a share is about all blocs of a covenant."""
@@ -364,13 +368,6 @@ class Year:
             if self.bloc and self.whole is not None:
                 text = self.say("over_blocs", text, len(by_bloc(self.whole.standings)))
             yield text
-
-    def class_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
-        """Return why a unit has no class, or not the one that its points reach."""
-        if self.conclusions is None:
-            return []
-        grounds = self.personal_grounds if is_personal else self.grounds
-        return [reason.in_(self.language) for reason in grounds.class_reasons(unit)]
 
     def registered_awards(self) -> Iterator[tuple[str, list[str]]]:
         """Yield each award that somebody of this bloc registered for, with their names."""

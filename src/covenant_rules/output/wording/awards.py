@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
+
+from attrs import evolve, frozen
 
 from covenant_rules.account.mid_year import mid_year_notice, provisional
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
+from covenant_rules.output.wording.own_reasons import OwnReasons
 from covenant_rules.output.wording.passed_over import PassedOver
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
 from covenant_rules.text.language import Language, Text, say, word
@@ -62,11 +65,12 @@ def lines(found: Conclusions, language: Language) -> list[str]:
 
 def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
     """Return only who is proposed for which award, and on what grounds."""
-    passed_over = PassedOver(Grounds(conclusions), is_brief=True)
+    grounds = Grounds(conclusions)
+    passed_over = _passed_over(grounds, is_brief=True)
     proposals: list[str] = []
     for rule in conclusions.policy.awards:
         if not rule.elected:
-            proposals.extend(_award(conclusions, rule, passed_over, language))
+            proposals.extend(_award(grounds, rule, passed_over[rule.id], language))
     if not proposals:
         return []
     heading = provisional(word("awards.heading"), conclusions.standings.stage)
@@ -76,7 +80,7 @@ def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
 def _lines(found: Conclusions, language: Language) -> Iterator[str]:
     policy = found.policy
     grounds = Grounds(found)
-    passed_over = PassedOver(grounds)
+    passed_over = _passed_over(grounds, is_brief=False)
     names = grounds.names
     if not (policy.awards or policy.classes):
         yield say("awards.none_stated", language)
@@ -87,7 +91,7 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
         if chosen:
             yield f"{say(f'awards.{key}', language)}:"
             for rule in chosen:
-                yield from _award(found, rule, passed_over, language)
+                yield from _award(grounds, rule, passed_over[rule.id], language)
     if policy.classes:
         yield f"{say('awards.classes', language)}:"
         undecided = {v.who for v in found.verdicts if v.sort == "class" and v.state is State.OPEN}
@@ -96,14 +100,20 @@ def _lines(found: Conclusions, language: Language) -> Iterator[str]:
             title = missing if name is None else policy.title(name)
             yield f"  {names[unit].in_(language)}: {title.in_(language)}"
             if len(found.standings) <= MAX_ACCOUNTS and unit in found.standings:
-                yield from (f"    - {text.in_(language)}" for text in grounds.class_reasons(unit))
+                for text in grounds.class_reasons(unit, is_shared=True):
+                    yield f"    - {text.in_(language)}"
     yield from (remark.in_(language) for remark in remarks(found))
 
 
+def _passed_over(grounds: Grounds, *, is_brief: bool) -> Mapping[str, list[Text]]:
+    is_large = len(grounds.conclusions.standings) > MAX_ACCOUNTS
+    return PassedOver(grounds, is_brief).by_award(grounds.names, is_large=is_large)
+
+
 def _award(
-    conclusions: Conclusions, rule: AwardRule, passed_over: PassedOver, language: Language
+    grounds: Grounds, rule: AwardRule, passed_over: Iterable[Text], language: Language
 ) -> Iterator[str]:
-    grounds = passed_over.grounds
+    conclusions = grounds.conclusions
     names = grounds.names
     verdicts = [
         verdict
@@ -118,7 +128,7 @@ def _award(
     for verdict in given:
         yield f"  {title}: {names[verdict.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(verdict).values())
-    for text in passed_over.of_award(verdicts, is_large=len(conclusions.standings) > MAX_ACCOUNTS):
+    for text in passed_over:
         yield f"    {text.in_(language)}"
     for verdict in undecided:
         asked = grounds.awaited(verdict).in_(language)
@@ -127,10 +137,15 @@ def _award(
 
 def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[str]:
     """Return one decision with every reason: what is met, what is not, and what would change it."""
-    title, who = found.policy.title(verdict.name), names_of(found)[verdict.who]
+    return _why_lines(Grounds(found), verdict, language)
+
+
+def _why_lines(grounds: Grounds, verdict: Verdict, language: Language) -> list[str]:
+    found = grounds.conclusions
+    title = found.policy.title(verdict.name)
+    who = grounds.names[verdict.who]
     state = say(f"awards.{verdict.state}", language).upper()
     told = [f"{title.in_(language)} — {who.in_(language)}: {state}"]
-    grounds = Grounds(found)
     if grounds.is_below_own_class(verdict):
         told.append(f"  {say('awards.class_above', language)}")
     for reason in grounds.reasons(verdict):
@@ -142,9 +157,35 @@ def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[
     return [*told, say("awards.source", language, verdict.source)] if verdict.source else told
 
 
-def why_text(conclusions: Conclusions, verdicts: Iterable[Verdict], language: Language) -> str:
-    """Return a paragraph for each of *verdicts*, with a line for each reason."""
-    return "\n\n".join("\n".join(why_lines(conclusions, verdict, language)) for verdict in verdicts)
+@frozen(eq=False)
+class Explanations:
+    """Answers `Conclusions.why`; what all units of a year share is worked out once."""
+
+    conclusions: Conclusions
+
+    @cached_property
+    def grounds(self) -> Grounds:
+        """The reasons of the conclusions, in words."""
+        return Grounds(self.conclusions)
+
+    def in_full(self, verdicts: Iterable[Verdict], language: Language) -> str:
+        """Return a paragraph for each of *verdicts*, with a line for each reason."""
+        paragraphs = (_why_lines(self.grounds, verdict, language) for verdict in verdicts)
+        return "\n\n".join("\n".join(paragraph) for paragraph in paragraphs)
+
+    def on_paper(self, unit: str, language: Language, *, is_personal: bool) -> list[str]:
+        """Return the sentences of a unit's signed account, or of a person's form, without their full stops."""
+        reasons = self._of_form if is_personal else self._of_account
+        # On one line each, or a note could pass for a sentence of its own.
+        return [" ".join(text.in_(language).splitlines()) for text in reasons.of(unit)]
+
+    @cached_property
+    def _of_account(self) -> OwnReasons:
+        return OwnReasons(self.grounds)
+
+    @cached_property
+    def _of_form(self) -> OwnReasons:
+        return OwnReasons(evolve(self.grounds, is_personal=True))
 
 
 def _figures(found: Conclusions, language: Language) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -21,15 +21,18 @@ from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.links.structuring import column_key
 from covenant_rules.formula.quantity import unmistakable_text
 from covenant_rules.formula.table import Band
-from covenant_rules.model.conditions import AllOf, Marked, Measured
+from covenant_rules.model.conditions import AllOf, Marked, Measured, inside
+from covenant_rules.model.policy import Order
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
+from covenant_rules.output.wording.winners import Winners
 from covenant_rules.text.language import Text, id_of, word
+from covenant_rules.text.stages import is_half_year
 
 if TYPE_CHECKING:
     from covenant_rules.awards.reasons import Reason, Verdict
     from covenant_rules.compiled.links import Links
     from covenant_rules.model.links import Link
-    from covenant_rules.model.policy import ClassRule
+    from covenant_rules.model.policy import AwardRule, ClassRule
 
 _VETOES = ("awards.vetoed", "awards.not_vetoed")
 _DEPARTURES = ("awards.withdrawn", "awards.disqualified")
@@ -120,6 +123,16 @@ class Grounds:
         """What was known before any decision; a verdict keeps neither its rivals' numbers nor its veto."""
         return Evaluator(Facts.of(self.conclusions.policy, self.conclusions.standings))
 
+    @cached_property
+    def winners(self) -> Winners:
+        """Who gets each class and award, beside the ranking."""
+        return Winners(self.conclusions)
+
+    @property
+    def is_mid_year(self) -> bool:
+        """Whether the results are provisional, so that nobody has lost anything yet."""
+        return is_half_year(self.conclusions.standings.stage)
+
     def is_below_own_class(self, verdict: Verdict) -> bool:
         """Say whether *verdict* refuses a class only because the unit has, or has the points for, a higher one."""
         if verdict.sort != "class" or verdict.state is not State.REFUSED:
@@ -129,8 +142,11 @@ class Grounds:
             return True
         return any(reason.phrase == POINTS_ABOVE for reason in verdict.reasons)
 
-    def class_reasons(self, unit: str) -> list[Text]:
-        """Return why a unit has no class, why it missed each class that it fell through, or a veto against it."""
+    def class_reasons(self, unit: str, *, is_shared: bool = False) -> list[Text]:
+        """Return why a unit has no class, why it missed each class that it fell through, or a veto against it.
+
+        *is_shared* asks for the words of a paper that shows the ranking; see `shared_cause`.
+        """
         policy = self.conclusions.policy
         card = self.conclusions.standings[unit].card
         because = card.status_reason
@@ -151,15 +167,16 @@ class Grounds:
                 if verdict.state is State.REFUSED:
                     unmet = self.deciding_blockers(verdict)
                     next_class = self._moved_down_to(rule, unit)
+                if unmet and all(map(self._waits_for_report, unmet)):
+                    reasons.append(word("minutes.report_awaited"))
+                unmet = [reason for reason in unmet if not self._waits_for_report(reason)]
                 bars = {bar.title for bar in policy.unclassified}
                 barring = [reason.says for reason in unmet if reason.says in bars]
                 if barring:
                     sentence = word(f"minutes.unrated_{verdict.state}")
                     return [sentence.filled(Text.joined("; ", barring))]
                 if unmet:
-                    causes = Text.joined(". ", map(self.obstacle, unmet))
-                    sentence = word(f"minutes.class_{verdict.state}")
-                    reasons.append(sentence.filled(rule.title, causes))
+                    reasons.append(self._missed_class(verdict, unmet, is_shared=is_shared))
                 awaited = [
                     reason.says
                     for reason in verdict.reasons
@@ -171,7 +188,35 @@ class Grounds:
         if own_class is not None and policy.year.decided and not reasons:
             reasons = self.decisions(self.conclusions.verdict(own_class, unit))
         veto = self._veto(unit)
-        return reasons if veto is None else [veto]
+        return list(dict.fromkeys(reasons)) if veto is None else [veto]
+
+    def _missed_class(self, verdict: Verdict, unmet: Sequence[Reason], *, is_shared: bool) -> Text:
+        title = self._rule(verdict).title
+        if is_shared and verdict.state is State.REFUSED and len(unmet) == 1:
+            cause = self.shared_cause(verdict, unmet[0])
+            if cause is not None:
+                return word("minutes.class_full").filled(title, cause)
+        causes = Text.joined(". ", map(self.obstacle, unmet))
+        return word(f"minutes.class_{verdict.state}").filled(title, causes)
+
+    def _waits_for_report(self, reason: Reason) -> bool:
+        """Say whether *reason* would blame a unit at mid-year for a report, which may not be due yet."""
+        if not self.is_mid_year:
+            return False
+        bars = [
+            bar.id
+            for bar in self.conclusions.policy.unclassified
+            for part in inside(AllOf(bar.when))
+            if isinstance(part, Marked) and part.what == "reported"
+        ]
+        return any(
+            fact.what == "reported" or (fact.what == "unclassified" and fact.name in bars)
+            for fact in reason.facts
+        )
+
+    def _rule(self, verdict: Verdict) -> ClassRule | AwardRule:
+        rules = self.conclusions.policy.decisions
+        return next(rule for rule in rules if (rule.sort, rule.id) == (verdict.sort, verdict.name))
 
     def _moved_down_to(self, missed: ClassRule, unit: str) -> str | None:
         """Return the class for which a unit is considered because it missed another."""
@@ -196,19 +241,14 @@ class Grounds:
             return None
         for reason in self.conclusions.verdict(rules[0].id, unit).reasons:
             if _key_of(reason) in _VETOES and reason.state is not State.OPEN and reason.facts:
+                if self._waits_for_report(reason):
+                    return word("minutes.report_awaited")
                 causes = self._facts(reason)
                 own_class = self.classes[unit]
                 if own_class is not None:
                     return word("minutes.vetoed_into").filled(policy.title(own_class), causes)
                 key = "vetoed_unrated" if policy.classes and policy.vetoed is None else "vetoed"
                 return word(f"minutes.{key}").filled(causes)
-        return None
-
-    def lost_place(self, verdict: Verdict) -> Text | None:
-        """Return why an award is refused although neither its conditions nor a better rival are the cause."""
-        for reason in verdict.blockers:
-            if _key_of(reason) in (*_DEPARTURES, *_PLACES_LOST):
-                return self.cause(reason)
         return None
 
     def deciding_blockers(self, verdict: Verdict) -> list[Reason]:
@@ -220,6 +260,8 @@ class Grounds:
         ]
         if exclusions and verdict.sort == "award":
             return exclusions
+        # Whom something else bars is not put to the vote, so the ballot is no cause.
+        blockers = [reason for reason in blockers if not _did_not_stand(reason)] or blockers
         harmless = [reason for reason in blockers if not _names_violation(reason)]
         return harmless or self._blockers_without_violations(verdict) or blockers
 
@@ -237,7 +279,7 @@ class Grounds:
         # Only what is true of the real year may be said.
         if _states(supposed, verdict.name) != _states(actual, verdict.name):
             return []
-        unmet = [reason.phrase for reason in verdict.blockers]
+        unmet = [reason.phrase for reason in verdict.blockers if not _did_not_stand(reason)]
         return [
             reason
             for reason in blockers
@@ -267,6 +309,33 @@ class Grounds:
         if all(_is_said_by(fact, blocker) for fact in blocker.facts):
             return word("minutes.fails").filled(failure)
         return word("minutes.fails_with").filled(failure, self._found(blocker))
+
+    def shared_cause(self, verdict: Verdict, blocker: Reason) -> Text | None:
+        """Return a lost place in words that all who lost it can share; None where its details are needed."""
+        key = _key_of(blocker)
+        if key == "awards.equal_none":
+            return word("minutes.tied_out").filled(_places(blocker))
+        if key in ("awards.no_place", "awards.not_chosen", "awards.out_of_reach"):
+            return self.titled(blocker.phrase)
+        if key != "awards.full":
+            return None
+        rule = self._rule(verdict)
+        places = _places(blocker)
+        if rule.quota is not None and rule.quota.order is Order.VOTES:
+            return word("minutes.taken_by_votes").filled(places)
+        if self.winners.fill_from_above(rule, verdict.who, places):
+            return word("minutes.taken_by_rank").filled(places)
+        if all(self._is_plainly_ahead(rival, verdict.who) for rival in _rivals(blocker)):
+            return self.cause(evolve(blocker, facts=()))
+        return None
+
+    def _is_plainly_ahead(self, rival: str, unit: str) -> bool:
+        """Say whether the ranking of a unit's bloc does not contradict that *rival* comes before it."""
+        theirs = self.conclusions.standings[rival]
+        own = self.conclusions.standings[unit]
+        if theirs.card.bloc != own.card.bloc:
+            return True
+        return theirs.rank is not None and own.rank is not None and theirs.rank < own.rank
 
     def titled(self, part: Part) -> Text:
         """Return *part* with names and titles in place of ids."""
@@ -451,6 +520,44 @@ class Grounds:
         ):
             return word("awards.no_quorum").filled(text)
         return text
+
+
+def lost_place(verdict: Verdict) -> Reason | None:
+    """Return why an award is refused although neither its conditions nor a better rival are the cause."""
+    return departure(verdict) or _blocker(verdict, _PLACES_LOST)
+
+
+def departure(verdict: Verdict) -> Reason | None:
+    """Return the withdrawal or the disqualification that stands against an award."""
+    return _blocker(verdict, _DEPARTURES)
+
+
+def is_vetoed(verdict: Verdict) -> bool:
+    """Say whether a veto stands against an award."""
+    return _blocker(verdict, _VETOES) is not None
+
+
+def places_filled(verdict: Verdict) -> int:
+    """Return the number of places that others took before a candidate; 0 if the quota did not refuse it so."""
+    full = _blocker(verdict, ("awards.full", "awards.out_of_reach"))
+    return 0 if full is None else _places(full)
+
+
+def _blocker(verdict: Verdict, keys: Sequence[str]) -> Reason | None:
+    return next((reason for reason in verdict.blockers if _key_of(reason) in keys), None)
+
+
+def _places(reason: Reason) -> int:
+    """Return the number of places that the reason of a quota names."""
+    assert isinstance(reason.phrase, Phrase)
+    places = reason.phrase.values[0]
+    assert isinstance(places, int)
+    return places
+
+
+def _did_not_stand(blocker: Reason) -> bool:
+    """Say whether *blocker* is a ballot whose count leaves the unit out."""
+    return _key_of(blocker) == "awards.asks_passed" and not blocker.facts
 
 
 def _group_title(link: Link, links: Links) -> Text:

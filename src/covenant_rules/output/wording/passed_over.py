@@ -3,25 +3,50 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from enum import Enum, auto
+from fractions import Fraction
 from functools import cached_property
+from typing import NamedTuple
 
 from attrs import frozen
 
 from covenant_rules.awards.clauses import ordinal
 from covenant_rules.awards.evaluate import State, meaning
+from covenant_rules.awards.quotas import Quotas
 from covenant_rules.awards.reasons import Verdict
+from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, Condition, Marked, Measured, Not, inside
 from covenant_rules.model.policy import AwardRule, Order, Policy
-from covenant_rules.output.wording.grounds import Grounds
+from covenant_rules.output.wording.grounds import (
+    Grounds,
+    departure,
+    is_vetoed,
+    lost_place,
+    places_filled,
+)
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
-from covenant_rules.scoring.standing import Result
 from covenant_rules.text.language import Text, word
+
+
+class _Kind(Enum):
+    """What stopped somebody: an event such as a withdrawal or a lost tie, or a requirement."""
+
+    EVENT = auto()
+    REQUIREMENT = auto()
+
+
+class _Cause(NamedTuple):
+    """Refusals that are equal in all of this share a sentence; offices stand apart from awards."""
+
+    kind: _Kind
+    text: Text
+    is_office: bool
 
 
 @frozen(eq=False)
 class PassedOver:
-    """Tells those who could expect an award why they do not get it.
+    """Tells those who could expect an award why they do not get it, and tells each cause once.
 
     Attributes:
         is_brief: whether to tell only of withdrawals and lost ties, as an overview does.
@@ -30,78 +55,208 @@ class PassedOver:
     grounds: Grounds
     is_brief: bool = False
 
-    def of_award(self, verdicts: Iterable[Verdict], *, is_large: bool) -> Iterator[Text]:
-        """Yield a sentence for each of one award's *verdicts* that needs one; a large bloc gets the first ones."""
-        refusals = [verdict for verdict in verdicts if verdict.state is State.REFUSED]
-        untold = 0
-        if is_large:
-            refusals = list(filter(self._could_expect, refusals))
-            untold = len(refusals) - MAX_ACCOUNTS
-            refusals = refusals[:MAX_ACCOUNTS]
-        yield from filter(None, map(self.sentence, refusals))
-        if untold > 0:
-            yield word("minutes.more_passed_over").filled(untold)
+    def by_award(self, subjects: Iterable[str], *, is_large: bool) -> Mapping[str, list[Text]]:
+        """Return the sentences for a paper that shows the ranking and the winners of *subjects*.
 
-    def of_unit(self, unit: str) -> Iterator[Text]:
-        """Yield a sentence for each award for which a unit is passed over."""
-        verdicts = (self.grounds.conclusions.verdict(award, unit) for award in self._contenders)
-        return filter(None, map(self.sentence, verdicts))
+        A sentence on several awards stands with the first. A large bloc gets the first reasons of each award.
+        """
+        counts = Counter[str]()
+        sharing = defaultdict[tuple[_Cause, tuple[str, ...]], list[str]](list)
+        for who in subjects:
+            refusals = []
+            for verdict in self._refusals.get(who, ()):
+                if is_large and who not in self._contenders[verdict.name]:
+                    continue  # to work out the reasons of thousands would take too long
+                if self._needs_reason(verdict) and not self._is_shown_by_ranking(verdict):
+                    counts[verdict.name] += 1
+                    if not is_large or counts[verdict.name] <= MAX_ACCOUNTS:
+                        refusals.append(verdict)
+            for cause, awards in self._by_cause(refusals, is_shared=True).items():
+                sharing[cause, tuple(awards)].append(who)
+        sentences: dict[str, list[Text]] = {award: [] for award in self._rules}
+        for (cause, lost), losers in sharing.items():
+            sentences[lost[0]].append(self._sentence(losers, lost, cause))
+        for award, count in counts.items():
+            if is_large and count > MAX_ACCOUNTS:
+                untold = count - MAX_ACCOUNTS
+                sentences[award].append(word("minutes.more_passed_over").filled(untold))
+        return sentences
 
-    def sentence(self, verdict: Verdict) -> Text | None:
-        """Return why an award is refused, or None if nobody would ask."""
-        if verdict.state is not State.REFUSED:
-            return None
+    def of_unit(self, unit: str) -> list[Text]:
+        """Return the sentences for a unit's own paper, which shows no ranking."""
+        refusals = filter(self._needs_reason, self._refusals.get(unit, ()))
+        causes = self._by_cause(refusals, is_shared=False)
+        return [self._sentence([unit], awards, cause) for cause, awards in causes.items()]
+
+    def class_reasons(self, unit: str, *, is_shared: bool) -> list[Text]:
+        """Return the reasons of a unit's class; without classes, a veto that no lost award tells of."""
+        if not self.grounds.conclusions.policy.classes:
+            for verdict in filter(self._needs_reason, self._refusals.get(unit, ())):
+                is_untold = is_shared and self._is_shown_by_ranking(verdict)
+                if not is_untold and is_vetoed(verdict) and lost_place(verdict) is None:
+                    return []
+        return self.grounds.class_reasons(unit, is_shared=is_shared)
+
+    def _by_cause(self, refusals: Iterable[Verdict], *, is_shared: bool) -> dict[_Cause, list[str]]:
+        """Return the awards that one unit or person misses for each cause."""
         grounds = self.grounds
-        conclusions = grounds.conclusions
-        name = grounds.names[verdict.who]
-        title = conclusions.policy.title(verdict.name)
-        cause = grounds.lost_place(verdict)
-        if cause is not None:
-            return word("minutes.passed_over").filled(name, title, cause)
-        if not self._could_expect(verdict):
-            return None
-        causes = Text.joined("; ", map(grounds.cause, grounds.deciding_blockers(verdict)))
-        if any(rule.elected and rule.id == verdict.name for rule in conclusions.policy.awards):
-            return word("minutes.not_elected").filled(name, title, causes)
-        rank = conclusions.standings[verdict.who].rank
-        if rank is None:
-            return word("minutes.passed_over").filled(name, title, causes)
-        return word("minutes.passed_over_at").filled(
-            name, grounds.titled(ordinal(rank)), title, causes
-        )
+        awards = defaultdict[_Cause, list[str]](list)
+        for verdict in refusals:
+            event = lost_place(verdict)
+            if event is None:
+                kind = _Kind.REQUIREMENT
+                blockers = grounds.deciding_blockers(verdict)
+            else:
+                kind = _Kind.EVENT
+                blockers = [event]
+            clauses = []
+            for blocker in blockers:
+                shared = grounds.shared_cause(verdict, blocker) if is_shared else None
+                clauses.append(shared or grounds.cause(blocker))
+            cause = _Cause(kind, Text.joined("; ", clauses), self._rules[verdict.name].elected)
+            awards[cause].append(verdict.name)
+        return awards
 
-    def _could_expect(self, verdict: Verdict) -> bool:
-        return not self.is_brief and verdict.who in self._contenders.get(verdict.name, ())
+    def _sentence(self, subjects: Sequence[str], awards: Sequence[str], cause: _Cause) -> Text:
+        grounds = self.grounds
+        names = Text.joined("; ", (grounds.names[who] for who in subjects))
+        titles = self._titles(awards)
+        suffix = "_several" if len(subjects) > 1 else ""
+        if cause.kind is _Kind.EVENT:
+            return word(f"minutes.passed_over{suffix}").filled(names, titles, cause.text)
+        if cause.is_office:
+            return word(f"minutes.not_elected{suffix}").filled(names, titles, cause.text)
+        rank = grounds.conclusions.standings[subjects[0]].rank
+        if rank is None or len(subjects) > 1:
+            return word(f"minutes.not_proposed{suffix}").filled(names, titles, cause.text)
+        place = grounds.titled(ordinal(rank))
+        return word("minutes.passed_over_at").filled(names, place, titles, cause.text)
+
+    def _titles(self, awards: Sequence[str]) -> Text:
+        *first, last = (Text.same("“{}”").filled(self._rules[award].title) for award in awards)
+        if not first:
+            return last
+        return word("minutes.nor").filled(Text.joined(", ", first), last)
+
+    def _needs_reason(self, verdict: Verdict) -> bool:
+        """Say whether somebody could expect an award, and does not get another in its place."""
+        if lost_place(verdict) is None and (self.is_brief or not self._is_contender(verdict)):
+            return False
+        if self._has_another(verdict):
+            return False
+        rule = self._rules[verdict.name]
+        if rule.to_people or self._is_contender(verdict) or departure(verdict) is None:
+            return True
+        # Who withdraws from an award that was out of reach has lost nothing.
+        unmet = [reason for reason in verdict.reasons if reason.state is not State.GIVEN]
+        return unmet == [departure(verdict)] and not self._is_shown_by_ranking(verdict)
+
+    def _is_contender(self, verdict: Verdict) -> bool:
+        return verdict.who in self._contenders[verdict.name]
+
+    def _has_another(self, verdict: Verdict) -> bool:
+        """Say whether an award is refused because of another that is given; the lists of winners show that."""
+        rule = self._rules[verdict.name]
+        if rule.elected:
+            return False
+        given = self._given.get(verdict.who, ())
+        for reason in verdict.blockers:
+            if any(fact.what == "award" and fact.name in given for fact in reason.facts):
+                return True
+        if not given or rule.to_people:
+            return False
+        return any(self._is_too_good(verdict.who, condition, rule) for condition in rule.when)
+
+    def _is_too_good(self, unit: str, condition: Condition, rule: AwardRule) -> bool:
+        """Say whether *condition* keeps an award for lower ranks, totals or classes than that of a unit."""
+        evaluator = self.grounds.evaluator
+        match condition:
+            case Marked("class", names):
+                order = [one.id for one in self.grounds.conclusions.policy.classes]
+                own = self.grounds.classes[unit]
+                return own is not None and set(names) <= set(order[order.index(own) + 1 :])
+            case Not(Measured("rank", band)) if band.holds(Fraction(1)):
+                return unit not in evaluator.truth(condition, rule.id).possible
+            case Measured("rank", band) if band.low is not None:
+                low_enough = Measured("rank", Band(low=band.low, with_low=band.with_low))
+                is_ranked = self.grounds.conclusions.standings[unit].position.best is not None
+                return is_ranked and unit not in evaluator.truth(low_enough, rule.id).possible
+            case Measured("points", band, None) if band.high is not None:
+                low_enough = Measured("points", Band(high=band.high, with_high=band.with_high))
+                return unit not in evaluator.truth(low_enough).possible
+        return False
+
+    def _is_shown_by_ranking(self, verdict: Verdict) -> bool:
+        """Say whether better ranks fill an award's places, and no ballot says that the unit should have one."""
+        rule = self._rules[verdict.name]
+        if rule.to_people or verdict.who in self._with_the_votes(rule):
+            return False
+        places = places_filled(verdict) or self._stated_places(rule, verdict.who)
+        return self.grounds.winners.fill_from_above(rule, verdict.who, places)
+
+    def _stated_places(self, rule: AwardRule, unit: str) -> int:
+        """Return how many places a unit competes for, or 0 where other decisions affect that."""
+        quotas = (other.quota for other in self._rules.values())
+        if rule.quota is None or any(quota and quota.unused == rule.id for quota in quotas):
+            return 0
+        part = self._quotas.division(rule.quota).part_of[unit]
+        return self._quotas.most(rule, part) or 0
+
+    @cached_property
+    def _quotas(self) -> Quotas:
+        facts = self.grounds.evaluator.facts
+        return Quotas(facts, facts)
+
+    @cached_property
+    def _rules(self) -> Mapping[str, AwardRule]:
+        return {rule.id: rule for rule in self.grounds.conclusions.policy.awards}
+
+    @cached_property
+    def _refusals(self) -> Mapping[str, list[Verdict]]:
+        """The awards that each unit or person has lost, in the policy's order; at mid-year there are none."""
+        if self.grounds.is_mid_year:
+            return {}
+        order = {award: place for place, award in enumerate(self._rules)}
+        refusals = defaultdict[str, list[Verdict]](list)
+        for verdict in self.grounds.conclusions.verdicts:
+            if verdict.sort == "award" and verdict.state is State.REFUSED:
+                refusals[verdict.who].append(verdict)
+        for verdicts in refusals.values():
+            verdicts.sort(key=lambda verdict: order[verdict.name])
+        return refusals
+
+    @cached_property
+    def _given(self) -> Mapping[str, set[str]]:
+        """The awards of each unit or person; an office is no award in place of another."""
+        given = defaultdict[str, set[str]](set)
+        for verdict in self.grounds.conclusions.verdicts:
+            is_given = verdict.sort == "award" and verdict.state is State.GIVEN
+            if is_given and not self._rules[verdict.name].elected:
+                given[verdict.who].add(verdict.name)
+        return given
 
     @cached_property
     def _contenders(self) -> Mapping[str, set[str]]:
-        """For each award of units, those that have the votes or the rank for it, or rank as high as a winner."""
-        contenders: dict[str, set[str]] = {}
-        for rule in self.grounds.conclusions.policy.awards:
+        """For each award, the units that have the votes or the rank for it, or rank as high as a winner."""
+        contenders: dict[str, set[str]] = {award: set() for award in self._rules}
+        for rule in self._rules.values():
             if rule.to_people:
                 continue
-            units: set[str] = set()
-            if rule.quota is not None and rule.quota.order is Order.VOTES:
-                units.update(
-                    self.grounds.evaluator.truth(Marked("passed", (rule.quota.ballot or "",))).sure
-                )
+            contenders[rule.id].update(self._with_the_votes(rule))
             if not rule.elected:
-                units.update(self._with_the_rank(rule), self._level_with_a_winner(rule))
-            contenders[rule.id] = units
+                contenders[rule.id].update(self._with_the_rank(rule))
+                contenders[rule.id].update(
+                    result.unit
+                    for result in self.grounds.conclusions.standings
+                    if self.grounds.winners.is_level_or_above(rule, result.unit)
+                )
         return contenders
 
-    @cached_property
-    def _winners(self) -> Mapping[str, list[Result]]:
-        standings = self.grounds.conclusions.standings
-        winners = defaultdict[str, list[Result]](list)
-        for verdict in self.grounds.conclusions.verdicts:
-            if (
-                verdict.sort == "award"
-                and verdict.state is State.GIVEN
-                and verdict.who in standings
-            ):
-                winners[verdict.name].append(standings[verdict.who])
-        return winners
+    def _with_the_votes(self, rule: AwardRule) -> Collection[str]:
+        """Return those who passed the ballot by which an award's quota chooses."""
+        if rule.quota is None or rule.quota.order is not Order.VOTES:
+            return ()
+        return self.grounds.evaluator.truth(Marked("passed", (rule.quota.ballot or "",))).sure
 
     def _with_the_rank(self, rule: AwardRule) -> Iterator[str]:
         """Yield the units with a rank that an award names; if it names none, the best for its number of places."""
@@ -114,26 +269,15 @@ class PassedOver:
         places = 1
         if rule.quota is not None:
             places = rule.quota.at_most or 1
-        excluded = Counter[str | None]()
+        excluding: list[str] = []
         for condition in rule.when:
             match condition:
                 case Not(Marked("award", names)):
-                    excluded.update(
-                        winner.card.bloc for name in names for winner in self._winners[name]
-                    )
+                    excluding.extend(names)
         for result in conclusions.standings:
-            if result.rank is not None and result.rank <= places + excluded[result.card.bloc]:
-                yield result.unit
-
-    def _level_with_a_winner(self, rule: AwardRule) -> Iterator[str]:
-        """Yield the units that rank at least as high as some winner in their bloc."""
-        last_rank = Counter[str | None]()
-        for winner in self._winners[rule.id]:
-            bloc = winner.card.bloc
-            last_rank[bloc] = max(last_rank[bloc], winner.position.best or 0)
-        for result in self.grounds.conclusions.standings:
-            rank = result.position.worst
-            if rank is not None and rank <= last_rank[result.card.bloc]:
+            bloc = result.card.bloc
+            excluded = sum(self.grounds.winners.count(award, bloc) for award in excluding)
+            if result.rank is not None and result.rank <= places + excluded:
                 yield result.unit
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from fractions import Fraction
 from itertools import pairwise
 
@@ -18,18 +19,31 @@ from covenant_rules.text.language import Text, word
 LESS_IS_BETTER = ("penalty", "lowest")  # a card holds these negated
 
 
-def broken_ties(standings: Standings, unit: str | None = None) -> Iterator[Text]:
-    """Yield a sentence for each two neighbours that a tie-breaker parted, or those about one *unit*."""
+def broken_ties(standings: Standings) -> Iterator[Text]:
+    """Yield a sentence for each two neighbours that a tie-breaker parted."""
+    return (sentence for _, sentence in _parted(standings))
+
+
+def ties_by_unit(standings: Standings) -> Mapping[str, list[Text]]:
+    """Return the sentences of `broken_ties` that are about each unit."""
+    sentences = defaultdict[str, list[Text]](list)
+    for units, sentence in _parted(standings):
+        for unit in units:
+            sentences[unit].append(sentence)
+    return sentences
+
+
+def _parted(standings: Standings) -> Iterator[tuple[tuple[str, str], Text]]:
     covenant = standings.covenant
     for ahead, behind in pairwise(standings):
-        if behind.position.broken_by is None or unit not in (None, ahead.unit, behind.unit):
+        if behind.position.broken_by is None:
             continue
         if ahead.rank == behind.rank or ahead.card.bloc != behind.card.bloc:
             continue
         if compared_total(ahead.card, covenant) == compared_total(behind.card, covenant):
-            yield word("standings.broken").filled(
-                behind.title, ahead.title, _cause(ahead, behind, covenant)
-            )
+            cause = _cause(ahead, behind, covenant)
+            sentence = word("standings.broken").filled(behind.title, ahead.title, cause)
+            yield (ahead.unit, behind.unit), sentence
 
 
 def breaker_title(name: str, covenant: Covenant) -> Text:

@@ -1,0 +1,62 @@
+"""What a unit's own paper says beside its points: what it gets, and why it got no more."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+
+from attrs import frozen
+
+from covenant_rules.account.mid_year import provisional
+from covenant_rules.awards.evaluate import State
+from covenant_rules.output.wording.grounds import Grounds
+from covenant_rules.output.wording.passed_over import PassedOver
+from covenant_rules.output.wording.ties import ties_by_unit
+from covenant_rules.text.language import Text, word
+
+
+@frozen(eq=False)
+class OwnReasons:
+    """Words the sentences of the signed account, or of a person's form if the *grounds* are personal."""
+
+    grounds: Grounds
+
+    def of(self, unit: str) -> list[Text]:
+        """Return the sentences of one unit, without their full stops."""
+        sentences = list(self._ties.get(unit, ()))
+        if not self.grounds.conclusions.policy.decisions:
+            return sentences
+        sentences += self._passed_over.class_reasons(unit, is_shared=False)
+        sentences += self._awards(unit)
+        sentences += self._passed_over.of_unit(unit)
+        return sentences
+
+    def _awards(self, unit: str) -> Iterator[Text]:
+        """Yield the awards and offices of a unit, and the awards that are still undecided for it."""
+        conclusions = self.grounds.conclusions
+        titles = defaultdict[str, list[Text]](list)
+        for rule in conclusions.policy.awards:
+            if rule.to_people:
+                continue
+            state = conclusions.verdict(rule.id, unit).state
+            if rule.elected:
+                if state is State.GIVEN:
+                    titles["elected_as"].append(rule.title)
+            elif state is State.GIVEN:
+                titles["proposed_for"].append(provisional(rule.title, conclusions.standings.stage))
+            elif state is State.OPEN:
+                titles["undecided_for"].append(rule.title)
+        for key in ("proposed_for", "elected_as", "undecided_for"):
+            if key in titles:
+                yield word(f"minutes.{key}").filled(Text.joined("; ", titles[key]))
+
+    @cached_property
+    def _ties(self) -> Mapping[str, list[Text]]:
+        if self.grounds.is_personal:  # each names a colleague
+            return {}
+        return ties_by_unit(self.grounds.conclusions.standings)
+
+    @cached_property
+    def _passed_over(self) -> PassedOver:
+        return PassedOver(self.grounds)

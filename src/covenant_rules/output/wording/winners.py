@@ -1,0 +1,80 @@
+"""What a reader can tell from the ranking and the lists of winners alone."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from math import inf
+from typing import TYPE_CHECKING
+
+from attrs import frozen
+
+from covenant_rules.awards.evaluate import State
+from covenant_rules.model.policy import ALL
+
+if TYPE_CHECKING:
+    from covenant_rules.awards.conclude import Conclusions
+    from covenant_rules.model.policy import AwardRule, ClassRule
+    from covenant_rules.scoring.standing import Position
+
+
+@frozen
+class _Holders:
+    """The units of one bloc that get a class or an award.
+
+    Attributes:
+        last_best: the best rank that the last of the ranked ones can still have.
+        last_worst: the worst rank that any can have; infinite if one is not ranked.
+    """
+
+    count: int = 0
+    last_best: int = 0
+    last_worst: float = 0
+
+    @classmethod
+    def of(cls, positions: Sequence[Position]) -> _Holders:
+        return cls(
+            count=len(positions),
+            last_best=max(position.best or 0 for position in positions),
+            last_worst=max(position.worst or inf for position in positions),
+        )
+
+
+@frozen(eq=False)
+class Winners:
+    """Compares a unit with those of its bloc that get a class or an award."""
+
+    conclusions: Conclusions
+
+    def count(self, award: str, bloc: str | None) -> int:
+        """Return how many units of *bloc* get an award."""
+        return self._holders.get(("award", award, bloc), _Holders()).count
+
+    def is_level_or_above(self, rule: ClassRule | AwardRule, unit: str) -> bool:
+        """Say whether a unit ranks at least as high as some winner."""
+        rank = self.conclusions.standings[unit].position.worst
+        return rank is not None and rank <= self._rivals(rule, unit).last_best
+
+    def fill_from_above(self, rule: ClassRule | AwardRule, unit: str, places: int) -> bool:
+        """Say whether the winners take all *places*, and all rank above a unit."""
+        quota = rule.quota
+        if quota is None or quota.by_class or quota.within not in (None, ALL):
+            return False  # the lists do not show who competes with whom
+        rank = self.conclusions.standings[unit].position.best
+        rivals = self._rivals(rule, unit)
+        return rank is not None and 0 < places <= rivals.count and rivals.last_worst < rank
+
+    def _rivals(self, rule: ClassRule | AwardRule, unit: str) -> _Holders:
+        bloc = self.conclusions.standings[unit].card.bloc
+        return self._holders.get((rule.sort, rule.id, bloc), _Holders())
+
+    @cached_property
+    def _holders(self) -> Mapping[tuple[str, str, str | None], _Holders]:
+        standings = self.conclusions.standings
+        positions: dict[tuple[str, str, str | None], list[Position]] = defaultdict(list)
+        for verdict in self.conclusions.verdicts:
+            if verdict.state is State.GIVEN and verdict.who in standings:
+                result = standings[verdict.who]
+                positions[verdict.sort, verdict.name, result.card.bloc].append(result.position)
+        return {key: _Holders.of(held) for key, held in positions.items()}
