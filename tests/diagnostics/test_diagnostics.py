@@ -346,6 +346,7 @@ ELSEWHERE = {
             "E691",
             "W692",
             "W693",
+            "W694",
         ),
         "made in the tests of awards",
     ),

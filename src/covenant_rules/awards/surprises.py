@@ -5,20 +5,33 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from fractions import Fraction
-from functools import cached_property
+from functools import cached_property, partial
 
 from attrs import evolve, frozen
 
-from covenant_rules.awards.evaluate import Evaluator, State, meaning, required
+from covenant_rules.awards.evaluate import DECIDED, VETOED, Evaluator, State, meaning, required
 from covenant_rules.awards.facts import MAYBE, YES, Fact, Facts
 from covenant_rules.awards.parts import divide
 from covenant_rules.awards.reasons import Verdict
+from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS, top_of_classes
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.table import Band
-from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, inside
+from covenant_rules.model.conditions import (
+    ANY,
+    AllOf,
+    AnyOf,
+    Condition,
+    Marked,
+    Measured,
+    Not,
+    inside,
+)
 from covenant_rules.model.policy import ALL, LOST, AwardRule, ClassRule, Policy, Ties
+from covenant_rules.model.terms import Combine
+from covenant_rules.scoring.ceiling_ties import TIE_UNDER_CEILING, reversed_ranks
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import Diagnostic, diagnostic
-from covenant_rules.text.language import Text
+from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic, diagnostic
+from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import is_half_year
 
 DECIDED_IN_VAIN = "W680"
@@ -28,8 +41,8 @@ PASSED_OVER = "W689"
 UNRANKED_WINNER = "W690"
 ELECTED_IN_VAIN = "W693"
 
-Located = tuple[tuple[str | int, ...], Diagnostic]
-"""A path in `awards.yaml`, and the warning about what stands there."""
+Located = tuple[tuple[str | int, ...] | None, Diagnostic]
+"""A path in `awards.yaml`, and the warning about what stands there; None for a rule of the covenant."""
 _Easing = Callable[[Condition], Condition]
 
 
@@ -46,6 +59,10 @@ def surprises(
     for number, rule in enumerate(policy.classes):
         for warning in _unranked_winners(outcome, rule):
             yield ("classes", number, "quota", "order"), warning
+    for winner, loser in reversed_ranks(standings):
+        yield None, diagnostic(TIE_UNDER_CEILING, affected=loser.title, winner=winner.title)
+    yield from _above_every_class(outcome)
+    yield from _too_many_points(outcome)
     yield from _void_elections(outcome)
     for number, award in enumerate(policy.awards):
         if award.elected or award.to_people:
@@ -135,6 +152,55 @@ def _idle_decisions(outcome: _Outcome) -> Iterator[Located]:
         who = outcome.name(decided.unit)
         warning = diagnostic(code, unit=decided.unit, who=who, title=policy.title(name))
         yield ("facts", "decided", number, key), warning
+
+
+def _above_every_class(outcome: _Outcome) -> Iterator[Located]:
+    """Warn of the units that have no class only because their totals lie above all classes."""
+    top = top_of_classes(outcome.policy)
+    if top is None:
+        return
+    above = Measured("points", Band(low=top.limit, with_low=False))
+    unrated = (AllOf(rule.when) for rule in outcome.policy.unclassified)
+    otherwise = AnyOf((Marked("unclassified", (ANY,)), VETOED, DECIDED, *unrated))
+    units = outcome.evaluator.truth(AllOf((above, Not(otherwise)))).sure
+    titles = [result.title for result in outcome.standings if result.unit in units]
+    if titles:
+        affected = Text.joined(", ", titles)
+        yield top.path, diagnostic(ABOVE_EVERY_CLASS, affected=affected, points=top.limit)
+
+
+def _too_many_points(outcome: _Outcome) -> Iterator[Located]:
+    """Warn once where the first award ends at the full points, and a unit misses it only for having more.
+
+    A later award or a lower band may be meant for weaker units, as a prize for effort is.
+    """
+    policy = outcome.policy
+    of_units = (award for award in policy.awards if not (award.elected or award.to_people))
+    award = next(of_units, None)
+    if award is None:
+        return
+    ease = partial(_without_top, _standard_total(outcome.standings.covenant))
+    if all(ease(part) is part for part in _parts(policy, award.when)):
+        return
+    qualified = outcome.qualified(award, ease)
+    candidates = outcome.evaluator.truth(required(policy, award), award.id).possible
+    for result in outcome.standings:
+        total = result.card.total.exact
+        if total is not None and result.unit in qualified and result.unit not in candidates:
+            warning = diagnostic(
+                PASSED_OVER,
+                award=award.title,
+                who=result.title,
+                points=total,
+                **{OWN_HELP: word("files.drop_upper_limit")},
+            )
+            yield ("awards", policy.awards.index(award), "when"), warning
+            return
+
+
+def _standard_total(covenant: Covenant) -> Fraction:
+    points = [content.points for content in covenant.contents]
+    return sum(points, Fraction(0)) if covenant.combine is Combine.SUM else max(points)
 
 
 def _void_elections(outcome: _Outcome) -> Iterator[Located]:
@@ -248,11 +314,17 @@ def _unranked_winners(outcome: _Outcome, rule: ClassRule | AwardRule) -> Iterato
 
 def _rank_bands(policy: Policy, conditions: Sequence[Condition]) -> list[Band]:
     """Return the ranks that *conditions* ask for, also through named conditions."""
+    parts = _parts(policy, conditions)
+    return [part.band for part in parts if isinstance(part, Measured) and part.what == "rank"]
+
+
+def _parts(policy: Policy, conditions: Sequence[Condition]) -> list[Condition]:
+    """Return *conditions* with all that is inside them, and inside the named conditions that they ask for."""
     parts = list(inside(AllOf(conditions)))
     for part in parts:
         if isinstance(part, Marked) and part.what == "holds":
             parts += [inner for inner in inside(meaning(policy, part)) if inner not in parts]
-    return [part.band for part in parts if isinstance(part, Measured) and part.what == "rank"]
+    return parts
 
 
 def _eased(condition: Condition, ease: _Easing) -> Condition:
@@ -277,4 +349,12 @@ def _from_first_rank(condition: Condition) -> Condition:
             return evolve(condition, band=evolve(band, low=Fraction(1), with_low=True))
         case Not(Measured("rank", band=band)) if band.holds(Fraction(1)):
             return AllOf(())
+    return condition
+
+
+def _without_top(standard: Fraction, condition: Condition) -> Condition:
+    """Let a demand for a total that ends at the *standard* points, or above them, admit all higher totals."""
+    match condition:
+        case Measured("points", band, None) if band.high is not None and band.high >= standard:
+            return evolve(condition, band=evolve(band, high=None))
     return condition

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from fractions import Fraction
 
 from attrs import evolve
 
@@ -20,8 +21,10 @@ from covenant_rules.scoring.evidence import (
     evidence_of,
     known_values,
 )
+from covenant_rules.scoring.open_slots import with_slot_bonuses
 from covenant_rules.scoring.parts import mean
 from covenant_rules.scoring.whole import step_symbols, whole
+from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 
 
@@ -40,6 +43,15 @@ def reach(bloc: Bloc) -> Interval:
         _range_of_total(compiled.formula.total, list(units.values()))
         for compiled, units in known_by_formula.items()
     )
+
+
+def can_exceed(bloc: Bloc, limit: Fraction) -> bool:
+    """Say whether a total can be above *limit*, for a unit of *bloc* or for one that has yet to register."""
+    anybody = Registration("any", Text.same("any"))
+    blocs = [Bloc(with_slot_bonuses(bloc.covenant), (anybody,))]
+    if any(registration.slots for registration in bloc.registrations):
+        blocs.append(bloc)
+    return any(totals.high is None or totals.high > limit for totals in map(reach, blocs))
 
 
 def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[str, Interval]:

@@ -8,14 +8,18 @@ from covenant_rules.analysis.proofs.claims import Claim, NoDirection, better_of
 from covenant_rules.analysis.proofs.phrases import figure_title, indented, phrase
 from covenant_rules.analysis.proofs.results import Verdict
 from covenant_rules.analysis.proofs.summary import claims_by_measure, homes_of, is_plain_divisor
+from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS
 from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.scoring.ceiling_ties import TIE_UNDER_CEILING
 from covenant_rules.text.language import Text
 
 TABLE_OUT_OF_ORDER = "W331"
+# By these a better unit can lose although every question is proved.
+SHOWN_WARNINGS = (TABLE_OUT_OF_ORDER, ABOVE_EVERY_CLASS, TIE_UNDER_CEILING)
 
 
 def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
-    """Yield the verdict, the tables that rise and fall, and each figure that was not examined, with the reason."""
+    """Yield the verdict, the warnings that it leaves standing, and each unexamined figure with the reason."""
     claims = claims_by_measure(bloc)
     homes = homes_of(bloc)
     unexamined = [name for name in undirected if not is_plain_divisor(claims[name])]
@@ -25,7 +29,7 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
     )
 
     for warning in bloc.warnings:
-        if warning.code == TABLE_OUT_OF_ORDER:
+        if warning.code in SHOWN_WARNINGS:
             yield phrase("warning", code=warning.code, message=Text.each(warning.message))
     if unexamined:
         yield phrase("unexamined")

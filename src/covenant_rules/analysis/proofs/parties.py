@@ -9,14 +9,13 @@ from functools import cached_property
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import FACTS, Bloc, Registration, Report
-from covenant_rules.compiled.covenant import Covenant, Criterion
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import LinkedValue, Links
 from covenant_rules.compiled.switches import Role
 from covenant_rules.evaluation import ANY_UNIT
-from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.scoring.open_slots import awaiting_slots
 from covenant_rules.text.language import Text, word
-from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import name_key
 from covenant_rules.text.stages import FINAL, latest_first
 
@@ -83,7 +82,7 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     if not is_signed:
         bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
     if is_open:
-        bloc = evolve(bloc, covenant=_awaiting_slots(bloc.covenant))
+        bloc = evolve(bloc, covenant=awaiting_slots(bloc.covenant))
     if not with_links:
         bloc = evolve(bloc, links=Links())
     stage = stage_of(bloc)
@@ -108,27 +107,6 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     return [
         evolve(party, units=tuple(units[key]) if is_signed else ()) for key, party in firsts.items()
     ]
-
-
-@once_per_value
-def _awaiting_slots(covenant: Covenant) -> Covenant:
-    """Return *covenant* with no slot forfeited, since whoever signs it may still fill each."""
-
-    def awaited(criterion: Criterion) -> Criterion:
-        if criterion.slot is None:
-            return criterion
-        return evolve(criterion, slot=evolve(criterion.slot, unfilled=Unknown.PENDING))
-
-    if all(
-        criterion.slot is None or criterion.slot.unfilled is Unknown.PENDING
-        for criterion in covenant.criteria
-    ):
-        return covenant
-    contents = (
-        evolve(content, criteria=tuple(map(awaited, content.criteria)))
-        for content in covenant.contents
-    )
-    return evolve(covenant, contents=tuple(contents))
 
 
 def _most_units(registration: Registration, sizes: Counter[str]) -> int:

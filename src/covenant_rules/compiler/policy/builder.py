@@ -14,6 +14,7 @@ import attrs
 from attrs import evolve, frozen
 
 from covenant_rules.awards.phrases import band_text
+from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS, top_of_classes
 from covenant_rules.awards.words import condition_text
 from covenant_rules.compiled.bloc import FACTS, every_measure
 from covenant_rules.compiled.covenant import Effect
@@ -49,7 +50,7 @@ from covenant_rules.model.policy import (
     Share,
     To,
 )
-from covenant_rules.scoring.possible_points import reach
+from covenant_rules.scoring.possible_points import can_exceed, reach
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, word
 
@@ -599,13 +600,9 @@ class _Checks:
             path = ("classes", next(below, len(classes) - 1), "points")
             self.problems.add("E874", path, points=around)
         self.overlaps(classes)
-        top = classes[0].points
-        if top.low == top.high == limits[-1] and not any(
-            rule.points.holds(limits[-1] + 1) for rule in classes
-        ):
-            standard = sum(content.points for content in self.bloc.covenant.contents)
-            if limits[-1] < standard:
-                self.problems.add("W679", ("classes", 0, "points"), points=exact_text(limits[-1]))
+        top = top_of_classes(self.policy)
+        if top is not None and can_exceed(self.bloc, top.limit):
+            self.problems.add(ABOVE_EVERY_CLASS, top.path, points=top.limit)
         ranked = sum(one.ranked for one in self.bloc.registrations)
         wrong = any(one.code.startswith("E") for one in self.problems.found)  # such as a circle
         for gap in () if wrong else gaps(self.policy, ranked):

@@ -242,7 +242,8 @@ def check_decisions(bloc: Bloc, policy: Policy, problems: Problems) -> None:
     except CovenantError:  # the command that decides will say why; a warning never stops `check`
         return
     for path, warning in surprises(policy, standings, conclusions.verdicts):
-        problems.found.append(evolve(warning, span=problems.places.of(path)))
+        span = None if path is None else problems.places.of(path)
+        problems.found.append(evolve(warning, span=span))
     if not policy.year.decided:
         return
     by_rules = conclude(standings, evolve(policy, year=evolve(policy.year, decided=()))).classes
