@@ -280,6 +280,13 @@ def test_a_line_that_may_mean_one_award_or_all_is_refused(workbook, tmp_path, se
 
 
 @pytest.mark.slow
+def test_a_workbook_is_offered_awards_by_their_titles(workbook, tmp_path):
+    problems = cr.check(with_cell(workbook, tmp_path, "withdrawn", "Xã A: Cờ; xin rút"))
+    (error,) = [problem for problem in problems if problem.code == "E870"]
+    assert error.help("en").endswith("all, Cờ thi đua, Bằng khen")
+
+
+@pytest.mark.slow
 def test_next_years_workbook_questions_its_ballot_when_a_unit_joins(workbook, tmp_path):
     old = with_cell(workbook, tmp_path / "2026", "withdrawn", "Xã A: Cờ thi đua; xin rút")
     new = tmp_path / "2027"

@@ -107,7 +107,9 @@ def prove(
     total: tuple[Exact | float | None, Exact | float | None] = (None, None),
     registry: Registry | None = None,
 ) -> Proof:
-    """Decide for every report that totals keep their limits, nobody loses by doing better, and all can be earned.
+    """Decide for every report that totals keep their limits and nobody loses points by doing better.
+
+    It also asks whether all points can be earned. Tie-breakers and awards are not examined.
 
     Args:
         covenant: a loaded bloc, or anything that `load` takes. Each distinct registration is examined.

@@ -24,11 +24,11 @@ from covenant_rules.compiler.policy.class_coverage import gaps
 from covenant_rules.compiler.policy.limits import with_numeric_limits
 from covenant_rules.compiler.policy.names import with_ids
 from covenant_rules.compiler.policy.structuring import KINDS, awards_hooks
-from covenant_rules.compiler.structuring import keys, made, structure
+from covenant_rules.compiler.structuring import keys, made, structure, unstated
 from covenant_rules.compiler.thresholds import MOSTLY
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, IN_WORDS, Measure, Quantity, Unit
-from covenant_rules.formula.rounding import round_exact
+from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.table import Band, Row, Table, coverage
 from covenant_rules.model import conditions
 from covenant_rules.model.awards import Awards, Election
@@ -40,8 +40,11 @@ from covenant_rules.model.policy import (
     Amount,
     AwardRule,
     Base,
+    Below,
     ClassRule,
     Compare,
+    Counted,
+    Denominator,
     Facts,
     Named,
     Order,
@@ -59,6 +62,8 @@ if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 
 MOST_CONDITIONS = 400  # of a policy; those of a decree are fourteen
+
+BASES = (*Base.ALONE, *(f"{kind} …" for kind in (*Base.NAMING, "number")))
 
 Rule = ClassRule | AwardRule | Election | Named
 
@@ -289,18 +294,23 @@ class _Checks:
     def known(self, sort: str, name: str, known: Collection[str], path: PathKey) -> None:
         """Say so where *name* is none of those that there are."""
         if name not in known:
-            if self.problems.places.cells:  # a workbook calls units by their titles
-                titles = {unit.unit: unit.title.vi for unit in self.bloc.registrations}
+            if self.problems.places.cells:
+                titles = self._titles(sort)
                 known = [titles.get(other, other) for other in known]
             what, key = word(f"files.what_{WHAT.get(sort, sort)}"), path[-1] == name
             self.problems.unknown("E870", path, key=key, name=name, names=list(known), what=what)
 
-    def silent(self, key: str, path: PathKey) -> None:
-        """Say that *key* must be written at *path*, and why: no text decides it for the body."""
-        self.problems.add("E878", path, key=True, missing=key, why=word(f"files.why_{key}"))
-        empty_cell = self.problems.places.cells.get((*path, key))
-        if empty_cell is not None:
-            self.problems.found[-1] = evolve(self.problems.found[-1], span=empty_cell)
+    def _titles(self, sort: str) -> Mapping[str, str]:
+        """Return the titles by which a workbook calls the units or the awards, by id."""
+        if WHAT.get(sort, sort) == "award":
+            return {award.id: award.title.vi for award in self.policy.awards}
+        return {unit.unit: unit.title.vi for unit in self.bloc.registrations}
+
+    def silent(self, key: str, path: PathKey, choices: Iterable[str]) -> None:
+        """Say that *key* must be written at *path* as one of *choices*, and why: no text decides it for the body."""
+        places = self.problems.places
+        span = places.cells.get((*path, key)) or places.of(path, key=True)
+        self.problems.found.append(places.headed(evolve(unstated(key, choices, places), span=span)))
 
     def names(self) -> None:
         """Hold every name against what there is, and every definition against the names."""
@@ -395,19 +405,19 @@ class _Checks:
         if shape.vetoed is not None:
             self.known("class", shape.vetoed, [NONE, *classes], ("vetoed",))
         elif classes and (shape.vetoes or self.struck):
-            self.silent("vetoed", ("classes",))
+            self.silent("vetoed", ("classes",), [NONE, *classes])
         if not classes:
             self.problems.idle(shape, ("unclassified",), (), "idle_unclassified")
         for section, key in (("withdrawn", "withdrawal"), ("disqualified", "disqualification")):
             if getattr(year, section) and getattr(shape, key) is None:
-                self.silent(key, ())
+                self.silent(key, (), Below)
         for number, one in enumerate(shape.classes):
             later = classes[number + 1 :]
+            known = [*([NEXT] if later else []), NONE, *later]
             if one.otherwise is not None:
-                known = [*([NEXT] if later else []), NONE, *later]
                 self.known("class", one.otherwise, known, ("classes", number, "otherwise"))
             elif one.asks or one.quota is not None:
-                self.silent("otherwise", ("classes", number, "points"))
+                self.silent("otherwise", ("classes", number, "points"), known)
 
     def answered(self) -> None:
         """Say which facts are asked for and not written, and what cannot be asked of people or of units."""
@@ -469,13 +479,17 @@ class _Checks:
         if quota.by_class and missing:
             shown = ", ".join(missing)
             self.problems.add("E890", (*path, "by_class"), key=True, classes=shown)
-        needed = {"ballot": quota.order is Order.VOTES}
+        needed: dict[str, Iterable[str]] = {}
+        if quota.order is Order.VOTES:
+            needed["ballot"] = [ballot.id for ballot in self.shape.ballots]
         shares = [quota.percent, quota.share, *(one.percent for one in quota.by_class.values())]
         if any(share is not None for share in shares):
-            needed |= {"of": True, "rounding": True, "counted": self._may_be_cut(quota.of)}
-        for key, asked in needed.items():
-            if asked and getattr(quota, key) is None:
-                self.silent(key, path)
+            needed |= {"of": BASES, "rounding": RoundingMode}
+            if self._may_be_cut(quota.of):
+                needed["counted"] = Counted
+        for key, choices in needed.items():
+            if getattr(quota, key) is None:
+                self.silent(key, path, choices)
 
     def _may_be_cut(self, base: Base | None) -> bool:
         """Say whether a quota can change the classes of *base*: their own, or that of a class above."""
@@ -505,7 +519,7 @@ class _Checks:
             if ballot.members == 0:
                 self.problems.add("E881", (*here, "members"), value=0)
             if ballot.quorum.share.least and ballot.quorum.counts is None:
-                self.silent("counts", (*here, "quorum"))
+                self.silent("counts", (*here, "quorum"), Denominator)
         for number, share in enumerate(self.shape.shares):
             self._share(share.non_leaders, ("shares", number, "non_leaders"))
         for name, count in self.policy.year.ballots.items():
