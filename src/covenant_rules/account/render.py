@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 
 from attrs import Attribute, asdict
 
+from covenant_rules.account.applying_standards import reduced_standards
 from covenant_rules.account.html_table import AccountRow, table
 from covenant_rules.account.mid_year import provisional
 from covenant_rules.account.notes import FigureNote, figure_notes
@@ -72,11 +74,12 @@ def _arithmetic_rows(
     ledger: Ledger, language: Language, named: str | None, notes: Sequence[FigureNote]
 ) -> Iterator[AccountRow]:
     """Yield the rows: each content, its criteria with their entries, then what the content changes."""
+    reduced = reduced_standards(ledger)
     for content in ledger.chapters(named):
-        yield from _heading(content.account, language)
+        yield from _heading(content.account, reduced, language)
         for part in content.parts:
             for account in (*part.headings, part.account):
-                yield from _heading(account, language)
+                yield from _heading(account, reduced, language)
             for entry in part.entries:
                 yield from _entry(entry, part.account.depth + 1, language)
             for sentence in _note_sentences(notes, part.account.id, language):
@@ -105,9 +108,12 @@ def _weights(ledger: Ledger, entry: Entry, language: Language) -> Iterator[Accou
         yield AccountRow((sentence, ""), len(entry.of) + 1)
 
 
-def _heading(node: Account, language: Language) -> Iterator[AccountRow]:
+def _heading(
+    node: Account, reduced: Mapping[str, Fraction], language: Language
+) -> Iterator[AccountRow]:
     points = points_text(node.points, language)
-    of = say("ledger.of", language, points, points_number(node.standard, language))
+    standard = reduced.get(node.id, node.standard)
+    of = say("ledger.of", language, points, points_number(standard, language))
     yield AccountRow((f"{node.id} {node.title.in_(language)}: {of}", ""), node.depth, heading=True)
     if node.source is not None:
         yield AccountRow((say("ledger.rests_on", language, node.source), ""), node.depth + 1)

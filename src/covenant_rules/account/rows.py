@@ -6,8 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import evolve, frozen
 
+from covenant_rules.account.applying_standards import reduced_standards
 from covenant_rules.account.means import weights_text
 from covenant_rules.account.sentences import Sentences
 from covenant_rules.account.sums import RowKind, applies, balance, exact_sum, printed_subtotal
@@ -111,12 +112,22 @@ def statement(
         content = contents[chapter.account.id]
         is_whole = named in (None, content.id)
         rows += _content_rows(sentences, quotations, content, chapter, is_whole=is_whole)
+    reduced = reduced_standards(ledger)
+    rows = [_with_standard(row, reduced) for row in rows]
     if named is None:
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
         rows.append(_total(card, language))
     return rows
+
+
+def _with_standard(row: StatementRow, reduced: Mapping[str, Fraction]) -> StatementRow:
+    """Return *row* with the standard points that apply; a row of which nothing applies has none."""
+    standard = reduced.get(row.id)
+    if standard is None or standard == row.standard:
+        return row
+    return evolve(row, standard=standard or None)
 
 
 def _points(card: Scorecard, node: str) -> Interval | None:
