@@ -186,3 +186,34 @@ def test_a_kept_target_is_listed_whatever_its_setting_is_called():
     _, kept = listed(source, cr.next_year(source))
 
     assert "targets in slots: toa-an, cong-an-tinh\n" in kept + "\n"
+
+
+def titles_of_next_year(award, ballot):
+    """Return the titles in the copy of a year 2025 that has a vote on an award, a report and an election."""
+    values = parts({"a": 90, "b": 80})
+    vote = {"members": 2, "denominator": "members", "passes": "> 1/2", "manner": "secret", "written": False, "quorum": {"share": "none"}}
+    values["awards"] |= {
+        "awards": [{"id": "co", "title": award, "when": [{"passed": "xet"}], "quota": {"at_most": "none"}}],
+        "elections": [{"id": "truong", "title": "Khối trưởng năm 2026", "ballot": "bau", "seats": 1, "ties": "undecided"}],
+        "ballots": [{"id": "xet", "title": ballot, **vote}, {"id": "bau", "title": {"vi": "Bầu Khối trưởng năm 2026", "en": "Vote for 2026"}, **vote}],
+        "reports": [{"id": "bc", "title": "Báo cáo năm 2025", "due": "2025-12-10"}],
+    }
+    awards = cr.next_year(cr.load(**values))["awards"]
+    return {entry["id"]: entry["title"] for section in ("awards", "elections", "ballots", "reports") for entry in awards[section]}
+
+
+def test_next_years_ballots_have_next_years_titles():
+    assert titles_of_next_year("Cờ năm 2025", "Bình xét Cờ năm 2025") == {
+        "co": "Cờ năm 2026",
+        "xet": "Bình xét Cờ năm 2026",
+        "truong": "Khối trưởng năm 2027",
+        "bau": {"vi": "Bầu Khối trưởng năm 2027", "en": "Vote for 2027"},
+        "bc": "Báo cáo năm 2026",
+    }
+
+
+@pytest.mark.parametrize("title", ["Cờ giai đoạn 2021-2025", "Cờ theo Luật năm 2025", "Cờ theo Nghị định 152/2025", "Cờ"])
+def test_a_title_keeps_the_year_of_a_law_or_of_a_longer_span(title):
+    titles = titles_of_next_year(title, f"Bình xét {title}")
+
+    assert (titles["co"], titles["xet"]) == (title, f"Bình xét {title}")

@@ -59,7 +59,8 @@ def next_year(
 ) -> dict[str, Any]:
     """Return the parts of the following year, as `definition` does.
 
-    Dates move by a year. Targets, those in slots too, ballots, violations and units that have ended are left behind.
+    Dates move by a year, and so does the year in the title of an award, a ballot or a report.
+    Targets, those in slots too, ballots, violations and units that have ended are left behind.
     A target in a slot becomes `registered`, unless a ready criterion needs its number, such as for a limit.
     The part `links` takes from the source `last-year` its awards, and for each measure `x_before`
     its figure `x`, at every stage but the mid-year review.
@@ -264,10 +265,7 @@ def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> V
     if old is None:
         return None
     awards: Values = _move_dates(old)
-    for election in awards.get("elections", ()):
-        # Heads are elected for the year after.
-        years = [*old_years, *(year + 1 for year in old_years)]
-        election["title"] = _move_years(election["title"], years)
+    _move_titles(awards, old_years)
     facts = _carried_over(old.get("facts") or {}, Facts)
     people = facts.get("people", [])
     gone = ended | {person["person"] for person in people if person["unit"] in ended}
@@ -277,6 +275,34 @@ def _next_awards(old: Values | None, old_years: list[int], ended: set[str]) -> V
     for unit in ended:
         facts.get("staff", {}).pop(unit, None)
     return awards | {"facts": facts}
+
+
+def _move_titles(awards: Values, old_years: list[int]) -> None:
+    """Give next year's titles to the elections, ballots, awards and reports that name their year."""
+    # Heads are elected for the year after.
+    years_of_office = [*old_years, *(year + 1 for year in old_years)]
+    elections = awards.get("elections", ())
+    for election in elections:
+        election["title"] = _move_years(election["title"], years_of_office)
+    electing = {election["ballot"] for election in elections}
+    for section in ("ballots", "awards", "reports"):
+        for entry in awards.get(section, ()):
+            if "title" not in entry:
+                continue
+            if section == "ballots" and entry["id"] in electing:
+                entry["title"] = _move_years(entry["title"], years_of_office)
+            elif _names_only(entry["title"], old_years):
+                entry["title"] = _move_years(entry["title"], old_years)
+
+
+def _names_only(title: str | Values, years: list[int]) -> bool:
+    """Say whether *title* names no other year, as a longer span does, and cites no law or goal of one."""
+    texts = title.values() if isinstance(title, dict) else [title]
+    for text in texts:
+        named = {int(year) for year in re.findall(YEAR, text)}
+        if not named <= set(years) or re.search(_CITED_YEAR, text.lower()):
+            return False
+    return True
 
 
 def _next_figures(figures: Values, bloc: Bloc) -> Values:
