@@ -24,7 +24,7 @@ from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, Marked, Measured, inside
 from covenant_rules.model.policy import Order
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS
-from covenant_rules.output.wording.winners import Winners
+from covenant_rules.output.wording.winners import Winners, is_undivided, ranks_above
 from covenant_rules.text.language import Text, id_of, word
 from covenant_rules.text.stages import is_half_year
 
@@ -325,17 +325,15 @@ class Grounds:
             return word("minutes.taken_by_votes").filled(places)
         if self.winners.fill_from_above(rule, verdict.who, places):
             return word("minutes.taken_by_rank").filled(places)
-        if all(self._is_plainly_ahead(rival, verdict.who) for rival in _rivals(blocker)):
-            return self.cause(evolve(blocker, facts=()))
-        return None
-
-    def _is_plainly_ahead(self, rival: str, unit: str) -> bool:
-        """Say whether the ranking of a unit's bloc does not contradict that *rival* comes before it."""
-        theirs = self.conclusions.standings[rival]
-        own = self.conclusions.standings[unit]
-        if theirs.card.bloc != own.card.bloc:
-            return True
-        return theirs.rank is not None and own.rank is not None and theirs.rank < own.rank
+        own = self.conclusions.standings[verdict.who]
+        rivals = [self.conclusions.standings[rival] for rival in _rivals(blocker)]
+        in_bloc = [rival for rival in rivals if rival.card.bloc == own.card.bloc]
+        if not all(ranks_above(rival, own) for rival in in_bloc):
+            return None  # the ranking seems to contradict the quota
+        if len(in_bloc) == len(rivals) and is_undivided(rule):
+            # A tie among them is open or lost, so the list of winners does not fill the places.
+            return word("minutes.enough_above").filled(places)
+        return self.cause(evolve(blocker, facts=()))
 
     def titled(self, part: Part) -> Text:
         """Return *part* with names and titles in place of ids."""

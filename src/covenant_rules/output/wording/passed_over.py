@@ -16,7 +16,7 @@ from covenant_rules.awards.evaluate import State, meaning
 from covenant_rules.awards.quotas import Quotas
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.formula.table import Band
-from covenant_rules.model.conditions import AllOf, Condition, Marked, Measured, Not, inside
+from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not
 from covenant_rules.model.policy import AwardRule, Order, Policy
 from covenant_rules.output.wording.grounds import (
     Grounds,
@@ -113,7 +113,8 @@ class PassedOver:
             for blocker in blockers:
                 shared = grounds.shared_cause(verdict, blocker) if is_shared else None
                 clauses.append(shared or grounds.cause(blocker))
-            cause = _Cause(kind, Text.joined("; ", clauses), self._rules[verdict.name].elected)
+            text = Text.joined("; ", dict.fromkeys(clauses))
+            cause = _Cause(kind, text, self._rules[verdict.name].elected)
             awards[cause].append(verdict.name)
         return awards
 
@@ -283,9 +284,11 @@ class PassedOver:
 
 def _limits_on_rank(policy: Policy, condition: Condition) -> Iterator[Measured]:
     """Yield the conditions that name a last rank, also those within named conditions."""
-    for part in inside(condition):
-        match part:
-            case Measured("rank", band) if band.high is not None:
-                yield part
-            case Marked("holds"):
-                yield from _limits_on_rank(policy, meaning(policy, part))
+    match condition:
+        case Measured("rank", band) if band.high is not None:
+            yield condition
+        case Marked("holds"):
+            yield from _limits_on_rank(policy, meaning(policy, condition))
+        case AllOf(parts) | AnyOf(parts):
+            for part in parts:
+                yield from _limits_on_rank(policy, part)

@@ -16,7 +16,7 @@ from covenant_rules.model.policy import ALL
 if TYPE_CHECKING:
     from covenant_rules.awards.conclude import Conclusions
     from covenant_rules.model.policy import AwardRule, ClassRule
-    from covenant_rules.scoring.standing import Position
+    from covenant_rules.scoring.standing import Position, Result
 
 
 @frozen
@@ -58,8 +58,7 @@ class Winners:
 
     def fill_from_above(self, rule: ClassRule | AwardRule, unit: str, places: int) -> bool:
         """Say whether the winners take all *places*, and all rank above a unit."""
-        quota = rule.quota
-        if quota is None or quota.by_class or quota.within not in (None, ALL):
+        if not is_undivided(rule):
             return False  # the lists do not show who competes with whom
         rank = self.conclusions.standings[unit].position.best
         rivals = self._rivals(rule, unit)
@@ -78,3 +77,16 @@ class Winners:
                 result = standings[verdict.who]
                 positions[verdict.sort, verdict.name, result.card.bloc].append(result.position)
         return {key: _Holders.of(held) for key, held in positions.items()}
+
+
+def is_undivided(rule: ClassRule | AwardRule) -> bool:
+    """Say whether all units of a bloc compete for the same places of a quota."""
+    quota = rule.quota
+    return quota is not None and not quota.by_class and quota.within in (None, ALL)
+
+
+def ranks_above(first: Result, second: Result) -> bool:
+    """Say whether one unit surely ranks above another of its bloc."""
+    worst = first.position.worst
+    best = second.position.best
+    return worst is not None and best is not None and worst < best
