@@ -14,12 +14,11 @@ setup:
 quick *options:
     {{python}} -m pytest -q -n auto --dist worksteal -m "not slow and not external" {{options}}
 
-# Before you hand in a change: the lint, and the tests of library and server that need no other program.
-check $CI="true" $OPENBLAS_NUM_THREADS="1":
+# Before you hand in a change: the lint, the README's tests, and all other quick tests of library and server.
+check $CI="true" $OPENBLAS_NUM_THREADS="1" $PYTHONDONTWRITEBYTECODE="":
     .ci/run lint
-    {{python}} -m pytest -q -n auto --dist worksteal -m "not external" --hypothesis-profile=unshrunk \
-        --ignore tests/scoring/test_growth.py --ignore tests/benchmarks
-    {{python}} -m pytest -q server -n auto --dist loadfile -m "not external"
+    {{python}} -c 'import run, sys; sys.exit(run.run_tests(["-m", "not slow and not external"]))'
+    .ci/pytest {{python}} -q server -n auto --dist loadfile -m "not slow and not external"
 
 # All tests of the library, with coverage. `.ci/run` adds the plugins and the server.
 test:
