@@ -6,7 +6,7 @@ import sys
 import pytest
 from tests.docs.pages import ROOT, blocks
 
-EXAMPLES = [block for block in blocks(ROOT / "README.md") if block.language == "python"]
+EXAMPLES = [block for block in blocks(ROOT / "README.md") if block.mark.endswith(".py")]
 
 
 def imports_office(program, folder):
