@@ -37,12 +37,12 @@ database = sqlite3.connect(":memory:")
 database.executescript(TABLES)
 
 criteria = [
-    cr.Criterion(key, title, points, rule="core.declining", with_={"each": deduction})
+    m.Criterion(key, title, points, rule="core.declining", with_={"each": deduction})
     for key, title, points, deduction in database.execute("SELECT * FROM criterion")
 ]
 covenant = cr.covenant_of("Covenant of 2026", criteria, source="Plan 12", edition="2026")
-classes = [cr.ClassRule("good", "Good", ">= 90"), cr.ClassRule("fair", "Fair", "< 90")]
-awards = cr.Awards(covenant.covenant, "rounded", classes=classes)
+classes = [m.ClassRule("good", "Good", ">= 90"), m.ClassRule("fair", "Fair", "< 90")]
+awards = m.Awards(compare="rounded", classes=classes)
 units = [m.Registration(key, name) for key, name in database.execute("SELECT id, name FROM unit")]
 counts = database.execute(COUNTS)
 bloc = cr.load(covenant, registrations=units, reports=counts, awards=awards)

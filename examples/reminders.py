@@ -4,21 +4,22 @@ import sys
 from typing import Any
 
 from durable.engine import MessageNotHandledException, MessageObservedException
-from durable.lang import assert_fact, m, ruleset, when_all
+from durable.lang import assert_fact, ruleset, when_all
+from durable.lang import m as message
 
 import covenant_rules as cr
-from covenant_rules import model
+from covenant_rules import model as m
 
 WEAK_BELOW = 70
 
 with ruleset("office"):
 
-    @when_all(m.total < WEAK_BELOW)
+    @when_all(message.total < WEAK_BELOW)
     def remind(context: Any) -> None:
         """Stand in for a letter to the unit."""
         print(f"  remind {context.m.unit}: {context.m.total:g} points")
 
-    @when_all(m.award == "flag")
+    @when_all(message.award == "flag")
     def congratulate(context: Any) -> None:
         """Stand in for a letter to the council."""
         print(f"  the flag is certain: {context.m.unit}")
@@ -48,10 +49,10 @@ def facts_of(standings: cr.Standings) -> list[dict[str, object]]:
     return facts
 
 
-on_time = cr.Criterion("on_time", "Files on time", 100, rule="core.percentage")
+on_time = m.Criterion("on_time", "Files on time", 100, rule="core.percentage")
 covenant = cr.covenant_of("Covenant of 2026", [on_time], source="Plan 12", edition="2026")
-flag = cr.AwardRule("flag", "Flag", when=[model.Measured("rank", 1)], quota=None)
-awards = cr.Awards(covenant.covenant, "rounded", awards=[flag])
+flag = m.AwardRule("flag", "Flag", when=[m.Measured("rank", 1)], quota=None)
+awards = m.Awards(compare="rounded", awards=[flag])
 
 arriving = {"an-binh": 96, "hoa-loi": 62.5, "tan-phu": 88}
 # Every unit has a row from the start, so that the flag waits for those yet to report.
