@@ -89,7 +89,7 @@ def test_places_are_shared_by_more_and_more_units(small):
 @pytest.mark.bulk
 def test_the_page_shows_a_case_that_is_written(golden):
     """The excerpt of the page is a part of one case of the command above it."""
-    (shown,) = (json.loads(block.text) for block in blocks(DOCS / "python.md") if block.language == "json")
+    (shown,) = (json.loads(block.text) for block in blocks(DOCS / "json-and-http.md") if "test_golden.py" in block.note)
     (answer,) = shown["units"]
     assert any(
         shown["about"].items() <= case["about"].items()

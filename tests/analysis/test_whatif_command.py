@@ -58,7 +58,7 @@ def test_the_command_says_what_the_library_finds(tmp_path, capsys):
 @pytest.mark.slow
 def test_the_file_that_the_manual_shows_works(tmp_path, capsys):
     """Every assumption that stands in the manual is one that the demonstration takes."""
-    text = (Path(__file__).parents[2] / "docs" / "python.md").read_text(encoding="utf-8")
+    text = (Path(__file__).parents[2] / "docs" / "what-if.md").read_text(encoding="utf-8")
     shown = text.split("```yaml what-if.yaml\n")[1].split("```")[0].replace("count: 100", "count: 5")
     assert run(["what-if", str(DEMO), asked(tmp_path, shown)]) == 0
     assert capsys.readouterr().out.count("\n- ") == shown.count("\n  - ")

@@ -8,7 +8,7 @@ from .pages import DOCS, blocks
 
 ENGLISH_ONLY = """
     api architecture benchmarks changelog editing evidence exact-rules json-and-http large-tables legacy limits plugins proofs
-    python reference security why
+    python reference security what-if why
 """
 ALONE = {*ENGLISH_ONLY.split(), "vi/index"}
 SHORTER_IN_VIETNAMESE = {"covenant", "awards", "glossary"}

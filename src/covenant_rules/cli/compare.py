@@ -148,7 +148,7 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     Parameters
     ----------
     scenarios
-        The file of scenarios; docs/python.md says what it holds.
+        The file of scenarios; docs/what-if.md says what it holds.
     out
         A file for every scenario and unit, ending in .csv, .parquet or .arrow.
     """

@@ -1,0 +1,100 @@
+"""The code that stands in the tables of the Python recipes. Expected values are model-labelled."""
+
+import re
+from ast import literal_eval
+from datetime import date
+from fractions import Fraction
+
+import pytest
+
+import covenant_rules as cr
+from covenant_rules import model as m
+
+from .pages import DOCS
+
+PAGE = (DOCS / "python.md").read_text(encoding="utf-8")
+
+
+def rows_under(header):
+    table = PAGE[PAGE.index(f"| {header} |") :].partition("\n\n")[0]
+    return [line.split("|")[1:-1] for line in table.splitlines()[2:]]
+
+
+def value_of(cell, **names):
+    code = re.search("`(.+?)`", cell)
+    if code is None:
+        return None
+    return eval(code[1], {"m": m, **names})
+
+
+@pytest.mark.parametrize("row", rows_under("you need | `rule`"), ids=lambda row: row[1].strip(' `"'))
+def test_each_rule_of_the_table_gives_its_points(row):
+    _, rule, settings, figure, points = row
+    criterion = m.Criterion("1", "Tried", 10, rule=value_of(rule), with_=value_of(settings))
+
+    earned = cr.evaluate(cr.covenant_of("Table", [criterion]), {"1": value_of(figure)}).points
+
+    assert earned == Fraction(points.strip())
+
+
+# A figure for each line, and what a criterion of 10 points then earns.
+LINES = [(3, 6), (True, 12), ("nation", 15), (4, 7), (1.5, 8.5), (76.5, 8.5)]
+
+
+@pytest.mark.parametrize(("row", "case"), list(zip(rows_under("you need | write this line"), LINES, strict=True)))
+def test_each_line_of_the_table_does_what_is_needed(row, case):
+    figure, points = case
+    line = value_of(row[1])
+    lines = [line]
+    if line.award is None:
+        lines = [m.Line(award="core.full"), line]
+    covenant = cr.covenant_of("Table", [m.Criterion("1", "Tried", 10, lines=lines)])
+
+    assert cr.evaluate(covenant, {"1": figure}).points == points
+
+
+# Two units' figures for each formula, and its value for the first unit.
+FORMULAS = [
+    ({"done": (3, 1), "due": (4, 1)}, 75),
+    ({"small": (3, 0), "large": (2, 0)}, 8),
+    ({"a": (1, 0), "b": (9, 0), "c": (4, 0)}, 4),
+    ({"a": (True, True), "b": (False, True), "c": (True, True)}, 2),
+    ({"done": (3, 7)}, 7),
+    ({"done": (3, 7)}, 2),
+]
+
+
+@pytest.mark.parametrize(("row", "case"), list(zip(rows_under("you need | formula"), FORMULAS, strict=True)))
+def test_each_formula_of_the_table_has_its_value(row, case):
+    columns, value = case
+    formula = literal_eval(re.search("`(.+?)`", row[1])[1])
+    measure = m.Measure("Figure", "count", low=0, high=100)
+    if "count" in formula:
+        measure = m.Measure("Answer", "yes_no")
+    criterion = m.Criterion("1", "Tried", 100, rule="core.declining", with_={"each": 1}, from_={"count": formula})
+    covenant = cr.covenant_of("Table", [criterion], measures=dict.fromkeys(columns, measure))
+
+    bloc = cr.load(covenant, reports={"unit": ["a", "b"], **{key: list(column) for key, column in columns.items()}})
+
+    assert cr.score(bloc)["a"].total == 100 - value
+
+
+@pytest.mark.parametrize("row", rows_under("condition | write"), ids=lambda row: row[0].strip())
+def test_each_condition_of_the_table_admits_the_good_unit_alone(row):
+    files = m.Criterion("files", "Files", 60, rule="core.percentage")
+    late = m.Criterion("late", "Late", 40, rule="core.declining", with_={"each": 2})
+    covenant = cr.covenant_of("Table", [files, late], year=m.Dates(date(2026, 1, 1), date(2026, 12, 31)))
+    reports = [{"unit": "an", "files": 95, "late": 0}, {"unit": "hoa", "files": 50, "late": 5}]
+    clean = m.Not(m.Marked("violation", "any"))
+    condition = value_of(row[1], clean=clean)
+    facts = value_of(re.sub("`(.+)`", r"`dict(\1)`", row[2])) or {}
+    awards = m.Awards(
+        compare="rounded",
+        classes=[m.ClassRule("top", "Top", ">= 90"), m.ClassRule("good", "Good", "70 ..< 90"), m.ClassRule("poor", "Poor", "< 70")],
+        awards=[m.AwardRule("flag", "Flag", [condition], None), m.AwardRule("other", "Other", [clean], None)],
+        facts=m.Facts(violations=[m.Violation("hoa", "discipline")], **facts),
+    )
+
+    decided = cr.conclude(cr.score(cr.load(covenant, reports=reports, awards=awards)))
+
+    assert [award.unit for award in decided.awards if award.name == "flag"] == ["an"]
