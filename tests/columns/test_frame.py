@@ -18,7 +18,7 @@ from tests.support.diagnostic_cases import CASES
 
 import covenant_rules as cr
 from covenant_rules.columns.cells import read_cells
-from covenant_rules.columns.names import Kind, Word
+from covenant_rules.columns.names import Kind, NotPlainError, Word
 from covenant_rules.columns.results import exact_column
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiler.documents.in_memory import Given
@@ -288,11 +288,12 @@ def test_median_and_rank_are_those_of_the_own_bloc(tmp_path, aggregate, totals):
 KINDS = st.sampled_from([
     Quantity("percent", 0, 100, 1), Quantity("count", -5, 2**40), Quantity("number", None, None, 3),
     Quantity("number", 0, 50, 2, step="0.25"), Quantity("yes_no", 0, 1), Quantity("number", decimals=None),
+    Quantity("money", -(10**17), 10**17, 15), Quantity("money", 0, 10**17, 18, step="0.25"),
     Quantity("level", 0, 2, names=("kém", "khá", "tốt")), Quantity("date", 700000, 800000),
 ])  # fmt: skip
 TEXTS = st.one_of(
     st.integers(-9, 120).map(str), st.decimals(-5, 120, places=2).map(str),
-    st.sampled_from(["", " 7 ", "1,5", "x", "+3", "007", "1e1", "có", "no", "khá", "2020-01-02", "31/2/2020", "9" * 25, "0.1234567", "٣"]),
+    st.sampled_from(["", " 7 ", "1,5", "x", "+3", "007", "1e1", "có", "no", "khá", "2020-01-02", "31/2/2020", "9" * 25, "15000", "-12345.67", "0.1234567", "٣"]),
 )  # fmt: skip
 COLUMNS = st.one_of(
     st.lists(st.none() | st.integers(-10, 130)).map(lambda x: pa.array(x, pa.int64())),
@@ -323,8 +324,13 @@ def read(column, quantity, kind=Kind.MEASURE):
 def test_a_column_is_read_as_its_cells_are(column, quantity, start):
     """Whatever its type, every cell is the number that it is in a report, or is refused with its code."""
     column = column[min(start, len(column)) :]
-    numbers, wrong = read(column, quantity)
     finest = 6 if quantity.decimals is None else quantity.decimals
+    try:
+        numbers, wrong = read(column, quantity)
+    except NotPlainError:  # the table is then scored unit by unit
+        assert quantity.high is None
+        assert any(abs(cell) * 10**finest > 2**126 for cell in column.drop_null().to_pylist())
+        return
     for row, cell in enumerate(column.to_pylist()):
         if cell is None or (isinstance(cell, str) and not cell.strip()):
             assert (numbers[row], wrong.get(row)) == (None, None)
@@ -337,10 +343,8 @@ def test_a_column_is_read_as_its_cells_are(column, quantity, start):
             continue
         if 10**finest % accepted.denominator:
             assert (numbers[row], wrong[row]) == (None, "E773")
-        elif abs(accepted) * 10**finest < 2**63 or numbers[row] is not None:
+        else:
             assert (numbers[row], wrong.get(row)) == (accepted, None)
-        else:  # a table holds whole numbers of 64 bits
-            assert wrong[row] == "E152"
 
 
 def test_a_mark_is_a_yes_or_a_reason():

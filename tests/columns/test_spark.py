@@ -169,11 +169,15 @@ def code_under(heading: str) -> str:
     return section.partition("```python")[2].partition("```")[0]
 
 
-def test_the_page_runs_with_plugin_measures_and_registrations(session, tmp_path):
+@pytest.mark.parametrize("form", ["wide", "shipped"])
+def test_the_page_runs_with_plugin_measures_and_registrations(session, tmp_path, form):
     """The code of docs/large-tables.md, with local files, gives the real bloc what one machine gives it."""
-    bloc = cr.load("specs/kien-giang/khoi-1/2017-illustration")
+    folder = Path("specs/kien-giang/khoi-1/2017-illustration")
+    bloc = cr.load(folder)
     table = frame_of(bloc)
     assert any("." in name for name in table.column_names)
+    if form == "shipped":
+        table = csv.read_csv(folder / "reports.csv")
     parquet.write_table(table, tmp_path / "reports")
     code = code_under("## Spark")
     exec(code.replace("hdfs:///", f"{tmp_path.as_posix()}/").replace("/2026", ""), {"session": session})

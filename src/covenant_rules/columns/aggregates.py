@@ -11,6 +11,7 @@ from attrs import evolve
 
 from covenant_rules.columns.bloc_ranks import FIGURE, SIGNS, TAKES_PART, BlocRanks
 from covenant_rules.columns.evidence import Evidence
+from covenant_rules.columns.integers import MAX_NUMERATOR
 from covenant_rules.columns.names import NotPlainError
 from covenant_rules.columns.ranking import GROUP
 from covenant_rules.compiled.bloc import FACT_LIMITS, FACTS
@@ -33,7 +34,7 @@ class Aggregates:
         scales: their denominators.
 
     Raises:
-        NotPlainError: one is of a computed measure.
+        NotPlainError: one is of a computed measure, or needs more than 128 bits.
     """
 
     def __init__(
@@ -57,6 +58,8 @@ class Aggregates:
             declared = covenant.measures.get(measure.partition("@")[0])
             limits = FACT_LIMITS if declared is None else declared.quantity.range
             figures = pl.concat(gathered[measure]).filter(TAKES_PART).drop(TAKES_PART)
+            if _may_overflow(kind, figures, limits, own_scales[measure]):
+                raise NotPlainError
             if kind in SIGNS:
                 self._ranks[name] = BlocRanks.of(kind, figures, limits, own_scales[measure])
                 self.scales[name] = 1
@@ -118,6 +121,19 @@ def _figures(part: Evidence, measure: str) -> pl.DataFrame:
             TAKES_PART: _takes_part(part, measure),
         }
     )
+
+
+def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int) -> bool:
+    """Say whether an aggregate or one of its ends may pass 128 bits, where polars wraps silently."""
+    ends = [end for end in (limits.low, limits.high) if end is not None]
+    limit = float(max(map(abs, ends), default=0) * scale)
+    sizes = pl.col(FIGURE).cast(pl.Float64).abs().fill_null(limit)
+    if kind in ("sum", "mean"):
+        sizes = sizes.sum().over(GROUP)
+    largest: float = max(limit, figures.select(sizes.max()).item() or 0)
+    finer = lcm(scale, *(end.denominator for end in ends)) // scale
+    # A median adds two figures. The same margin covers the error of the floats.
+    return 2 * largest * finer >= MAX_NUMERATOR
 
 
 def _takes_part(part: Evidence, measure: str) -> pl.Series:

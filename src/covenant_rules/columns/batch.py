@@ -22,7 +22,7 @@ import pyarrow as pa
 from attrs import evolve, frozen
 
 from covenant_rules.columns.by_unit import score_by_unit
-from covenant_rules.columns.cells import BadCell
+from covenant_rules.columns.cells import TOO_FINE, BadCell
 from covenant_rules.columns.forks import in_new_process, polars_hangs
 from covenant_rules.columns.gaps import MAX_EXAMINED_ROWS
 from covenant_rules.columns.joined import folder_with_tasks, joined, lists_tasks
@@ -165,7 +165,9 @@ def _score(
         if refusal.problems and (names_target or source.cells > MAX_CELLS):
             raise ReportError(refusal.problems) from None
         return score_by_unit(request, original)
-    if source.cells > SMALL_CELLS:
+    # A figure that is too fine for columns is valid, so it is worth the wait in any table that a folder may hold.
+    is_too_fine = any(cell.found.code == TOO_FINE for cell in outcome.bad)
+    if source.cells > (MAX_CELLS if is_too_fine else SMALL_CELLS):
         return outcome
     return _better_of(request, outcome, table, plain, original)
 

@@ -11,14 +11,21 @@ from collections.abc import Callable, Container, Hashable, Iterator, Mapping
 from datetime import date
 from fractions import Fraction
 from math import ceil, floor
-from typing import cast
 
 import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
+from covenant_rules.columns.integers import (
+    compact,
+    filled_at,
+    integer_array,
+    integer_column,
+    times,
+    within,
+)
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
-from covenant_rules.columns.results import LARGEST, only
+from covenant_rules.columns.results import only
 from covenant_rules.files.reports.builder import VALUE_TOO_LONG, borrowed_mark_warning
 from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
@@ -106,19 +113,21 @@ def read_cells(
         decimals = word.quantity.decimals
         scales[name] = 10 ** (FINEST if decimals is None else decimals)
         if word.kind is Kind.STATED and decimals is None:
-            numbers[name] = _within(numbers[name], -(LARGEST // MEANS), LARGEST // MEANS) * MEANS
+            numbers[name] = times(numbers[name], MEANS)
             scales[name] *= MEANS
         is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
         is_text_figure &= word.quantity.unit not in (*IN_WORDS, Unit.LEVEL)
         if is_text_figure and numbers[name].null_count() > cells.null_count():
             numbers[name] = numbers[name].fill_null(_plain(_respelt(cells, decimal_mark), word))
         if numbers[name].null_count() > cells.null_count():
-            rows = (numbers[name].is_null() & cells.is_not_null()).arg_true()
+            is_unread = numbers[name].is_null() & cells.is_not_null()
+            rows = is_unread.arg_true()
             tops, problems = _ask(cells.gather(rows), word, scales[name], decimal_mark)
-            numbers[name] = numbers[name].clone().scatter(rows, tops)
+            numbers[name] = filled_at(numbers[name], is_unread, tops)
             findings += [(rows[at], name, problem) for at, problem in problems]
         if word.kind is Kind.TARGET:
             numbers[name], scales[name] = _shortest(numbers[name], scales[name])
+        numbers[name] = compact(numbers[name])
     if not_plain:
         findings += _borrowed_marks(table, words, not_plain, decimal_mark)
     return Cells(pl.DataFrame({name: numbers[name] for name in words}), scales, findings)
@@ -190,7 +199,9 @@ def _borrowed_marks(
 
 def _shortest(numbers: pl.Series, scale: int) -> tuple[pl.Series, int]:
     """Return numbers without the decimals that none of them uses: a divisor's would widen every sum above it."""
-    common = int(np.gcd.reduce(numbers.drop_nulls().to_numpy(), initial=scale)) if scale > 1 else 1
+    if scale == 1:
+        return numbers, scale
+    common = int(np.gcd.reduce(integer_array(numbers.drop_nulls()), initial=scale))
     unused = 1
     while common % (10 * unused) == 0:
         unused *= 10
@@ -231,7 +242,7 @@ def _ask(
             problems.append(((number_of == number).arg_true()[0], warning))
     if errors:
         problems += [(at, errors[number_of[at]]) for at in number_of.is_in(list(errors)).arg_true()]
-    return pl.Series(tops, dtype=pl.Int64).gather(number_of), problems
+    return integer_column(tops).gather(number_of), problems
 
 
 def _asked_as(column: pl.Series) -> pl.Series:
@@ -273,9 +284,7 @@ def _meaning(cell: object, word: Word, decimal_mark: str | None) -> Fraction | N
 def _numerator(value: Fraction, scale: int) -> int:
     if scale % value.denominator:
         raise NumberError(diagnostic(TOO_FINE, value=exact_text(value), decimals=FINEST))
-    if abs(value) * scale > LARGEST:
-        raise NumberError(diagnostic(VALUE_TOO_LONG, value=exact_text(value)))
-    return int(value * scale)
+    return value.numerator * (scale // value.denominator)
 
 
 def _warning(
@@ -303,17 +312,12 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
     if numbers is None or step.denominator != 1:
         return pl.Series(dtype=pl.Int64).clear(len(cells))
     limits = quantity.range
-    low = -LARGEST if limits.low is None else max(-LARGEST, ceil(limits.low * 10**decimals))
-    high = LARGEST if limits.high is None else min(LARGEST, floor(limits.high * 10**decimals))
-    numbers = _within(numbers, low, high)
-    return numbers if step == 1 else only(numbers, numbers % step.numerator == 0)
-
-
-def _within(numbers: pl.Series, low: int, high: int) -> pl.Series:
-    least = cast("int | None", numbers.min())
-    if least is None or (low <= least and cast("int", numbers.max()) <= high):
+    low = None if limits.low is None else ceil(limits.low * 10**decimals)
+    high = None if limits.high is None else floor(limits.high * 10**decimals)
+    numbers = within(numbers, low, high)
+    if step == 1:
         return numbers
-    return only(numbers, numbers.is_between(low, high))
+    return only(numbers, numbers % integer_column([step.numerator]) == 0)
 
 
 def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
@@ -322,7 +326,7 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
     if kind == pl.String and unit not in IN_WORDS:
         return _from_text(cells, decimals)
     if kind.is_integer():
-        return _shifted(cells.cast(pl.Int64, strict=False), decimals)
+        return times(cells.cast(pl.Int64, strict=False), 10**decimals)
     if kind.is_float():
         return _from_floats(cells, decimals)
     if isinstance(kind, pl.Decimal):
@@ -331,7 +335,7 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
         if kind.scale > plain_decimals:
             finer = pl.Series([10 ** (kind.scale - plain_decimals)], dtype=pl.Int128)
             digits = only(digits // finer, (digits % finer).cast(pl.Boolean).not_())
-        return _shifted(digits.cast(pl.Int64, strict=False), decimals - plain_decimals)
+        return times(digits.cast(pl.Int64, strict=False), 10 ** (decimals - plain_decimals))
     if kind == pl.Boolean and unit is Unit.YES_NO:
         return cells.cast(pl.Int64)
     if kind == pl.Date and unit is Unit.DATE and not decimals:
@@ -351,15 +355,15 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
     numbers = _decimals_from_text(spellings, decimals).gather(spelling_of)
     if spelling_of.null_count() == cells.null_count():
         return numbers
-    rare = (spelling_of.is_null() & cells.is_not_null()).arg_true()
-    return numbers.scatter(rare, _decimals_from_text(cells.gather(rare), decimals))
+    is_rare = spelling_of.is_null() & cells.is_not_null()
+    return filled_at(numbers, is_rare, _decimals_from_text(cells.filter(is_rare), decimals))
 
 
 def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
-            return _shifted(whole, decimals)
+            return times(whole, 10**decimals)
     typed = min(decimals, TYPED_DECIMALS)
     is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{typed}}})?$")
     if decimals < GROUP:  # floats are parsed twice as fast, and have room for so few decimals
@@ -368,25 +372,18 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     if decimals > PLAIN_DECIMALS:  # A longer text may be a printed float.
         is_plain &= cells.str.len_bytes() <= SURE_DIGITS + 1
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
-    return exact.to_physical().cast(pl.Int64, strict=False)
+    return compact(exact.to_physical())
 
 
 def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:
     typed = min(decimals, TYPED_DECIMALS)
-    numbers = _shifted(_nearest(cells, 10**typed), decimals - typed)
+    numbers = times(_nearest(cells, 10**typed), 10 ** (decimals - typed))
     # The larger a float, the fewer of its decimals are sure: a billion has five.
     for fewer in reversed(range(typed)):
         if numbers.null_count() == cells.null_count():
             break
-        numbers = numbers.fill_null(_shifted(_nearest(cells, 10**fewer), decimals - fewer))
+        numbers = numbers.fill_null(times(_nearest(cells, 10**fewer), 10 ** (decimals - fewer)))
     return numbers
-
-
-def _shifted(numbers: pl.Series, decimals: int) -> pl.Series:
-    factor: int = 10**decimals
-    return (
-        _within(numbers, -(LARGEST // factor), LARGEST // factor) * factor if decimals else numbers
-    )
 
 
 def _nearest(column: pl.Series, unit: int) -> pl.Series:

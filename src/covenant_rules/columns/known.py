@@ -12,9 +12,11 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.arrays import Ints, Mask
+from covenant_rules.columns.integers import MAX_NUMERATOR, integer_array
 from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.lowering import COUNT, ENDLESS, Shape
+from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.tree import Symbol
 
@@ -44,7 +46,11 @@ class Known:
         return self if kept.all() else evolve(self, table=self.table.filter(kept))
 
     def with_ends(self, symbols: Iterable[Symbol]) -> Known:
-        """Return the same with the two ends of each of *symbols*, as `end_formulas` names them."""
+        """Return the same with the two ends of each of *symbols*, as `end_formulas` names them.
+
+        Raises:
+            BeyondError: a limit needs more than 128 bits.
+        """
         present = set(self.table.columns)
         columns = {}
         scales = dict(self.scales)
@@ -59,6 +65,8 @@ class Known:
                     columns[name + side + UNBOUNDED] = end.is_null().cast(pl.Int64)
                     scales[name + side + UNBOUNDED] = 1
                 filler = int((sum(bounded) if limit is None else limit) * scale)
+                if abs(filler) > MAX_NUMERATOR:
+                    raise BeyondError
                 if scale != scales[name] or abs(filler) > np.iinfo(np.int64).max:
                     end = end.cast(pl.Int128) * (scale // scales[name])
                 columns[name + side] = end.fill_null(filler)
@@ -69,14 +77,7 @@ class Known:
 
     def arrays(self, names: Iterable[str]) -> dict[str, Ints]:
         """Return columns as arrays: of int64, or of Python's integers where 64 bits are too few."""
-        found: dict[str, Ints] = {}
-        for column in map(self.table.get_column, names):
-            narrow = column if column.dtype == pl.Int64 else column.cast(pl.Int64, strict=False)
-            is_wide = narrow.null_count() > column.null_count()
-            found[column.name] = (
-                np.array(column.to_list(), object) if is_wide else narrow.to_numpy()
-            )
-        return found
+        return {name: integer_array(self.table[name]) for name in names}
 
     def shapes(self, symbols: Iterable[Symbol]) -> dict[str, Shape | Fraction]:
         """Return what is known of *symbols* before any row of them."""

@@ -11,6 +11,7 @@ from attrs import define, field
 
 from covenant_rules.columns.cells import Wrong
 from covenant_rules.columns.evidence import AT, Evidence
+from covenant_rules.columns.integers import integer_array
 from covenant_rules.columns.names import Kind
 from covenant_rules.columns.roll import ID
 from covenant_rules.compiled.bloc import Bloc, Report
@@ -57,7 +58,7 @@ class ScaleSample:
         """Take the figures of a chunk; *owner* gives the unit and the location of a cell."""
         is_percent = self.quantity.unit is Unit.PERCENT
         least_usual = scale + 1 if is_percent else scale * USUAL_AMOUNT
-        values = (tops.fill_null(0) if tops.has_nulls() else tops).to_numpy()
+        values = integer_array(tops.fill_null(0) if tops.has_nulls() else tops)
         is_usual = values >= least_usual
         usual = values if is_usual.all() else values[is_usual]
         if len(usual):

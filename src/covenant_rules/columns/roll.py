@@ -11,8 +11,8 @@ import numpy as np
 import polars as pl
 from attrs import field, frozen
 
+from covenant_rules.columns.integers import MAX_NUMERATOR, integer_type
 from covenant_rules.columns.names import Vocabulary, vocabulary
-from covenant_rules.columns.results import LARGEST
 from covenant_rules.columns.situations import Situation
 from covenant_rules.compiled.bloc import (
     Bloc,
@@ -32,7 +32,6 @@ ANYONE = Registration(
     "-", Text.same("-")
 )  # has filled nothing, promised nothing, is active all year
 MAX_SITUATIONS = 4096
-MAX_NUMERATOR = 2**127 - 1
 # The columns of a roll.
 ID = "#unit"
 MEMBER = "#member"  # the number of the registration
@@ -185,8 +184,7 @@ def _build(bloc: Bloc) -> Roll:
             fits = False
             continue
         scales[name] = scale
-        is_wide = largest > LARGEST
-        table = table.hstack([pl.Series(name, tops, pl.Int128 if is_wide else pl.Int64)])
+        table = table.hstack([pl.Series(name, tops, integer_type(largest))])
     is_registered = bool(bloc.registrations)
     own = [vocabulary([form], registered=is_registered) for form in examples]
     known = own[0] if len(forms) == 1 else vocabulary(examples, registered=is_registered)

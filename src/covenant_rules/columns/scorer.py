@@ -257,7 +257,7 @@ class Scorer:
 
     def _foreign_cells(self, part: Evidence) -> Iterator[Wrong]:
         """Yield cells that mean something only to units that filled their slots otherwise."""
-        if len(self.roll.forms) == 1:
+        if len(self.roll.forms) == 1 or part.table.is_empty():
             return
         own = self.roll.own[part.table[FORM][0]]
         for name, word in self.table.words.items():

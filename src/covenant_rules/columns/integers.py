@@ -1,0 +1,84 @@
+"""Whole numbers in columns of polars: in 64 bits, and in 128 only where a column needs them.
+
+Polars wraps silently where a number outgrows its type, so every product is measured first.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import cast
+
+import numpy as np
+import polars as pl
+
+from covenant_rules.columns.arrays import Ints
+from covenant_rules.columns.names import NotPlainError
+from covenant_rules.columns.results import LARGEST, only
+
+MAX_NUMERATOR = 2**127 - 1
+
+
+def integer_type(size: int) -> type[pl.DataType]:
+    """Return the narrower type that holds numbers of a *size*.
+
+    Raises:
+        NotPlainError: 128 bits are too few, so the table must be scored unit by unit.
+    """
+    if size > MAX_NUMERATOR:
+        raise NotPlainError
+    return pl.Int64 if size <= LARGEST else pl.Int128
+
+
+def integer_column(numbers: Sequence[int | None]) -> pl.Series:
+    """Return Python's integers as a column."""
+    size = max(map(abs, filter(None, numbers)), default=0)
+    return pl.Series(numbers, dtype=integer_type(size))
+
+
+def integer_array(column: pl.Series) -> Ints:
+    """Return a column as an array: of int64, or of Python's integers where 64 bits are too few."""
+    narrow = column if column.dtype == pl.Int64 else column.cast(pl.Int64, strict=False)
+    if narrow.null_count() > column.null_count():
+        return np.array(column.to_list(), object)
+    return narrow.to_numpy()
+
+
+def compact(column: pl.Series) -> pl.Series:
+    """Return *column* in 64 bits, unless a number needs more."""
+    if column.dtype == pl.Int64:
+        return column
+    return column.cast(integer_type(_size(column)))
+
+
+def times(column: pl.Series, factor: int) -> pl.Series:
+    """Return the exact products of *column* and a positive *factor*."""
+    if factor == 1:
+        return column
+    kind = integer_type(max(1, _size(column)) * factor)
+    return column.cast(kind) * pl.Series([factor], dtype=kind)
+
+
+def within(column: pl.Series, low: int | None, high: int | None) -> pl.Series:
+    """Return *column* with null in place of the numbers beyond two limits; None is no limit."""
+    least, most = _ends(column)
+    if low is not None and least < low:
+        column = only(column, column >= integer_column([min(low, MAX_NUMERATOR)]))
+    if high is not None and most > high:
+        column = only(column, column <= integer_column([max(high, -MAX_NUMERATOR)]))
+    return column
+
+
+def filled_at(column: pl.Series, is_gap: pl.Series, numbers: pl.Series) -> pl.Series:
+    """Return *column* with *numbers*, in their order, in its empty rows *is_gap*."""
+    # Polars 1 cannot scatter numbers of 128 bits.
+    positions = only(is_gap.cum_sum().cast(pl.Int64) - 1, is_gap)
+    return column.fill_null(numbers.gather(positions))
+
+
+def _ends(column: pl.Series) -> tuple[int, int]:
+    return cast("int", column.min() or 0), cast("int", column.max() or 0)
+
+
+def _size(column: pl.Series) -> int:
+    least, most = _ends(column)
+    return max(-least, most)
