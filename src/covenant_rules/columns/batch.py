@@ -165,7 +165,7 @@ def _score(
         if refusal.problems and (names_target or source.cells > MAX_CELLS):
             raise ReportError(refusal.problems) from None
         return score_by_unit(request, original)
-    # A figure that is too fine for columns is valid, so it is worth the wait in any table that a folder may hold.
+    # A number that is too fine for columns may be valid, which is worth the wait in a larger table too.
     is_too_fine = any(cell.found.code == TOO_FINE for cell in outcome.bad)
     if source.cells > (MAX_CELLS if is_too_fine else SMALL_CELLS):
         return outcome

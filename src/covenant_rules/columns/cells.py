@@ -16,6 +16,7 @@ import numpy as np
 import polars as pl
 from attrs import evolve, frozen
 
+from covenant_rules.columns.computed_figures import computed_figures
 from covenant_rules.columns.integers import (
     compact,
     filled_at,
@@ -31,7 +32,7 @@ from covenant_rules.files.reports.mark_reader import UNCLEAR_ANSWER
 from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark, withdraws_points
-from covenant_rules.files.tabular.values import may_be_thousands, parse_points
+from covenant_rules.files.tabular.values import LONG_NUMBER, may_be_thousands, parse_points
 from covenant_rules.formula.computed_numbers import SURE_DIGITS, TYPED_DECIMALS
 from covenant_rules.formula.quantity import GROUP, PLAIN_DECIMALS, Unit
 from covenant_rules.formula.typed_numbers import thousands_warning
@@ -311,6 +312,11 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
     step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals
     if numbers is None or step.denominator != 1:
         return pl.Series(dtype=pl.Int64).clear(len(cells))
+    if numbers.null_count() > cells.null_count():
+        is_unread = numbers.is_null() & cells.is_not_null()
+        floats = _as_floats(cells.filter(is_unread), word)
+        if floats.count():
+            numbers = filled_at(numbers, is_unread, computed_figures(floats, decimals))
     limits = quantity.range
     low = None if limits.low is None else ceil(limits.low * 10**decimals)
     high = None if limits.high is None else floor(limits.high * 10**decimals)
@@ -318,6 +324,16 @@ def _plain(cells: pl.Series, word: Word) -> pl.Series:
     if step == 1:
         return numbers
     return only(numbers, numbers % integer_column([step.numerator]) == 0)
+
+
+def _as_floats(cells: pl.Series, word: Word) -> pl.Series:
+    """Return the cells that mean the same as a float, and null for all others."""
+    if cells.dtype.is_float():
+        return cells
+    if word.kind is not Kind.MEASURE or word.quantity.unit in IN_WORDS:
+        return pl.Series(dtype=pl.Float64).clear(len(cells))
+    texts = cells.cast(pl.String)
+    return only(texts, texts.str.contains(f"^{LONG_NUMBER.pattern}$")).cast(pl.Float64)
 
 
 def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
@@ -328,7 +344,8 @@ def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
     if kind.is_integer():
         return times(cells.cast(pl.Int64, strict=False), 10**decimals)
     if kind.is_float():
-        return _from_floats(cells, decimals)
+        typed = min(decimals, TYPED_DECIMALS)
+        return times(_nearest(cells, 10**typed), 10 ** (decimals - typed))
     if isinstance(kind, pl.Decimal):
         digits = cells.to_physical()
         plain_decimals = min(kind.scale, decimals, PLAIN_DECIMALS)
@@ -373,17 +390,6 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
         is_plain &= cells.str.len_bytes() <= SURE_DIGITS + 1
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return compact(exact.to_physical())
-
-
-def _from_floats(cells: pl.Series, decimals: int) -> pl.Series:
-    typed = min(decimals, TYPED_DECIMALS)
-    numbers = times(_nearest(cells, 10**typed), 10 ** (decimals - typed))
-    # The larger a float, the fewer of its decimals are sure: a billion has five.
-    for fewer in reversed(range(typed)):
-        if numbers.null_count() == cells.null_count():
-            break
-        numbers = numbers.fill_null(times(_nearest(cells, 10**fewer), 10 ** (decimals - fewer)))
-    return numbers
 
 
 def _nearest(column: pl.Series, unit: int) -> pl.Series:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from fractions import Fraction
-from math import ceil, floor
 
 SURE_DIGITS = 15  # of a decimal number that every float keeps
 TYPED_DECIMALS = 9  # a number with more was computed
 MAX_DIVISOR = 10**5
-NOISE = Fraction(1, 10**12)
+NOISE_DIVISOR = 10**12  # a computed number is off by at most one over this
 # Fifteen digits still tell these rates apart, but only if nothing beyond the last digit is forgiven.
 MAX_RATE_DIVISOR = 10**6
 
@@ -19,7 +19,7 @@ def sure_digits(number: Fraction, digits: int = SURE_DIGITS) -> Fraction:
     >>> sure_digits(Fraction("11999999999.999998"))
     Fraction(12000000000, 1)
     """
-    return Fraction(f"{float(number):.{digits}g}")
+    return Fraction(*Decimal(f"{float(number):.{digits}g}").as_integer_ratio())
 
 
 def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction:
@@ -29,15 +29,49 @@ def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction
     (Fraction(4, 5), Fraction(799999999, 1000000000))
     """
     scale = 10**TYPED_DECIMALS
-    if scale % number.denominator == 0:
+    top, bottom = number.as_integer_ratio()
+    if scale % bottom == 0:
         return number
-    nearest = number.limit_denominator(MAX_RATE_DIVISOR if is_exact_rate else MAX_DIVISOR)
-    distance = abs(nearest - number)
-    is_simple = nearest.denominator <= MAX_DIVISOR and distance <= NOISE
-    has_same_digits = is_exact_rate and distance * 10 ** (SURE_DIGITS - 1) <= abs(number)
-    if not is_simple and not has_same_digits:
+    nearest = _exact_rate(number) if is_exact_rate else _simple_fraction(top, bottom)
+    if nearest is None:
         return number
     # Typed numbers stay where they are, so passing one would put a better result behind a worse one.
-    typed_below = Fraction(floor(number * scale), scale)
-    typed_above = Fraction(ceil(number * scale), scale)
-    return min(max(nearest, typed_below), typed_above)
+    typed_below = top * scale // bottom
+    below_nearest = nearest.numerator * scale // nearest.denominator
+    if below_nearest < typed_below:
+        return Fraction(typed_below, scale)
+    if below_nearest > typed_below:
+        return Fraction(typed_below + 1, scale)
+    return nearest
+
+
+def _simple_fraction(top: int, bottom: int) -> Fraction | None:
+    """Return the simple fraction within the noise of *top* over *bottom*, if there is one.
+
+    So near a fraction is always among those of Euclid's algorithm, which is several times faster in
+    integers than `limit_denominator`.
+    """
+    earlier_divisor = 0
+    divisor = 1
+    earlier_remainder = bottom
+    remainder = top % bottom  # the distance from the fraction, times both denominators
+    while divisor <= MAX_DIVISOR:
+        if remainder * NOISE_DIVISOR <= bottom * divisor:
+            return Fraction((top * divisor + remainder) // bottom, divisor)
+        steps = earlier_remainder // remainder
+        next_divisor = earlier_divisor + steps * divisor
+        next_remainder = earlier_remainder % remainder
+        earlier_divisor = divisor
+        earlier_remainder = remainder
+        divisor = next_divisor
+        remainder = next_remainder
+    return None
+
+
+def _exact_rate(number: Fraction) -> Fraction | None:
+    """Return the nearest rate if it is simple and within the noise of *number*, or has the same digits."""
+    nearest = number.limit_denominator(MAX_RATE_DIVISOR)
+    distance = abs(nearest - number)
+    is_simple = nearest.denominator <= MAX_DIVISOR and distance * NOISE_DIVISOR <= 1
+    has_same_digits = distance * 10 ** (SURE_DIGITS - 1) <= abs(number)
+    return nearest if is_simple or has_same_digits else None

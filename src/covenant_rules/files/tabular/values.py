@@ -46,7 +46,7 @@ from covenant_rules.formula.units_of_measure import (
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import Remembered
-from covenant_rules.text.semantics import undone
+from covenant_rules.text.semantics import is_replay, undone
 
 READ_AS_DISPLAYED = "W163"
 DAY_NUMBER = "E167"
@@ -61,6 +61,8 @@ _PLAIN_ANSWERS = {
     **dict.fromkeys(("0", "không", "False"), Fraction(0)),
 }
 _PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
+# Such a number cannot mean thousands, and is read alike as text, as a decimal and as a float.
+LONG_NUMBER = re.compile(r"-?[0-9]{1,9}\.[0-9]{4,28}")
 _FLOAT = re.compile(r"-?[0-9]{1,16}\.[0-9]{1,21}")
 _ISO_DATE = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _DAY_ZERO_OF_EXCEL = date(1899, 12, 30)
@@ -175,7 +177,7 @@ def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic
 
 
 def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
-    """Return a quick `parse_value` for most cells, such as `12`, `95.5` or `95,5`; it gives None for all others."""
+    """Return a quick `parse_value` for most cells, such as `12`, `95,5` or a computed rate; None for all others."""
     if quantity.unit is Unit.YES_NO:
         return _PLAIN_ANSWERS.get
     if quantity.unit in IN_WORDS:
@@ -191,7 +193,7 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
     def parse(text: str) -> Fraction | None:
         plain = _PLAIN.fullmatch(text)
         if plain is None:
-            return None
+            return _parse_long_number(quantity, text)
         whole, decimals = plain.groups("")
         if not decimals and (integer := int(whole)) in sure_integers:
             return Fraction(integer)
@@ -201,6 +203,15 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
         return number if fits(number, quantity) else None
 
     return Remembered(parse, _REMEMBERED_NUMBERS).__getitem__
+
+
+def _parse_long_number(quantity: Quantity, text: str) -> Fraction | None:
+    """Return the figure in a number such as `66.66666666666667`; None for any other text."""
+    # Earlier releases read such a number by its type, which the text no longer tells.
+    if not LONG_NUMBER.fullmatch(text) or is_replay():
+        return None
+    number = fitted(Fraction(*Decimal(text).as_integer_ratio()), quantity)
+    return number if fits(number, quantity) else None
 
 
 def _parse_plain_word(quantity: Quantity, text: str) -> Fraction | None:
