@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from benchmarks import report
-from benchmarks.comparisons import GROUPS, LEAD, ON_THE_PAGE
+from benchmarks.comparisons import GROUPS, ON_THE_PAGE, OWN_SECTIONS
 from benchmarks.own_covenants import PUBLICODES
 from benchmarks.workloads import ROOT
 
@@ -33,25 +33,26 @@ def main(arguments: Sequence[str] | None = None) -> None:
     absent = _absent_packages(options.only)
     if options.write and absent:
         parser.error(f"the page would lack figures without {', '.join(absent)}")
-    leading = []
-    others = []
+    sections = {}
     for name in options.only:
-        measurements = leading if name in LEAD else others
+        measurements = sections.setdefault(OWN_SECTIONS.get(name, "measured"), [])
         with TemporaryDirectory() as folder:
             for measurement in GROUPS[name](Path(folder), options.scale):
                 measurements.append(measurement)
                 print(report.table_row(measurement), file=sys.stderr)  # noqa: T201
-    print(report.tables([*leading, *others]), report.describe_machine(), sep="\n\n")  # noqa: T201
-    if options.write and leading:
-        report.update_page(PAGE, "lead", leading)
-    if options.write and others:
-        report.update_page(PAGE, "measured", others)
-        report.draw_chart(PAGE.with_suffix(".svg"), others)
+    everything = [measurement for own in sections.values() for measurement in own]
+    print(report.tables(everything), report.describe_machine(), sep="\n\n")  # noqa: T201
+    if not options.write:
+        return
+    for section, measurements in sections.items():
+        report.update_page(PAGE, section, measurements)
+    if "measured" in sections:
+        report.draw_chart(PAGE.with_suffix(".svg"), sections["measured"])
 
 
 def _absent_packages(groups: Sequence[str]) -> list[str]:
     needed = ["zen"]
-    if not set(groups) <= set(LEAD):
+    if not set(groups) <= set(OWN_SECTIONS):
         needed += ["matplotlib", "pyspark"]
     absent = [package for package in needed if not find_spec(package)]
     if "own_covenants" in groups and not PUBLICODES.exists():

@@ -16,6 +16,7 @@ import covenant_rules as cr
 from benchmarks import workloads
 from benchmarks.agencies import agencies
 from benchmarks.explanations import explanations
+from benchmarks.from_dicts import from_dicts
 from benchmarks.in_excel import in_excel
 from benchmarks.officials import officials
 from benchmarks.on_spark import spark
@@ -203,6 +204,7 @@ GROUPS = {
     for group in (
         own_covenants,
         in_excel,
+        from_dicts,
         explanations,
         own_targets,
         families,
@@ -218,5 +220,6 @@ GROUPS = {
         proofs,
     )
 }
-LEAD = ("own_covenants", "in_excel")
-ON_THE_PAGE = (*LEAD, "explanations", "own_targets", "families", "criterion", "agencies", "officials", "spark")
+# The groups of these sections can be measured alone. All others share the section `measured` and the chart.
+OWN_SECTIONS = {"own_covenants": "lead", "in_excel": "lead", "from_dicts": "dicts"}
+ON_THE_PAGE = (*OWN_SECTIONS, "explanations", "own_targets", "families", "criterion", "agencies", "officials", "spark")

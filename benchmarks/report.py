@@ -42,12 +42,12 @@ def _without_repeats(rows: Sequence[str]) -> Iterator[str]:
     """Yield the rows; one that only sets another peer beside the call above it leaves out our side."""
     above = None
     for row in rows:
-        call, time, rest = row.split(" | ", 2)
-        if (call, time) == above:
+        call, _, rest = row.split(" | ", 2)
+        if call == above:
             yield f"||| {rest}"
         else:
             yield row
-        above = (call, time)
+        above = call
 
 
 def _by_call(measurements: Sequence[Measurement], kind: type) -> list[list]:

@@ -25,6 +25,21 @@ def test_exact_peers_get_our_results(group, capsys, monkeypatch):
     assert results - {"in range", "—"} == {"equal"}
 
 
+def test_the_dicts_rewrite_their_own_section_with_equal_results(tmp_path, monkeypatch):
+    pytest.importorskip("zen", reason="the group `bench` is optional")
+    before = (ROOT / "docs/benchmarks.md").read_text(encoding="utf-8")
+    page = tmp_path / "benchmarks.md"
+    page.write_text(before, encoding="utf-8")
+    monkeypatch.setattr("benchmarks.__main__.PAGE", page)
+
+    main(["--only", "from_dicts", "--scale", "0.002", "--write"])
+
+    section, rest = page.read_text(encoding="utf-8").split("<!-- dicts: begin -->")[1].split("<!-- dicts: end -->")
+    assert "of 20 dicts" in section
+    assert section.count("| equal |") == 2
+    assert before.endswith(rest)
+
+
 def test_a_peer_with_other_results_is_noticed(tmp_path, monkeypatch):
     monkeypatch.setattr(script, "HALF", 5)
     assert next(folders(tmp_path, 0.004)).results == "4 differ"
@@ -57,9 +72,9 @@ def test_the_report_has_its_row(capsys):
 
 
 def test_our_time_stands_once_for_all_its_peers():
-    rows = [Comparison("call", 6, "a", 2, "equal"), Comparison("call", 6, "b", 3, "equal"), Comparison("other", 6, "b", 3, "equal")]
+    rows = [Comparison("call", 6, "a", 2, "equal"), Comparison("call", 7, "b", 3.5, "equal"), Comparison("other", 6, "b", 3, "equal")]
 
-    assert report.tables(rows).splitlines()[3:] == ["||| b | 3 s | 2.00 × | equal |", "| other | 6 s | b | 3 s | 2.00 × | equal |"]
+    assert report.tables(rows).splitlines()[3:] == ["||| b | 3.5 s | 2.00 × | equal |", "| other | 6 s | b | 3 s | 2.00 × | equal |"]
 
 
 def test_a_time_without_a_peer_has_its_median_and_longest():
