@@ -169,7 +169,7 @@ def test_new_words_reach_just_the_rows_that_had_the_old_ones(tmp_path):
         (f"{WORDS} Cứ vượt 5% cộng 1 điểm.", rule("2", "6"), True),
         (f"{WORDS} Cứ vượt 5% cộng 1 điểm.", rule("1", "6").partition(";")[0], True),
         (f"{WORDS} Riêng mục 1 phải đủ mới có điểm.", OR_NOTHING, False),
-        (WORDS, rule("2", "6"), False),
+        (WORDS, rule("2", "6"), True),
         ("Không đạt chỉ tiêu: 0 điểm. Hội đồng xét khi có bão.", rule("2", "6"), True),
         ("Chưa đạt thì tính theo % thực hiện, không thực hiện 0 điểm.", rule("2", "6"), False),
         ("Không đạt thì không được điểm tối đa mà tính theo phần trăm.", rule("2", "6"), False),
@@ -177,7 +177,7 @@ def test_new_words_reach_just_the_rows_that_had_the_old_ones(tmp_path):
         (f"{OR_NOTHING} Đơn vị vượt tất cả chỉ tiêu được thưởng 5 điểm.", OR_NOTHING, False),
     ],
 )
-def test_no_confirmation_hides_that_the_words_state_another_rule(
+def test_a_direction_does_not_hide_that_the_words_state_another_rule(
     tmp_path, words, exception, is_told
 ):
     book = workbook(tmp_path, ([50], words, "1"))
@@ -185,28 +185,20 @@ def test_no_confirmation_hides_that_the_words_state_another_rule(
     assert ("W905" in book.warnings()) == is_told
 
 
-@pytest.mark.parametrize(
-    ("title", "figure", "is_told"),
-    [
-        ("Điểm thưởng", "1", False),
-        ("Thưởng vượt chỉ tiêu", "2", False),
-        ("Vượt sản lượng", "2", False),
-        ("Sáng kiến", "2", True),
-        ("Vượt khó vươn lên", "2", True),
-        ("Thành tích vượt trội", "2", True),
-    ],
-)
-def test_another_criterion_may_pay_the_bonus_of_a_target(title, figure, is_told):
+@pytest.mark.parametrize("figure", ["1", "2"])
+@pytest.mark.parametrize("more", ["", ", chấm ở mục 2"])
+@pytest.mark.parametrize(("effect", "is_told"), [("bonus", False), ("penalty", True)])
+def test_any_row_of_bonuses_may_pay_the_bonus_of_a_target(figure, more, effect, is_told):
     target = {
         "id": "1",
         "title": "Mục 1",
         "points": 50,
-        "wording": f"{WORDS} Cứ vượt 5% cộng 1 điểm, chấm ở mục 2.",
+        "wording": f"{WORDS} Cứ vượt 5% cộng 1 điểm{more}.",
         "indicator": {"figure": "1", "better": "higher"},
         "with": {"target": "registered", "below": "proportion"},
     }
     steps = {"over": 80, "first": 0, "step": 5, "each": 1}
-    bonus = {"bonus": "core.stepped", "from": {"value": figure}, "with": steps, "at_most": 4}
-    bloc = cr.load(covenant([target, {"id": "2", "title": title, "points": 0, "lines": [bonus]}]))
+    line = {effect: "core.stepped", "from": {"value": figure}, "with": steps, "at_most": 4}
+    bloc = cr.load(covenant([target, {"id": "2", "title": "Sáng kiến", "points": 0, "lines": [line]}]))
 
     assert any(warning.code == "W905" for warning in bloc.warnings) == is_told

@@ -8,25 +8,26 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import islice
 from typing import Any
 
-from attrs import define, field, frozen
+from attrs import define, evolve, field, frozen
 
-from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
 from covenant_rules.office.rule_review.alone import compile_alone, scorer_of
 from covenant_rules.office.rule_review.examples import example_texts
-from covenant_rules.office.rule_review.figures import changed_figure
+from covenant_rules.office.rule_review.figures import changed_figure, contradicted_target
 from covenant_rules.office.rule_review.fingerprints import (
     fingerprint,
     has_same_rule,
     has_same_words,
     text_hash,
 )
-from covenant_rules.office.rule_review.states import verdict_on
+from covenant_rules.office.rule_review.states import guessed_difference, verdict_on, words_differ
 from covenant_rules.office.rule_text.reading import reading_of, single_lines
 from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import (
@@ -64,6 +65,7 @@ ROW_KEY = "review.key"
 REVIEW_COLUMNS = (NUMBER, TITLE, POINTS, WORDING, READING, EXAMPLES, STATE, CORRECTION, ROW_KEY)
 ABOVE = "above"  # in the key of a row
 PERCENTS = "percents"  # in the key of a row, since 0.12.0
+UNSEEN = "unseen"  # in the key of a row, since 0.13.0
 CHOICES = ("confirmed", "open", "proposed", "entered")  # of the cell STATE
 MAX_SENTENCES = 200  # whose hashes a key holds
 
@@ -102,11 +104,13 @@ class ReviewRow:
     """The cells of one row by column, and its hidden key, which is empty where it was lost.
 
     Rows that get a new reading from the same *shared_rule* are named in one message.
+    A state *is_implied* if it follows from a direction, or from a shared row that does not show this row's terms.
     """
 
     cells: Mapping[str, Box]
     key: Mapping[str, Any]
     shared_rule: str | None = None
+    is_implied: bool = False
 
     @classmethod
     def of(cls, cells: Mapping[str, Box]) -> ReviewRow:
@@ -188,6 +192,7 @@ class Reviewer:
     cells: dict[PathKey, Span]
     problems: list[Diagnostic] = field(factory=list)
     _changed: dict[str, list[tuple[Body, ReviewRow, Span]]] = field(factory=dict, init=False)
+    _confirmed: list[tuple[Body, ReviewRow]] = field(factory=list, init=False)
 
     def apply(self, rows: Iterable[tuple[ReviewRow, str | None]]) -> None:
         """Apply each row to the criterion whose id stands beside it."""
@@ -200,6 +205,9 @@ class Reviewer:
                 self._apply(row, *criteria.pop(name))
             elif row.edits:
                 self._not_used(row.edits[-1], "no_criterion")
+        # Only now are all rules known, of which one may pay the bonus of another.
+        for criterion, row in self._confirmed:
+            self._question_unseen(criterion, row)
         for first, *others in self._changed.values():
             self._show(*first, [str(criterion.get("id")) for criterion, _, _ in others])
 
@@ -243,6 +251,7 @@ class Reviewer:
             if is_seen:
                 review.pop("open", None)
                 review.pop("proposed", None)
+                self._confirmed.append((criterion, row))
         if review:
             criterion[REVIEW] = review
             self.cells[(*path, REVIEW)] = row.span
@@ -338,6 +347,43 @@ class Reviewer:
         if changed_figure(compiled) is None:
             return False
         return verdict_on(compiled, criterion, alone).difference is not None
+
+    def _question_unseen(self, criterion: Body, row: ReviewRow) -> None:
+        """Take back a new confirmation that would hide a difference which nobody has seen."""
+        now = fingerprint(criterion)
+        # Whoever confirms the rule that the row shows, or types its words too, has compared the two.
+        is_compared = has_same_rule(now, row.key["shown"]) or row.edit(WORDING)
+        if (is_compared and not row.is_implied) or row.key[REVIEW].get("confirmed") == now:
+            return
+        alone = self._alone(criterion)
+        if alone is None:
+            return
+        compiled = next(alone.criteria)
+        covenant = evolve(alone, contents=(*alone.contents, *self._contents_with_bonuses))
+        is_contradicted = contradicted_target(compiled, covenant) is not None
+        if not (is_contradicted or row.is_implied):
+            return
+        difference = guessed_difference(compiled, covenant)
+        if difference is None:
+            return
+        if UNSEEN in row.key:
+            del criterion[REVIEW]["confirmed"]
+            if not criterion[REVIEW]:
+                del criterion[REVIEW]
+        elif is_contradicted and row.is_implied:
+            # An older workbook is only warned of: `review` is part of the digest on signed papers.
+            warning = words_differ(row.span, compiled.id, now, difference, is_guess=True)
+            self.problems.append(warning)
+
+    @cached_property
+    def _contents_with_bonuses(self) -> list[Content]:
+        """Each criterion with a line of bonus, compiled as a content of its own."""
+        contents: list[Content] = []
+        for _, criterion in criteria_with_paths(self.covenant.get("contents"), ()):
+            has_bonus = any("bonus" in line for line in single_lines(criterion))
+            if has_bonus and (alone := self._alone(criterion)):
+                contents += alone.contents
+        return contents
 
     def _alone(self, criterion: Body) -> Covenant | None:
         measures = measures_named(criterion, self.covenant.get("measures") or {})

@@ -215,7 +215,7 @@ class _Spreader:
                 rule = self._rule_of(shared, criterion, reading.language)
                 reading = evolve(reading, rule=rule or reading.rule)
             if not has_blanks(reading.text):
-                row = _with_shared_state(row, shared)
+                row = _with_shared_state(row, criterion, shared)
         if reading == present and not (typed or traits):
             return row
         return self._with_reading(row, reading, shared)
@@ -330,6 +330,7 @@ class _Spreader:
             return _with_proposal(row, reading.text)
         if _chosen_traits(row):
             row = _edited(row, STATE, Box(say("rule_review.state_confirmed", "vi"), row.span))
+            row = evolve(row, is_implied=True)
         if shared is not None:
             row = evolve(row, shared_rule=shared.row.key["id"])
         if typed is not None and reading == split_reading(typed.text):
@@ -377,7 +378,7 @@ def _chosen_traits(row: ReviewRow) -> Sequence[str]:
     return ()
 
 
-def _with_shared_state(row: ReviewRow, shared: _Shared) -> ReviewRow:
+def _with_shared_state(row: ReviewRow, criterion: Body, shared: _Shared) -> ReviewRow:
     """Return *row* with the new state of its *shared* row, unless it has its own."""
     if row.edit(STATE):
         return row
@@ -385,7 +386,9 @@ def _with_shared_state(row: ReviewRow, shared: _Shared) -> ReviewRow:
         # The new rule needed new words, and this row keeps others.
         return _edited(row, STATE, Box(say("rule_review.state_open", "vi"), row.span))
     if shared.row.choice in SHARED_CHOICES:
-        return _edited(row, STATE, shared.row.cells[STATE])
+        is_edited = shared.new_rule or shared.row.edit(WORDING) or row.edits
+        is_shown = not is_edited and _wording(criterion) == shared.paragraph
+        return evolve(_edited(row, STATE, shared.row.cells[STATE]), is_implied=not is_shown)
     return row
 
 

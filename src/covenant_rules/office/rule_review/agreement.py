@@ -31,6 +31,7 @@ from covenant_rules.office.rule_review.edges import (
     telling_answers,
 )
 from covenant_rules.office.rule_review.examples import result_text
+from covenant_rules.office.rule_review.figures import has_bonus, has_row_of_bonuses
 from covenant_rules.office.rule_text.parser import parse
 from covenant_rules.office.rule_text.reading import single_lines
 from covenant_rules.office.rule_text.reading_forms import quotable
@@ -77,6 +78,8 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
     target = _target_of(criterion)
     try:
         if terms is not None and target is not None:
+            if not has_bonus(criterion) and has_row_of_bonuses(covenant):
+                terms = evolve(terms, bonus=None)
             _write_terms(around, body, terms, target)
             is_assumed = True
         else:
@@ -103,25 +106,7 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
     # Words without `mỗi` do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
     is_certain = not (is_assumed or is_once)
-    if terms is not None and target is not None:
-        is_certain = _departs_from_terms(criterion, worded_criterion)
     return Comparison(difference, is_certain, _kinds(worded) == _kinds(applied))
-
-
-def _departs_from_terms(applied: Criterion, worded: Criterion) -> bool:
-    """Say whether an indicator has another miss or bonus than its words state, whatever they leave open."""
-    ours = [line for line in worded.lines if line.is_of_indicator]
-    theirs = [line for line in applied.lines if line.is_of_indicator]
-    if applied.ready is not None:
-        return False
-    for stated, line in zip(ours, theirs, strict=False):
-        if stated.effect is Effect.AWARD and stated.rule.id != line.rule.id:
-            return True
-        if stated.at_most not in (None, line.at_most, applied.limits.bonus):
-            return True
-        if any(stated.settings.get(name) != line.settings.get(name) for name in ("each", "per")):
-            return True
-    return False
 
 
 def _terms_of(criterion: Criterion) -> TargetTerms | None:

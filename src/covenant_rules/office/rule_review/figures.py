@@ -35,7 +35,7 @@ _OF_A_SLOT = {
     "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
     "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
 }
-# No confirmation ends a warning that rests on the next two patterns, so they allow no other subject.
+# The next two patterns allow no other subject, since a paragraph may speak of many targets.
 _PLAIN_MISS = (
     r"\b(?:không|chưa) (?:đạt|hoàn thành)"
     r"(?:[,:]? (?:chỉ tiêu|kế hoạch|được|giao|đăng ký|thì|tính|chấm|trừ|điểm|bằng|lấy|kết quả|thực hiện))*"
@@ -45,8 +45,6 @@ _BONUS_FOR_EXCESS = (
     rf"(?:\bvượt(?: thêm| mức| chỉ tiêu| kế hoạch| mỗi)* {_NUMBER}|% vượt)"
     rf"[^.;\n]{{0,60}}?\b(?:cộng|thưởng)(?: thêm)? ({_NUMBER})"
 )
-# These compounds speak of overcoming, excelling or bypassing, and not of a target.
-_EXCEEDING = r"\bvượt\b(?! (?:khó|qua|lên|trội|bậc|cấp)\b)"
 # An exception may be worded in a way that no pattern knows. The formula for ceilings is none.
 _EXCEPTION = (
     r"(?:\briêng\b|ngoại (?:lệ|trừ)|\btrừ (?:các|chỉ tiêu|trường hợp|mục)|[.;\n]\W{0,4}(?:đối )?với)"
@@ -105,24 +103,22 @@ def contradicted_target(criterion: Criterion, covenant: Covenant) -> Text | None
     stated = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
     for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
         stated.add(percent * criterion.points / 100)
-    if not stated or _has_bonus(criterion):
-        return None
-    if any(_may_pay_excess(other, award) for other in covenant.criteria):
+    if not stated or has_bonus(criterion) or has_row_of_bonuses(covenant):
         return None
     return word("rule_review.lacks_each").filled(_listed(stated))
 
 
-def _has_bonus(criterion: Criterion) -> bool:
+def has_bonus(criterion: Criterion) -> bool:
+    """Say whether any line of *criterion* is a bonus."""
     return any(line.effect is Effect.BONUS for line in criterion.lines)
 
 
-def _may_pay_excess(criterion: Criterion, target: Line) -> bool:
-    """Say whether *criterion* is a row of bonuses that reads the figure of *target*, or is about exceeding."""
-    if not _has_bonus(criterion) or any(line.is_of_indicator for line in criterion.lines):
-        return False
-    figures = {name for line in criterion.lines for name in line.measures}
-    is_about_exceeding = bool(re.search(_EXCEEDING, criterion.title.vi, re.IGNORECASE))
-    return is_about_exceeding or not figures.isdisjoint(target.measures)
+def has_row_of_bonuses(covenant: Covenant) -> bool:
+    """Say whether a criterion that is no target gives a bonus, and so may pay that of a target."""
+    return any(
+        has_bonus(criterion) and not any(line.is_of_indicator for line in criterion.lines)
+        for criterion in covenant.criteria
+    )
 
 
 def _changed_miss(words: str, below: str) -> Text | None:

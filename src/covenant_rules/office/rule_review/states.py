@@ -21,6 +21,7 @@ from covenant_rules.office.rule_review.figures import (
 )
 from covenant_rules.office.rule_review.fingerprints import fingerprint, has_same_words
 from covenant_rules.office.rule_text.plans import PAYING_BY_SIZE
+from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text, word
 
 WORDS_DIFFER = "W905"
@@ -98,9 +99,38 @@ def _difference(
     counts = comparison is not None and is_whole and (comparison.is_certain or not is_confirmed)
     if comparison is not None and comparison.difference is not None and counts:
         return comparison.difference, False
-    guess = None if is_confirmed else changed_figure(criterion)
-    difference = guess or contradicted_target(criterion, covenant)
-    return difference or outdated_question(criterion, covenant), False
+    guess = None
+    if not is_confirmed:
+        guess = changed_figure(criterion) or contradicted_target(criterion, covenant)
+    return guess or outdated_question(criterion, covenant), False
+
+
+def guessed_difference(criterion: Criterion, covenant: Covenant) -> Text | None:
+    """Return the difference between the words and the rule that a confirmation would end, or None."""
+    difference, _ = _difference(criterion, covenant, is_confirmed=False)
+    if difference is None:
+        return None
+    lasting, _ = _difference(criterion, covenant, is_confirmed=True)
+    return None if difference == lasting else difference
+
+
+def words_differ(
+    span: Span, criterion_id: str, to_confirm: str, reason: Text, *, is_guess: bool
+) -> Diagnostic:
+    """Return the warning that a criterion's words give another rule.
+
+    A program confirms the rule with the fingerprint *to_confirm*. The help advises that only for a guess.
+    """
+    values: dict[str, Any] = {
+        "criterion": criterion_id,
+        "reason": reason,
+        "fingerprint": to_confirm,
+    }
+    if is_guess and span.sheet is not None:
+        values[OWN_HELP] = word("rule_review.confirm_in_cells")
+    elif is_guess:
+        values[OWN_HELP] = word("rule_review.confirm_in_values").filled(to_confirm)
+    return diagnostic(WORDS_DIFFER, span, **values)
 
 
 def _text(value: str | Mapping[str, str] | None) -> Text | None:
@@ -129,13 +159,13 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             open_rows[criterion.id] = (*path, "review")
             reviewed[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
         if verdict.difference is not None:
-            where = places.part(path, "wording", "title")
-            problems.add(
-                WORDS_DIFFER,
-                where,
-                criterion=criterion.id,
-                reason=verdict.difference,
-                fingerprint=fingerprint(written),  # a program confirms the rule with it
+            span = places.of(places.part(path, "wording", "title"))
+            lasting = verdict_on(criterion, _confirmed(written), covenant).difference
+            is_guess = verdict.difference != lasting
+            problems.found.append(
+                words_differ(
+                    span, criterion.id, fingerprint(written), verdict.difference, is_guess=is_guess
+                )
             )
             reviewed[criterion.id] = evolve(criterion, caution=word("rule_review.caution_differs"))
     if open_rows:
@@ -143,6 +173,12 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
         first = next(iter(open_rows.values()))
         problems.add(TO_BE_CONFIRMED, first, count=len(open_rows), criteria=named)
     return _with_criteria(covenant, reviewed) if reviewed else covenant
+
+
+def _confirmed(written: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a criterion's values as they would be after a person's confirmation."""
+    review = {**(written.get("review") or {}), "confirmed": fingerprint(written)}
+    return {**written, "review": review}
 
 
 def _is_read_whole(criterion: Criterion, written: Mapping[str, Any]) -> bool:

@@ -85,7 +85,7 @@ def _rows(
     shared: dict[str, ShownRow] = {}
     for position, reading in enumerate(readings):
         row = rows[position]
-        more = {layout.PERCENTS: "kept"}
+        more = {layout.PERCENTS: "kept", layout.UNSEEN: "unconfirmed"}
         if reading is not None:
             row = evolve(row, choices=[*_directions(reading, language), *row.choices])
             more[shared_rules.FOLLOWS] = ""
