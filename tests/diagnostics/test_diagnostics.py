@@ -45,6 +45,7 @@ ELSEWHERE = {
         ("W981", "W982", "W983", "W985", "W986", "E987"),
         "speaks of an edited workbook: made in tests/files/test_edited_workbook.py",
     ),
+    "W994": "speaks of a cell of General: made in tests/files/test_lines_of_units.py",
     "E576": "needs a very long note: made in tests/api/test_hosts.py",
     **dict.fromkeys(
         ("W907", "W908"),

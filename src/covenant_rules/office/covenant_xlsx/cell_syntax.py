@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from functools import cache
+from itertools import groupby
 from typing import Any
 
 from attrs import evolve
@@ -31,6 +32,8 @@ LISTED = ("when", "ranking.tie_breakers")
 """The keys whose cells hold a line for each entry of a list."""
 NAMES = ("merged_from", "registered", "member_of")
 """Those whose cells hold names with commas between them."""
+BY_UNIT = ("violations", "decided", *exclusions.SECTIONS)
+"""The facts whose cells hold lines that begin with a unit; a unit may have several."""
 OWN_WORDS = (
     "id",
     "title.vi",
@@ -295,8 +298,22 @@ def cell_value(text: str, at: Span, key: str = "") -> Any:
         name, value = parts.groups()
         if name in found:
             raise SpecError(diagnostic("E113", at, key=name))
-        found[name] = cell_value(value, at) if value.startswith(_YAML) else canonical_number(value)
+        found[name] = _after_colon(value, at)
     return found
+
+
+def unit_lines(text: str, at: Span) -> list[dict[str, Any]]:
+    """Return each line `unit: words` of a cell as a mapping of its own; none if the cell holds anything else."""
+    if text.startswith(_YAML):
+        return []
+    lines = [_LINE.fullmatch(line.strip()) for line in text.split("\n") if line.strip()]
+    if not all(lines):
+        return []
+    return [{line[1]: _after_colon(line[2], at)} for line in lines if line]
+
+
+def _after_colon(text: str, at: Span) -> Any:
+    return cell_value(text, at) if text.startswith(_YAML) else canonical_number(text)
 
 
 def _names(text: str) -> list[str]:
@@ -344,17 +361,33 @@ def facts_in_lines(section: str, value: Any) -> Any:
     """Return facts as a cell tells them, by unit: how many votes it has, or what it did."""
     if section == "ballots" and not {*value.get("votes", ())} & {*_COUNT}:
         return {key: one for key, one in value.items() if key != "votes"} | value.get("votes", {})
-    if section == "violations" and value and all({*one} == {"unit", "kind"} for one in value):
-        found = {one["unit"]: one["kind"] for one in value}
-        return found if len(found) == len(value) else value
-    if section in exclusions.SECTIONS:
-        return exclusions.exclusions_in_lines(value)
-    if section == "decided" and value:
-        by_unit = {
-            entry["unit"]: {key: entry[key] for key in entry if key != "unit"} for entry in value
-        }
-        return by_unit if len(by_unit) == len(value) else value
-    return value
+    if section not in BY_UNIT or not value or not isinstance(value, list):
+        return value
+    lines = _lines_by_unit(section, value)
+    has_only_kinds = all(entry.keys() == {"unit", "kind"} for entry in value)
+    read_back = [entry for line in lines for entry in facts_from_lines(section, line)]
+    if not has_only_kinds and read_back != value:
+        return value
+    by_unit = {unit: words for line in lines for unit, words in line.items()}
+    if len(by_unit) == len(lines):
+        return by_unit
+    text = "\n".join(map(cell_text, lines))  # no mapping holds a unit twice
+    return text if unit_lines(text, Span("", 1, 1)) == lines else value
+
+
+def _lines_by_unit(section: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return a line for each of *entries*; the violations of a unit share one."""
+    if section == "violations":
+        return [
+            {unit: "; ".join(entry.get("note") or entry["kind"] for entry in violations)}
+            for unit, violations in groupby(entries, lambda entry: entry["unit"])
+        ]
+    if section == "decided":
+        return [
+            {entry["unit"]: {key: entry[key] for key in entry if key != "unit"}}
+            for entry in entries
+        ]
+    return list(map(exclusions.exclusion_line, entries))
 
 
 def facts_from_lines(section: str, value: Any) -> Any:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from covenant_rules.text.language import Text
@@ -14,8 +14,8 @@ def mark_decided_awards(policy: dict[str, Any]) -> None:
     decisions = policy.get("facts", {}).get("decided")
     if not isinstance(decisions, list):
         return
-    classes = _names(policy.get("classes", ()))
-    awards = _names([*policy.get("awards", ()), *policy.get("elections", ())])
+    classes = names_of(policy.get("classes", ()))
+    awards = names_of([*policy.get("awards", ()), *policy.get("elections", ())])
     for decision in decisions:
         if not isinstance(decision, dict) or "award" in decision or "class" not in decision:
             continue
@@ -24,10 +24,11 @@ def mark_decided_awards(policy: dict[str, Any]) -> None:
             decision["award"] = decision.pop("class")
 
 
-def _names(rules: Iterable[dict[str, Any]]) -> UnitNames:
+def names_of(rules: Iterable[Mapping[str, Any]], key: str = "id") -> UnitNames:
+    """Return the index of the titles of rows, whose ids stand under *key*."""
     titles = {}
     for rule in rules:
-        name = str(rule.get("id", ""))
+        name = str(rule.get(key, ""))
         title = rule.get("title", name)
         if isinstance(title, dict):
             titles[name] = Text(vi=str(title.get("vi", name)), en=str(title.get("en", name)))

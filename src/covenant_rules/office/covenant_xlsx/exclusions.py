@@ -15,12 +15,14 @@ INCOMPLETE = "E691"
 EVERY_AWARD = (ALL, "all-of", "tat-ca")
 
 
-def exclusions_in_lines(entries: Any) -> Any:
-    """Return *entries* by unit, or as they are if lines cannot say all of them."""
-    if not entries or not isinstance(entries, list):
-        return entries
-    lines = {entry["unit"]: f"{entry.get('from', ALL)}; {entry['because']}" for entry in entries}
-    return lines if exclusions_from_lines(lines) == entries else entries
+def is_every_award(words: str) -> bool:
+    """Say whether *words* stand for all awards."""
+    return id_of(words) in EVERY_AWARD
+
+
+def exclusion_line(entry: Mapping[str, Any]) -> dict[str, str]:
+    """Return the award and the reason of *entry* under its unit."""
+    return {entry["unit"]: f"{entry.get('from', ALL)}; {entry['because']}"}
 
 
 def exclusions_from_lines(lines: Any) -> Any:
@@ -31,7 +33,7 @@ def exclusions_from_lines(lines: Any) -> Any:
     for unit, line in lines.items():
         award, _, reason = map(str.strip, str(line).partition(";"))
         entry = {"unit": unit}
-        if id_of(award) not in EVERY_AWARD:
+        if not is_every_award(award):
             entry["from"] = award
         if reason:
             entry["because"] = reason

@@ -39,6 +39,7 @@ from covenant_rules.office.covenant_xlsx.amount_decimals import (
 )
 from covenant_rules.office.covenant_xlsx.borrowed_figures import check_borrowed_figures
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
+    BY_UNIT,
     CLOSED,
     LISTED,
     NAMES,
@@ -48,9 +49,11 @@ from covenant_rules.office.covenant_xlsx.cell_syntax import (
     facts_from_lines,
     meant,
     renamed,
+    unit_lines,
 )
 from covenant_rules.office.covenant_xlsx.decisions import mark_decided_awards
 from covenant_rules.office.covenant_xlsx.exclusions import complete_exclusions
+from covenant_rules.office.covenant_xlsx.joined_entries import check_joined_entries
 from covenant_rules.office.covenant_xlsx.links import COLUMNS, LINKS, ROW_KIND, Entry, read_link_row
 from covenant_rules.office.covenant_xlsx.membership import (
     MEMBER_OF,
@@ -410,6 +413,7 @@ class _Reader:
                 unit["post"] = resolve_post(unit["post"], self.values)
         mark_decided_awards(policy)
         self.found += complete_exclusions(policy, self.cells)
+        self.warnings += check_joined_entries(policy, units, self.cells)
         decimals = take_amount_decimals(self.values, self.cells.get((AMOUNT_DECIMALS,)))
         self._put_slots(decimals)
         declared = dict(self.values.get("measures") or {})
@@ -807,8 +811,12 @@ def _value(box: Box, key: str, *, awards: bool) -> Any:
     if key not in OWN_WORDS:
         text = canonical_number(text.rstrip("% ") if key == "quota.percent" else text)
     structured = key in STRUCTURED or key.startswith("facts.")
+    section = key.removeprefix("facts.")
+    if structured and section in BY_UNIT and (lines := unit_lines(text, box.span)):
+        lines = [meant(line, key, awards=awards) for line in lines]
+        return [entry for line in lines for entry in facts_from_lines(section, line)]
     found = meant(cell_value(text, box.span, key) if structured else text, key, awards=awards)
     if key in CLOSED and found not in choices(key):
         known = Text.joined(", ", choices(key).values())
         raise SpecError(diagnostic("E216", box.span, word=text, words=known))
-    return facts_from_lines(key.removeprefix("facts."), found) if structured else found
+    return facts_from_lines(section, found) if structured else found

@@ -1,0 +1,121 @@
+"""The warning for a second entry on a line of General, which is read as the reason of the first.
+
+Enter leaves a cell in Excel, so people go on typing in the same line. A reason may name anybody, and stored
+workbooks keep their meaning, so such a line is never split.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import groupby, pairwise
+from typing import Any
+
+from attrs import frozen
+
+from covenant_rules.compiler.documents.problems import PathKey
+from covenant_rules.office.covenant_xlsx.cell_syntax import BY_UNIT
+from covenant_rules.office.covenant_xlsx.decisions import names_of
+from covenant_rules.office.covenant_xlsx.exclusions import is_every_award
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.unit_names import UnitNames
+
+JOINED_ENTRY = "W994"
+_BEFORE_NAME = re.compile(r"^|[;,.]")
+
+Entry = Mapping[str, Any]
+
+
+def check_joined_entries(
+    policy: Mapping[str, Any], units: Sequence[Entry], cells: Mapping[PathKey, Span]
+) -> Iterator[Diagnostic]:
+    """Warn of each unit or award that stands in the free words of another entry as if it began its own."""
+    facts = policy.get("facts")
+    if not isinstance(facts, dict):
+        return
+    people = _entries(facts.get("people"))
+    awards = [*policy.get("awards", ()), *policy.get("elections", ())]
+    names = _Names(
+        units=UnitNames({**names_of(units, "unit").titles, **names_of(people, "person").titles}),
+        awards=names_of(awards),
+        classes_and_awards=names_of([*policy.get("classes", ()), *awards]),
+    )
+    for section in BY_UNIT:
+        cell = cells.get(("awards", "facts", section))
+        for entry in _lines(section, _entries(facts.get(section))):
+            owner = names.title(str(entry.get("unit")))
+            for words in (
+                *names.further_award(section, entry),
+                *names.further_units(section, entry),
+            ):
+                yield diagnostic(JOINED_ENTRY, cell, words=words, unit=owner)
+
+
+def _entries(value: object) -> list[Entry]:
+    """Return the mappings of a list; the loader reports any other shape."""
+    if not isinstance(value, list):
+        return []
+    return [entry for entry in value if isinstance(entry, dict)]
+
+
+def _lines(section: str, entries: Sequence[Entry]) -> Iterable[Entry]:
+    """Return an entry for each typed line. Violations were split at commas, which a unit's name may have."""
+    if section != "violations":
+        return entries
+    lines = []
+    for unit, violations in groupby(entries, lambda entry: entry.get("unit")):
+        words = [str(entry.get("note") or entry.get("kind")) for entry in violations]
+        lines.append({"unit": unit, "because": ", ".join(words)})
+    return lines
+
+
+@frozen
+class _Names:
+    """The names with which an entry may begin."""
+
+    units: UnitNames
+    awards: UnitNames
+    classes_and_awards: UnitNames
+
+    def title(self, unit: str) -> str:
+        title = self.units.titles.get(self.units.id_for(unit))
+        return unit if title is None else title.vi
+
+    def further_award(self, section: str, entry: Entry) -> Iterator[str]:
+        """Yield the title of another award, if it stands where the words after the entry's award begin."""
+        if section == "decided":
+            title = _first_part(entry.get("authority", ""))
+            if self.classes_and_awards.matches(title):
+                yield title
+        elif "from" in entry:  # an entry for all awards has lost none
+            title = _first_part(entry.get("because", ""))
+            if self.awards.matches(title) not in ((), self.awards.matches(str(entry["from"]))):
+                yield title
+
+    def further_units(self, section: str, entry: Entry) -> Iterator[str]:
+        """Yield each name of a unit that stands before a colon in the words of *entry*."""
+        owner = self.units.matches(str(entry.get("unit")))
+        words = "; ".join(
+            str(entry[key]) for key in ("from", "authority", "because") if key in entry
+        )
+        for before, after in pairwise(words.split(":")):
+            name = self._unit_at_end(before)
+            if name is None:
+                continue
+            # A decision's reason may list votes by unit, and any reason may quote its own unit.
+            may_be_reason = section == "decided" or self.units.matches(name) == owner
+            title = _first_part(after)
+            if not may_be_reason or self.classes_and_awards.matches(title) or is_every_award(title):
+                yield name
+
+    def _unit_at_end(self, text: str) -> str | None:
+        """Return the name of a unit that fills *text* from its start or from a punctuation mark."""
+        for mark in _BEFORE_NAME.finditer(text):
+            name = text[mark.end() :].strip()
+            if self.units.matches(name):
+                return name
+        return None
+
+
+def _first_part(words: object) -> str:
+    return str(words).partition(";")[0].strip()
