@@ -42,7 +42,7 @@ ELSEWHERE = {
     "W993": "made in tests/scoring/test_percent_bonus.py",
     "E989": "speaks of the worksheet Review: made in tests/drafting/test_shared_rule.py",
     **dict.fromkeys(
-        ("W981", "W982", "W983", "W985", "W986", "E987"),
+        ("W981", "W982", "W983", "W985", "W986", "E987", "W995"),
         "speaks of an edited workbook: made in tests/files/test_edited_workbook.py",
     ),
     "W994": "speaks of a cell of General: made in tests/files/test_lines_of_units.py",

@@ -3,6 +3,7 @@
 import pytest
 
 from covenant_rules.office.covenant_xlsx.cell_syntax import meant, told
+from covenant_rules.text.language import words
 
 
 @pytest.mark.parametrize(
@@ -12,6 +13,9 @@ from covenant_rules.office.covenant_xlsx.cell_syntax import meant, told
         ("more", {"votes in writing": "is not so", "the manner": "in secret"}, {"written": "false", "manner": "secret"}),
         ("with", {"above the target": "stop there"}, {"exceed": "stop"}),
         ("when_missing", "wait for it", "pending"),
+        ("when_missing", "no points", "zero"),
+        ("when_missing", "tính 0 điểm", "zero"),
+        ("when_missing", "không cộng, không trừ", "zero"),
     ],
 )
 def test_a_former_label_is_read_but_not_written(key, stored, meaning):
@@ -21,6 +25,10 @@ def test_a_former_label_is_read_but_not_written(key, stored, meaning):
     assert meant(stored, key, awards=awards) == meaning
     assert meant(written, key, awards=awards) == meaning
     assert written != stored
+
+
+def test_no_choice_has_a_comma_at_which_excel_would_split_its_list():
+    assert [key for key, said in words("choices").items() if "," in said.vi + said.en] == []
 
 
 def test_an_id_that_resembles_a_keyword_is_kept():

@@ -347,3 +347,107 @@ def test_the_summary_pairs_the_criteria_of_a_unit_that_changed_its_cluster():
     texts = [paragraph.text for paragraph in summary.paragraphs]
     assert any("520" in text and "466" in text for text in texts)
     assert not any("1.110" in text for text in texts)
+
+
+def retitled(folder, former, question, title, worksheet=CRITERIA):
+    """Return a year whose first criterion was written with the *former* title, and has a new one."""
+    year = Edited(folder, title=former)
+    year.type(MEASURES, "id", "water", {"title.vi": question})
+    if worksheet == CRITERIA:
+        year.type(CRITERIA, "id", "1", {"title.vi": title})
+    else:
+        year.type(REVIEW, "review.number", "1", {"review.title": title})
+    return year
+
+
+@pytest.mark.parametrize("worksheet", [CRITERIA, REVIEW])
+@pytest.mark.parametrize(
+    ("former", "question", "title"),
+    [
+        ("Kế hoạch năm 2026", "Kế hoạch năm 2026", "Kế hoạch năm 2027"),
+        ("Kế hoạch (năm 2026)", "Kế hoạch (năm 2026)", "Kế hoạch (năm 2027)"),
+        ("Trồng rừng", "Trồng rừng (ha)", "Diện tích cây ăn quả"),
+        ("Trồng rừng", "Trồng rừng: đã nghiệm thu", "Diện tích cây ăn quả"),
+        ("Nước sạch (%)", "Nước sạch", "Bảo hiểm y tế (%)"),
+        ("Thu (triệu đồng)", "Thu (triệu đồng)", "Thu (tỷ đồng)"),
+        ("Đường thôn 1", "Đường thôn 1", "Đường thôn 12"),
+    ],
+)
+def test_an_old_question_is_named_until_it_is_changed(tmp_path, former, question, title, worksheet):
+    year = retitled(tmp_path, former, question, title, worksheet)
+    (warning,) = warnings_of(year, "W995")
+    assert warning.span.within == "Measures!B3"
+    assert question in warning.message("en")
+    year.type(MEASURES, "id", "water", {"title.vi": title})
+    assert not warnings_of(year, "W995")
+
+
+@pytest.mark.parametrize(
+    ("former", "question", "title"),
+    [
+        ("Trồng rừng", "Trồng rừng (ha)", "Trồng rừng"),
+        ("Trồng rừng", "Trồng rừng (ha)", "Diện tích trồng rừng trong năm"),
+        ("Trồng rừng (ha)", "Trồng rừng (ha)", "Trồng rừng tập trung (ha)"),
+        ("Trồng rừng (ha)", "Trồng rừng (ha)", "Trồng rừng"),
+        ("Tỉ lệ hoà giải", "Tỉ lệ hoà giải", "TỶ LỆ HÒA GIẢI."),
+        ("Trồng rừng", "Số ha trồng rừng", "Lâm nghiệp"),
+        ("Báo cáo", "Báo cáo nộp chậm", "Chế độ thông tin"),
+    ],
+)
+def test_a_question_that_still_fits_or_has_its_own_words_is_left_alone(
+    tmp_path, former, question, title
+):
+    assert not warnings_of(retitled(tmp_path, former, question, title), "W995")
+
+
+@pytest.mark.slow
+def test_a_row_without_a_title_of_its_own_is_not_taken_for_a_retitled_one():
+    covenant = cr.import_table("TT;Nội dung;Điểm\n1;Việc;20".encode()).definition()
+    registry = cr.Registry.discover()
+    title = next(one.title.vi for one in registry.ready_criteria if one.id == "police.clearance")
+    covenant["measures"] = {"own": {"title": title, "unit": "count", "low": "0", "high": "1000"}}
+    ready = {"use": "police.clearance", "with": {"target": "80"}, "from": {"police.solved_cases": "own"}}
+    covenant["contents"][0]["criteria"] = [{"id": "1", "points": "20", **ready}]
+    bloc = cr.load(bloc_workbook({"covenant.yaml": covenant}, registry, "en"))
+    assert "W995" not in [warning.code for warning in bloc.warnings]
+
+
+def test_a_title_that_is_changed_on_both_worksheets_is_noticed(tmp_path):
+    year = retitled(tmp_path, "Trồng rừng", "Trồng rừng (ha)", "Cây ăn quả")
+    year.type(REVIEW, "review.number", "1", {"review.title": "Cây ăn quả"})
+    assert len(warnings_of(year, "W995")) == 1
+
+
+def test_exchanged_titles_are_noticed_but_exchanged_numbers_change_no_question(year):
+    year.type(MEASURES, "id", "water", {"title.vi": "Nước"})
+    year.type(MEASURES, "id", "jobs", {"title.vi": "Việc làm"})
+    year.exchange("1", "2")
+    assert not warnings_of(year, "W995")
+    year.exchange("1", "2")
+    year.type(CRITERIA, "id", "1", {"title.vi": "Việc làm"})
+    year.type(CRITERIA, "id", "2", {"title.vi": "Nước"})
+    assert [one.values["question"].vi for one in warnings_of(year, "W995")] == ["Nước", "Việc làm"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("header", "is_told"), [("Trồng rừng", False), ("jobs", True)])
+def test_no_command_asks_to_change_a_question_that_a_report_answers(tmp_path, header, is_told):
+    year = retitled(tmp_path, "Trồng rừng", "Trồng rừng", "Cây ăn quả")
+    (tmp_path / "reports.csv").write_text(f"unit,{header}\na,40\n", "utf-8")
+    assert bool(warnings_of(year, "W995")) is is_told
+    assert ("W995" in command("en", "form", tmp_path, "--out", tmp_path / "forms")) is is_told
+    rewriting = ("en", "sheet", tmp_path, "--out", tmp_path / "covenant.xlsx", "--replace")
+    assert ("W995" in command(*rewriting)) is is_told
+    assert "W995" not in command(*rewriting)
+    assert cr.load(tmp_path).covenant.measures["water"].title.vi == "Trồng rừng"
+
+
+@pytest.mark.slow
+def test_rewriting_names_the_folder_of_the_old_file_without_a_warning(year):
+    year.load()
+    path = year.folder / "covenant.xlsx"
+    old = path.read_bytes()
+    printed = command("en", "sheet", year.folder, "--out", path, "--replace")
+    assert f"moved to `{year.folder / 'ban-cu' / '1'}`" in printed
+    assert "W635" not in printed
+    assert (year.folder / "ban-cu/1/covenant.xlsx").read_bytes() == old

@@ -183,3 +183,32 @@ def test_a_row_is_found_under_its_former_label(blank):
     book.save(saved)
 
     assert winners(load(saved.getvalue())) == ["tan", "so"]
+
+
+@pytest.mark.parametrize(
+    ("key", "offered"),
+    [
+        ("awards.withdrawal", ["giữ nguyên", "được đôn lên"]),
+        ("awards.disqualification", ["giữ nguyên", "được đôn lên"]),
+        ("awards.compare", ["tổng điểm đã làm tròn", "tổng điểm chưa làm tròn"]),
+    ],
+)
+def test_a_choice_about_awards_has_a_list_and_is_refused_in_its_words(blank, key, offered):
+    _, general = general_of(blank)
+    lists = general.cells.data_validations.dataValidation
+    (source,) = [one.formula1 for one in lists if cell_of(general, key).coordinate in one.sqref]
+    (error,) = [one for one in cr.check(typed(blank, key, "Có"), registry=CORE) if one.code[0] == "E"]
+
+    assert sorted(source.strip('"').split(",")) == sorted(offered)
+    assert "`có`" in error.message("vi")
+    for words in offered:
+        assert words in error.help("vi")
+        assert load(typed(blank, key, words)).awards is not None
+
+
+@pytest.mark.slow
+def test_ranks_need_no_valid_choice_about_moving_up(blank, tmp_path):
+    (tmp_path / "covenant.xlsx").write_bytes(typed(blank, "awards.withdrawal", "Có"))
+    (tmp_path / "reports.csv").write_text("unit,c1,c2,ky_luat\nan,50,40,0\n")
+
+    assert "90" in command("vi", "score", tmp_path, "--format", "csv")

@@ -6,10 +6,11 @@ from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang
-from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
+from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.changed_files import Seen
 from covenant_rules.files.definition import definition
+from covenant_rules.files.disk import Backups
 from covenant_rules.files.loader import Loaded, inspect
 from covenant_rules.files.moved_numbers import NUMBER_MOVED
 from covenant_rules.files.year_files import (
@@ -102,10 +103,12 @@ def _warn_of_reports(path: Path, registry: Registry, signed: Loaded, language: L
 
 def _replace(file: Path, data: bytes, language: Language) -> None:
     """Write over *file*, which is kept: it may hold remarks that are not carried over."""
-    with backing_up(language) as backups:
+    backups = Backups()
+    try:
         write_keeping_old(file, data, backups)
-    if backups.count:
-        write(say("rule_review.only_in_backup", language) + "\n")
+    finally:  # after a failure too, if the file could not be put back
+        if backups.count:
+            write(say("worksheets.old_file", language, str(backups.folder)) + "\n")
 
 
 def _files(path: Path, registry: Registry) -> Files:

@@ -28,6 +28,7 @@ from covenant_rules.files import office_input
 from covenant_rules.files.changed_files import file_fingerprint
 from covenant_rules.files.definition_cache import DefinitionCache
 from covenant_rules.files.moved_numbers import check_file_beside
+from covenant_rules.files.old_questions import take_old_questions
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, Files
 from covenant_rules.files.year_parts import open_workbook, read_document
 from covenant_rules.model import covenant as shapes
@@ -50,6 +51,7 @@ class CompiledDefinition:
         may_add_measures: whether the registrations declare measures, or fill slots.
         links, links_folder: those of a workbook.
         problems: the diagnostics of compiling it.
+        old_questions: the warnings of a workbook that hold only while no report answers the question.
         lints: the diagnostics of `lint_covenant`, with and without advice, once a load has asked for them.
     """
 
@@ -64,6 +66,7 @@ class CompiledDefinition:
     links: Document | None
     links_folder: Path | None
     problems: tuple[Diagnostic, ...]
+    old_questions: tuple[Diagnostic, ...]
     lints: dict[bool, tuple[Diagnostic, ...]] = field(factory=dict)
 
 
@@ -169,6 +172,7 @@ def _compile_definition(
     earlier = len(found)
     texts: dict[str, str] = {}
     opened = open_workbook(files, found)
+    old_questions = take_old_questions(found)
     document = read_document(COVENANT, opened.covenant, found, texts)
     problems = Problems(document.places if document else Places(str(opened.covenant), ()), found)
     read = None if document is None else read_covenant(document, registry, problems)
@@ -199,6 +203,7 @@ def _compile_definition(
         links=opened.links if isinstance(opened.links, Document) else None,
         links_folder=opened.links_folder,
         problems=tuple(found[earlier:]),
+        old_questions=old_questions,
     )
 
 

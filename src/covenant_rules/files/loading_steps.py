@@ -12,6 +12,7 @@ from covenant_rules.compiler.covenant import lints
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.compiled_definition import CompiledDefinition
 from covenant_rules.files.moved_numbers import check_own_links, checked_cells
+from covenant_rules.files.old_questions import without_answered_questions
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.reports.reserved_names import check_reserved_names
@@ -144,6 +145,7 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
         loading.covenant_problems.add(NO_UNITS, ("covenant",))
     check_reserved_names(bloc, loading.covenant_problems)
     definition = loading.definition
+    loading.found += without_answered_questions(definition.old_questions, bloc, loading.files)
     advises = loading.concludes and loading.doubts
     known = definition.lints if bloc.covenant is definition.covenant else {}
     if advises not in known:

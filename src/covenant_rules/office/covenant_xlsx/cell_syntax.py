@@ -14,6 +14,7 @@ from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.tabular.values import canonical_number
 from covenant_rules.formula.quantity import Unit
+from covenant_rules.model.policy import Below
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.office.covenant_xlsx import exclusions
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
@@ -105,7 +106,10 @@ def choices(key: str) -> Mapping[str, Text]:
     if key in ("unit", "slot.unit"):
         units = (one for one in Unit if one is not Unit.ANY)
         return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
+    if key in ("withdrawal", "disqualification"):
+        return FrozenDict({str(one): choices("awards")[one] for one in Below})
     key = {
+        "compare": "ranking.precision",
         "quota.rounding": "rounding.mode",
         "link.rounding": "rounding.mode",
         "ties": "quota.ties",
@@ -151,6 +155,8 @@ def meant(value: Any, key: str, *, awards: bool = False) -> Any:
     bands = awards or key == "with.table"
     if key == "with":
         ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
+    if key == "when_missing":  # as the covenant to sign says it
+        ids[name_key("không cộng, không trừ")] = "zero"
     if key == "themed":
         ids |= {name_key("yes"): "true", name_key("no"): "false"}
     if key in ("merge", "slot.merge"):  # the column asks whether a figure adds up

@@ -62,6 +62,7 @@ from covenant_rules.office.covenant_xlsx.membership import (
     resolve_post,
 )
 from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, find_renumbering
+from covenant_rules.office.covenant_xlsx.retitled_rows import check_old_questions
 from covenant_rules.office.covenant_xlsx.review import (
     Reviewer,
     ReviewRow,
@@ -200,6 +201,7 @@ def _heads(part: str) -> Mapping[str, Text]:
     parameters = {**choices("with"), **choices("from")}
     parameters |= {name: heading("criteria", f"with.{name}") for name in ("table", "levels")}
     own |= {f"parameter.{name}": said for name, said in parameters.items()}
+    own |= {f"choice.{name}": said for name, said in spoken.items()}
     return {**spoken, **inner, **own, "quota": heading(AWARDS, "quota.at_most")}
 
 
@@ -454,6 +456,7 @@ class _Reader:
             rows = spread_shared_rules(self.renumbering.rows, self.values, problems)
             Reviewer(self.values, self.cells, problems).apply(rows)
             problems += check_borrowed_figures(self.values, self.renumbering, self._cell_around)
+            problems += check_old_questions(self.values, self.renumbering, self.cells)
         self._add(problems)
 
     def _add(self, problems: Sequence[Diagnostic]) -> None:
