@@ -7,7 +7,7 @@ the registrations. The steps of `loading_steps.py` then add links, awards and re
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from functools import partial
 from os import PathLike
 from pathlib import Path
@@ -25,6 +25,7 @@ from covenant_rules.files.loading_steps import (
     Loading,
     add_reports,
     compile_awards,
+    ending_with_reports,
     link_decisions,
     link_other_years,
     lint_ballots,
@@ -33,6 +34,7 @@ from covenant_rules.files.loading_steps import (
     lint_measures,
     read_units_from_reports,
 )
+from covenant_rules.files.old_questions import without_answered_questions
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
 from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.exempt_targets import needless_targets, without_needless_targets
@@ -232,6 +234,7 @@ def _inspected(
     # Nobody else has this bloc yet, and a copy would lose the links that were settled to check it.
     for alike in (bloc, stand_in(bloc)):
         object.__setattr__(alike, "warnings", warnings)
+        object.__setattr__(alike, "_report_warnings", loading.report_warnings)
         object.__setattr__(alike, "texts", FrozenDict(texts))
     return Loaded(bloc, ordered, definition.places, loading.award_places)
 
@@ -297,6 +300,8 @@ def _is_all_text(files: Files, bloc: Bloc) -> bool:
 def with_frame(bloc: Bloc, frame: Frame | Iterable[object]) -> Bloc:
     """Return *bloc* with the reports of a data frame, long or wide.
 
+    The frame replaces all earlier reports and their warnings. To correct one figure, pass all rows again.
+
     Args:
         bloc: a covenant with its registrations.
         frame: any object with the Arrow PyCapsule interface (pandas, polars, pyarrow, duckdb), or rows that are
@@ -306,18 +311,27 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[object]) -> Bloc:
         SpecError: with every invalid cell; the line of a place is the frame's row.
 
     >>> import covenant_rules as cr
-    >>> bloc = cr.load("specs/nghe-an/du-thao/2025")
-    >>> row = {"unit": "don-vi-a", "c1": 40, "c2": 30, "c3": 20, "c4": 5}
-    >>> cr.score(cr.with_frame(bloc, [row]))["don-vi-a"].total
-    Fraction(95, 1)
+    >>> from covenant_rules import model as m
+    >>> on_time = m.Criterion("1", "Files on time", 100, rule="core.percentage")
+    >>> rows = [{"unit": "a", "1": 0.95}, {"unit": "b", "1": 90}]
+    >>> bloc = cr.load(cr.covenant_of("Covenant of 2026", [on_time]), reports=rows)
+    >>> rows[0]["1"] = 95
+    >>> print(cr.score(cr.with_frame(bloc, rows)))
+    1  a  95.00
+    2  b  90.00
     """
     expect(bloc, Bloc, "bloc")
     found = Findings()
-    return with_cells(bloc, frame_cells(frame, "frame", bloc, found), found)
+    cells = frame_cells(frame, "frame", bloc, found)
+    return with_cells(bloc, cells, found, outdated=frozenset(bloc._report_warnings))  # noqa: SLF001
 
 
-def with_cells(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bloc:
+def with_cells(
+    bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic], outdated: Container[Diagnostic] = ()
+) -> Bloc:
     """Return *bloc* with the reports that *cells* make up, and with the warnings that their reader adds to *found*.
+
+    The *outdated* warnings are left out.
 
     Raises:
         SpecError: with every invalid cell.
@@ -327,8 +341,14 @@ def with_cells(bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic]) -> Bl
     if errors := errors_among(found):
         is_header = any(error.code in HEADER_ERRORS for error in errors)
         raise ReportError(errors) if is_header else SpecError(errors)
-    earlier = [warning for warning in bloc.warnings if warning.code not in (NO_UNITS, ABSENT_ZERO)]
+    earlier = [
+        warning
+        for warning in bloc.warnings
+        if warning.code not in (NO_UNITS, ABSENT_ZERO) and warning not in outdated
+    ]
     earlier = without_needless_targets([*earlier, *needless_targets(bloc)], taken)
+    earlier = without_answered_questions(earlier, taken)
     if not found and earlier == list(bloc.warnings):
         return taken
-    return evolve(taken, warnings=tuple(without_advice_to_round([*earlier, *found])))
+    warnings = tuple(without_advice_to_round([*earlier, *found]))
+    return evolve(taken, warnings=warnings, _report_warnings=ending_with_reports(found))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 
 from attrs import define, evolve
@@ -14,6 +14,7 @@ from covenant_rules.files.compiled_definition import CompiledDefinition
 from covenant_rules.files.moved_numbers import check_own_links, checked_cells
 from covenant_rules.files.old_questions import without_answered_questions
 from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.likely_slips import SIMILAR_UNITS
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.reports.reserved_names import check_reserved_names
 from covenant_rules.files.year_files import LINKS, Files
@@ -43,6 +44,7 @@ class Loading:
     has_registrations: bool  # without them the units come from the reports
     links: tuple[Links, Problems] | None = None
     award_places: Places | None = None
+    report_warnings: tuple[Diagnostic, ...] = ()
 
     @property
     def covenant_problems(self) -> Problems:
@@ -161,7 +163,15 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
 def _with_reports(bloc: Bloc, loading: Loading) -> Bloc:
     if loading.files.reports is None:
         return bloc
+    earlier = len(loading.found)
     cells = read_reports(loading.files.reports, bloc, loading.found, loading.texts)
     if loading.definition.places.moved:
         cells = checked_cells(cells, loading.definition.places, loading.found)
-    return take_reports(bloc, cells, loading.found)
+    bloc = take_reports(bloc, cells, loading.found)
+    loading.report_warnings = ending_with_reports(loading.found[earlier:])
+    return bloc
+
+
+def ending_with_reports(problems: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
+    """Return those *problems* of some reports that other reports end; the units that they brought stay."""
+    return tuple(problem for problem in problems if problem.code != SIMILAR_UNITS)
