@@ -104,8 +104,9 @@ def test_signature(name, code, named):
     function = getattr(faulty_rules, name)
     with pytest.raises(RuleError) as caught:
         read(function)
-    (found,) = caught.value.diagnostics
+    found, *others = caught.value.diagnostics
     assert found.code == code
+    assert [other.values["parameter"].en for other in others] == (["points"] if name == "plain_parameter" else [])
     assert found.span.line == function.__code__.co_firstlineno
     assert found.span.text.startswith(f"def {name}(")
     assert named in found.message("vi")

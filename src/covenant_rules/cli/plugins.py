@@ -23,10 +23,12 @@ from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import API, IDENTIFIER, LoadedSector
 from covenant_rules.text.diagnostics import (
     CovenantError,
+    Diagnostic,
     PluginError,
     diagnostic,
     did_you_mean,
     extra_advice,
+    render,
 )
 from covenant_rules.text.language import Language, Text, say, word
 
@@ -192,22 +194,34 @@ def check_command(
             raise PluginError(error.__cause__.diagnostics) from error
         reasons = [diagnostic("P152", reason=line[:500]) for line in str(error).splitlines()]
         raise PluginError(reasons) from error
+    warnings = _rule_warnings(found.subject.sector)
     if as_json:
         outcomes = [
             {"check": o.check.code, "rule": o.rule.id, "verdict": o.verdict, "message": o.message}
             for o in found.outcomes
         ]
+        warned = [{"rule": rule, **warning.to_dict()} for warning, rule in warnings.items()]
         told = {"sector": name, "passed": found.passed, "closing": found.closing()}
-        _print_json(told | {"outcomes": outcomes, "overwritten": overwritten})
+        _print_json(told | {"outcomes": outcomes, "overwritten": overwritten, "warnings": warned})
     else:
         for definition in overwritten:
             write(say("ready.overwritten", language, definition) + "\n")
+        failures = " ".join(one.message for one in found.outcomes if one.is_bad)
+        for warning in warnings:
+            if warning.message("en") not in failures:  # some warnings fail a check
+                write(render(warning, language) + "\n\n")
         for one in found.outcomes:
             if one.is_bad:
                 title = one.check.title.in_(language)
                 write(f"{one.name} ({title}): {one.message or one.verdict}\n")
         write(found.closing(language) + "\n")
     return CLEAN if found.passed else ERRORS
+
+
+def _rule_warnings(sector: LoadedSector) -> dict[Diagnostic, str]:
+    """Return the warnings of the sector's rules in all editions, each with the id of its rule."""
+    rules = (*sector.rules.values(), *sector.editions.values())
+    return {warning: rule.id for rule in rules for warning in rule.reading.warnings}
 
 
 @plugins.command(name="doctor")
