@@ -1,11 +1,35 @@
 """Score emulation covenants (giao ước thi đua) exactly.
 
 >>> import covenant_rules as cr
->>> late = cr.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
+>>> from covenant_rules import model as m
+>>> late = m.Criterion("late", "Late files", 10, rule="core.declining", with_={"each": 2})
 >>> covenant = cr.covenant_of("Covenant of 2026", [late])
 >>> rows = [{"unit": "a", "late": 3}, {"unit": "b", "late": 1}]
 >>> cr.score(cr.load(covenant, reports=rows))["b"].rank
 1
+
+You write with the classes in `m`, and compute with the functions in `cr`::
+
+    job                          call
+    list the rules               cr.Registry.discover().rules
+    take a sector's criterion    m.Criterion("1", "Cases", 10, use="police.clearance", with_={"target": 75})
+    list the criteria            list(bloc.covenant.criteria)
+    list the figures to report   bloc.covenant.measures
+    score one report             cr.evaluate(covenant, {"late": 3}).decimal
+    score and rank all units     cr.score(cr.load(covenant, reports=rows))
+    replace all reports          cr.with_frame(bloc, rows)
+    take the best three          standings[:3]
+    take one unit's result       standings["a"]
+    show or store its total      result.decimal
+    read a criterion's points    result.card.score("late").points
+    see what is missing          result.card.missing
+    explain the points           result.ledger.text("en", "late")
+    give classes and awards      cr.conclude(cr.score(cr.load(covenant, reports=rows, awards=awards)))
+    write their rules            m.Awards(compare="rounded", classes=classes)
+    get a table                  standings.to_rows()
+    get a page or a workbook     cr.render(standings, "html")
+    store a covenant             m.to_dict(covenant), m.to_yaml(covenant)
+    read the faults of an error  error.diagnostics
 
 PYTEST_DONT_REWRITE: without this word, pytest warns in a program that imported the package before it started.
 """
@@ -268,11 +292,20 @@ def _import_name(name: str) -> Any:
 
         was_called(name, name := "Position")
     if name not in _HOMES:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}; {_advice(name)}")
     module, _, inner_name = _HOMES[name].partition(":")
     value = getattr(import_module(f"{__name__}.{module}"), inner_name or name)
     globals()[name] = value  # the next use does not come here
     return value
+
+
+def _advice(name: str) -> str:
+    """Return where to look for a *name* that the package lacks."""
+    # Python asks here for each submodule before it imports it, and that must not import the model.
+    may_be_of_model = name[:1].isupper() or name in ("read", "to_dict", "to_yaml")
+    if may_be_of_model and name in import_module(f"{__name__}.model").__all__:
+        return f"write `from {__name__} import model`, and `model.{name}`"
+    return f"`help({__name__})` lists the usual calls"
 
 
 if not TYPE_CHECKING:  # a type checker would accept every misspelt name

@@ -42,8 +42,8 @@ def assert_round_trips(value):
 
 def test_the_example_of_the_readme(capsys):
     example = runpy.run_path(str(EXAMPLE))
-    assert "For 14 days: 60\n" in capsys.readouterr().out  # 14 days are 40 % over 10
-    assert m.to_dict(m.read(m.Covenant, example["bloc"])) == m.to_dict(example["covenant"])
+    assert "\n80.00\n" in capsys.readouterr().out  # 4 days late cost 20 points
+    assert m.to_dict(m.read(m.Covenant, cr.load(example["covenant"]))) == m.to_dict(example["covenant"])
     assert EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2] in (ROOT / "README.md").read_text(encoding="utf-8")
 
 

@@ -130,19 +130,19 @@ def _setting_quantity(
     """Return the values that a *setting* may take, or None where only loading can tell them."""
     if isinstance(leaf, model.Line):
         rule_name = next(filter(None, (getattr(leaf, effect) for effect in Effect)), None)
-    elif leaf.use is not None:
+    elif isinstance(leaf.use, str):
         return _ready_quantity(registry.ready(leaf.use), setting, measures, registry)
     elif leaf.indicator is not None and setting == TARGET:
         return _like(ANY, leaf.indicator.figure, measures, registry)
     else:
         rule_name = leaf.rule
-    if rule_name is None:
+    if not isinstance(rule_name, str):
         return None
     for parameter in registry[rule_name].settings:
         if parameter.name == setting and parameter.table is None and not parameter.choices:
             if parameter.like is None:
                 return parameter.quantity
-            source = (leaf.from_ or {}).get(parameter.like)
+            source = dict(leaf.from_ or {}).get(parameter.like)
             return _like(parameter.quantity, source, measures, registry)
     return None
 
@@ -183,7 +183,9 @@ def _source_quantity(
     if source not in measures:
         of_sector = registry.measure(source)
         return None if of_sector is None else of_sector.quantity
-    measure = measures[source]
+    measure: object = measures[source]  # it may be a dict in the shape of the YAML
+    if not isinstance(measure, model.Measure):
+        return None
     if _is_rate(measure.from_):
         return _RATE
     if not isinstance(measure.unit, Unit) or not isinstance(measure.decimals, int | None):

@@ -8,13 +8,13 @@ from fractions import Fraction
 from numbers import Real
 from typing import Any, Literal
 
-from attrs import evolve
+from attrs import evolve, fields_dict
 
 from covenant_rules import model
 from covenant_rules.compiler.lone_criterion import Declarer
 from covenant_rules.formula.quantity import ANY, as_decimal, number_from_text
 from covenant_rules.rules.registry import Registry, registry_for
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import expect, expect_list
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import key_text
@@ -57,8 +57,10 @@ def covenant_of(
     >>> cr.score(cr.load(covenant, reports=[{"unit": "a", "late": 3}]))["a"].total
     Fraction(4, 1)
     """
-    if "contents" in terms:
-        raise TypeError("pass the contents as the second argument of `covenant_of`")
+    _check_keywords(terms)
+    expect_list(criteria, "criteria")
+    if measures and not hasattr(measures, "items"):
+        raise TypeError(f"`measures` is of type {type(measures).__name__}; wanted is a dict by id")
     listed: list[Any] = list(criteria)
     declared = {key_text(name): measure for name, measure in (measures or {}).items()}
     declarer = Declarer(registry_for(*listed, given=registry), declared)
@@ -78,7 +80,26 @@ def covenant_of(
     return declarer.covenant(title, [content], terms)
 
 
+def _check_keywords(terms: Mapping[str, Any]) -> None:
+    """Refuse a keyword that is no term of a covenant.
+
+    Raises:
+        TypeError: with the keywords, and the places of what people look for among them.
+    """
+    if "contents" in terms:
+        raise TypeError("pass the contents as the second argument of `covenant_of`")
+    known = [name for name in fields_dict(model.Covenant) if name not in ("title", "contents")]
+    for name in terms:
+        if name not in known:
+            raise TypeError(
+                f"`covenant_of` has no keyword `{name}`; it takes {', '.join(known)} and registry. "
+                "A bonus or a penalty is one of a criterion's `lines`, and `limits` caps them. "
+                "Awards, registrations and reports go to `load`, as in `load(covenant, awards=…)`"
+            )
+
+
 def _with_figures(criteria: Iterable[model.Criterion], declarer: Declarer) -> list[model.Criterion]:
+    expect_list(criteria, "criteria")
     declared = []
     for criterion in criteria:
         expect(criterion, model.Criterion, "criteria[…]")

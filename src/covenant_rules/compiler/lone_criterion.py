@@ -16,6 +16,7 @@ from covenant_rules.model.terms import DEFAULT_EDITION, DEFAULT_ID
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
+from covenant_rules.text.arguments import expect, expect_list
 from covenant_rules.text.diagnostics import UnknownRuleError
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import key_text
@@ -30,6 +31,7 @@ def covenant_around(
 ) -> model.Covenant:
     """Return a covenant of *criterion* alone; what its rules take and *measures* lacks is declared from the rules."""
     declarer = Declarer(registry_for(criterion, given=registry), dict(measures))
+    _check_types(criterion)
     criterion = declarer.criterion(criterion)
     if not measures and len(declarer.measures) == 1:  # a sentence then need not call it `value`
         ((name, measure),) = declarer.measures.items()
@@ -75,6 +77,7 @@ class Declarer:
 
     def with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
         """Name the figures after *criterion*, so that two criteria with one rule do not share them."""
+        _check_types(criterion)
         if criterion.criteria is not None:
             parts = [self.with_own_figures(part) for part in criterion.criteria]
             return evolve(criterion, criteria=parts)
@@ -142,7 +145,7 @@ class Declarer:
         return line
 
     def _with_sources(self, leaf: Leaf, rule_name: str | None) -> Leaf:
-        if rule_name is None:
+        if not isinstance(rule_name, str):  # loading names any other value, with its place
             return leaf
         try:
             rule = self.registry[rule_name]
@@ -168,6 +171,27 @@ class Declarer:
             return name in self.measures
         # A name with a dot is a sector's, whose misspelling must be told.
         return name in self.measures or name in FACTS or "." in name
+
+
+def _check_types(item: model.Criterion | model.Line) -> None:
+    """Refuse a part of a criterion that is of another type, before its figures are looked for.
+
+    Raises:
+        TypeError: with the type that is wanted.
+    """
+    if isinstance(item.from_, str):
+        raise TypeError(
+            f'`from_` is a text; wanted is a dict by parameter, as in `{{"value": "{item.from_}"}}`'
+        )
+    if isinstance(item, model.Criterion) and item.indicator is not None:
+        expect(item.indicator, model.Indicator, "indicator")
+    for name in ("criteria", "lines", *GROUPS):
+        parts = getattr(item, name, None)
+        if parts is not None:
+            expect_list(parts, name)
+            for part in parts:
+                expect(part, model.Criterion if name == "criteria" else model.Line, f"{name}[…]")
+                _check_types(part)
 
 
 def _title_among_several(criterion: model.Criterion, figure: str) -> Text:

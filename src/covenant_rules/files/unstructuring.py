@@ -19,6 +19,7 @@ from covenant_rules.model.plain_converters import to_plain, to_rule_name
 from covenant_rules.model.values import Scalar, python_values
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
+from covenant_rules.text.arguments import READ_BACK
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import key_text
 
@@ -52,14 +53,20 @@ def unstructure(value: object) -> object:
     if isinstance(value, Rule) or callable(value):
         return to_rule_name(value)
     if isinstance(value, COMPILED):
-        raise TypeError(
-            f"this {type(value).__name__} is loaded already; add rows with `with_frame(bloc, rows)`, "
-            "build one with `covenant_rules.model`, "
-            "or get its definition back with `model.read(model.Covenant, bloc)`"
-        )
+        raise _loaded_already(value)
     if not attrs.has(type(value)):
         raise TypeError(f"no covenant can hold {type(value).__name__}: {value!r}"[:200])
     return _written_fields(value)
+
+
+def _loaded_already(value: object) -> TypeError:
+    name = type(value).__name__
+    if isinstance(value, Bloc):
+        way = "`with_frame(bloc, rows)` replaces all its reports"
+    else:
+        written = "Awards" if isinstance(value, policy.Policy) else name
+        way = f"to write one, use `covenant_rules.model.{written}`"
+    return TypeError(f"this {name} is what `load` returns; {way}. {READ_BACK}")
 
 
 def _written_fields(value: object) -> Mapping[str, object]:

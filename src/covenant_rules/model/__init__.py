@@ -170,7 +170,10 @@ def _import_name(name: str) -> Any:
             if hasattr(module, name):
                 globals()[name] = getattr(module, name)  # the next use does not come here
                 return globals()[name]
-    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    message = f"module {__name__!r} has no attribute {name!r}"
+    if name in import_module("covenant_rules").__all__:
+        message += f"; write `covenant_rules.{name}`"
+    raise AttributeError(message)
 
 
 if not TYPE_CHECKING:  # a type checker would accept every misspelt name

@@ -154,7 +154,9 @@ class Scorecard(_LazyDetails):
             return self.criteria[node]
         parts = [self.criteria[criterion.id] for criterion in criteria_of(self.filled, node)]
         if not parts:
-            raise KeyError(node)
+            error = KeyError(node)
+            error.add_note(f"the ids are: {', '.join([*self.contents, *self.criteria])}")
+            raise error
         return Earned(
             points=reduce(add, (part.points for part in parts)),
             bonus=reduce(add, (part.bonus for part in parts)),

@@ -15,9 +15,9 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField
-from covenant_rules.text.diagnostics import OWN_HELP, UnknownUnitError
+from covenant_rules.text.arguments import with_help
+from covenant_rules.text.diagnostics import UnknownUnitError
 from covenant_rules.text.former import also_accepts, former_position, was_called
-from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.names import UnitKey, unit_id
 
@@ -222,10 +222,9 @@ class Standings:
             return found
         problem = unknown_unit(str(unit), {one.unit: one.title for one in self})
         if isinstance(unit, int) and -len(self) <= unit < len(self):
-            advice = Text.each(problem.help)
-            advice = word("standings.index_is_an_id").filled(advice, unit)
-            values = FrozenDict({**problem.values, OWN_HELP: advice})
-            problem = evolve(problem, values=values, suggestion=None)
+            problem = evolve(problem, suggestion=None)
+            advice = word("calls.index_is_an_id").filled(Text.each(problem.help), unit)
+            problem = with_help(problem, advice)
         raise UnknownUnitError(problem)
 
     def get(self, unit: UnitKey) -> Result | None:

@@ -2,12 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
+from attrs import evolve
+
+from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Text
+
 WHENCE = {
     "Bloc": " (`load` returns one)",
     "Standings": " (`score` returns them)",
     "Registry": " (`Registry.of(sector)` returns one)",
     "Report": " (`with_frame` takes rows)",
+    "Line": ' (such as `model.Line(award="core.full")`)',
+    "Indicator": ' (such as `model.Indicator("revenue", "higher")`)',
 }
+READ_BACK = "`model.read(model.Covenant, bloc)` gives a loaded covenant's definition back"
 
 
 def expect(value: object, kind: type, name: str) -> None:
@@ -16,6 +27,25 @@ def expect(value: object, kind: type, name: str) -> None:
     Raises:
         TypeError: with what was given, what is wanted, and whence it comes.
     """
-    if not isinstance(value, kind):
-        wanted = f"{kind.__name__}{WHENCE.get(kind.__name__, '')}"
-        raise TypeError(f"`{name}` is of type {type(value).__name__}; wanted is {wanted}")
+    if isinstance(value, kind):
+        return
+    is_loaded = type(value).__module__ == "covenant_rules.compiled.covenant"
+    if is_loaded and kind.__module__ == "covenant_rules.model.covenant":
+        raise TypeError(f"`{name}` is a loaded {type(value).__name__}; {READ_BACK}")
+    wanted = f"{kind.__name__}{WHENCE.get(kind.__name__, '')}"
+    raise TypeError(f"`{name}` is of type {type(value).__name__}; wanted is {wanted}")
+
+
+def expect_list(values: object, name: str) -> None:
+    """Refuse one value or a text in place of a list.
+
+    Raises:
+        TypeError: with what was given.
+    """
+    if not isinstance(values, Iterable) or isinstance(values, str):
+        raise TypeError(f"`{name}` is of type {type(values).__name__}; wanted is a list")
+
+
+def with_help(problem: Diagnostic, advice: Text) -> Diagnostic:
+    """Return *problem* with *advice* in place of the help of its code."""
+    return evolve(problem, values=FrozenDict({**problem.values, OWN_HELP: advice}))

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from fractions import Fraction
 from functools import cache, partial
+from itertools import islice
 from pathlib import PurePath
 
 from attrs import evolve
@@ -35,6 +36,7 @@ from covenant_rules.files.tabular.cells import (
     LARGEST_CELL,
     NOT_APPLICABLE,
     STATED,
+    UNIT,
     WAIVER,
     Bundle,
     Cell,
@@ -61,6 +63,7 @@ from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.formula.units_of_measure import InUnit
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.possible_points import limits_of_evidence
+from covenant_rules.text.arguments import with_help
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     NumberError,
@@ -84,6 +87,7 @@ REASON_WITHOUT_ANSWER = "W501"
 TASK_COUNTED_AGAIN = "W511"
 SKIPPED = "W614"
 
+MAX_LISTED = 20  # figures in the help of an unknown one
 ILLUSTRATIVE = ("minh họa", "illustrative")
 # No value of one of these types equals a value of another, as True equals 1.
 _PARSED_ONCE = (str, CellNumber, int)
@@ -416,7 +420,15 @@ class _Builder:
         titles = {measure.title.vi for measure in self.measures.values()}
         near = did_you_mean(name, titles if " " in name else self.measures)
         code = COMPUTED_MEASURE if name in FACTS else UNKNOWN_MEASURE
-        return diagnostic(code, cell.named, measure=name[:80], suggestion=near)
+        problem = diagnostic(code, cell.named, measure=name[:80], suggestion=near)
+        if code != UNKNOWN_MEASURE or cell.named.path is None or not self.measures:
+            return problem
+        if name == UNIT:  # only `evaluate` takes it for a figure
+            return with_help(problem, word("calls.unit_is_no_figure"))
+        listed = ", ".join(f"`{key}`" for key in islice(self.measures, MAX_LISTED))
+        if len(self.measures) > MAX_LISTED:
+            listed += ", …"
+        return with_help(problem, word("calls.figures").filled(listed))
 
     def _take_waiting(self) -> None:
         decimal_marks, units_with_a_mark = self._decimal_marks()
