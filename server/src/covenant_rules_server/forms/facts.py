@@ -35,6 +35,7 @@ TOTALS = {
     "source": _("Căn cứ"),
 }
 BELOW = {"": "", MOVE_UP: _("Được đôn hạng"), "stay": _("Giữ nguyên hạng")}
+READERS = _("Sau khi công bố, ai được xem số liệu của cả khối cũng đọc được mọi điều ghi ở dòng này.")
 OF_UNITS_ONLY = ("reports", "staff", "people")  # sections whose column `unit` takes no person
 
 
@@ -77,10 +78,7 @@ class BallotsForm(forms.Form):
     def section(self) -> dict[str, Any]:
         """Return `facts.ballots`. Counted votes replace a stated outcome."""
         section = dict(self.counts)
-        for ballot, _passed, fields in self.groups():
-            sent = [field for field in fields if field.name in self.data or not _is_later_field(field.name)]
-            if not any(field.name in self.changed_data for field in sent):
-                continue
+        for ballot, sent in self._edited_ballots():
             typed = {field.name.rpartition(":")[0]: self.cleaned_data[field.name] for field in sent}
             count = dict(section.pop(ballot.id, None) or {})
             count |= {name: typed[f"@{name}"] for name in TOTALS if f"@{name}" in typed}
@@ -92,6 +90,26 @@ class BallotsForm(forms.Form):
             if count.keys() - {"illustrative"}:
                 section[ballot.id] = count
         return section
+
+    def carried_over(self, rules: Rules) -> BallotsForm:
+        """Return the form for newer *rules*: edited ballots as they were typed, the others as they are saved.
+
+        A typed field shows the saved value beside it if somebody has changed that, since saving would replace it.
+        """
+        saved = {field.name: field.value() for field in BallotsForm(None, rules)}
+        typed = {field.name: field.data or "" for _ballot, sent in self._edited_ballots() for field in sent}
+        form = BallotsForm(saved | typed, rules)
+        for name in typed.keys() & saved.keys():
+            if form[name].initial != self[name].initial and name in form.changed_data:
+                form[name].help_text = _("Người khác vừa ghi: {}").format(saved[name] or "—")
+        return form
+
+    def _edited_ballots(self) -> Iterator[tuple[Any, list[forms.BoundField]]]:
+        """Yield each ballot in which something was changed, with the fields that its page had."""
+        for ballot, _passed, fields in self.groups():
+            sent = [field for field in fields if field.name in self.data or not _is_later_field(field.name)]
+            if any(field.name in self.changed_data for field in sent):
+                yield ballot, sent
 
     def _add(self, row: str, ballot: Any, label: object, value: str | None) -> None:
         quantity = None if row == "@source" else COUNT
@@ -183,6 +201,8 @@ class FactForm(forms.Form):
         titles = {column: dict(getattr(field, "choices", ())) for column, field in self.fields.items()}
         for column in titles.keys() & {"unit", "award"}:  # a stored row may name what is not offered
             titles[column] = titles_of(self.rules) | titles[column]
+        if "from" in titles:
+            titles["from"] |= dict.fromkeys((describe(None), "all"), titles["from"][""])
         for row in self.table.rows(self.stored):
             texts = {field.name: describe(row.get(field.name)) for field in self.visible_fields()}
             yield [titles[column].get(text, text) for column, text in texts.items()]
@@ -224,6 +244,18 @@ def _subject_field(rules: Rules, name: str) -> forms.ChoiceField:
     return forms.ChoiceField(label=label, choices=choices, help_text=hint)
 
 
+def _from_field(rules: Rules) -> forms.ChoiceField:
+    """Return the list of what a unit can decline or be barred from. Its blank covers the offices too."""
+    awards = rules.bloc.awards.awards if rules.bloc.awards else ()
+    everything: Any = _("Tất cả")
+    hint: Any = ""
+    if any(award.elected for award in awards):
+        everything = _("Tất cả, kể cả chức danh được bầu")
+        hint = _("Nếu vẫn được bầu thì chọn từng danh hiệu, mỗi danh hiệu một dòng.")
+    choices = choices_of({award.id: award.title for award in awards}, everything)
+    return forms.ChoiceField(label=_("Danh hiệu"), choices=choices, required=False, help_text=hint)
+
+
 def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     policy = rules.bloc.awards
     awards = {award.id: award.title for award in (policy.awards if policy else ())}
@@ -240,7 +272,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
     return {
         "unit": _subject_field(rules, name),
         "award": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards)),
-        "from": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(awards, _("Tất cả")), required=False),
+        "from": _from_field(rules),
         "quota": forms.ChoiceField(label=_("Danh hiệu"), choices=choices_of(decisions)),
         "class": forms.ChoiceField(label=_("Xếp loại"), choices=choices_of(classes)),
         "report": forms.ChoiceField(label=_("Báo cáo"), choices=choices_of(reports)),
@@ -252,12 +284,12 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "group": GroupField(policy.year.groups if policy else ()),
         "person": forms.SlugField(required=False, widget=forms.HiddenInput),
         "title": ValueField(label=_("Họ và tên"), required=True),
-        "because": ValueField(label=_("Lý do"), required=True),
+        "because": ValueField(label=_("Lý do"), required=True, help_text=READERS),
         "authority": ValueField(label=_("Cấp quyết định"), required=True),
         "year": ValueField(COUNT, label=_("Năm"), required=True),
         "count": ValueField(COUNT, label=_("Số người"), required=True),
         "at_most": ValueField(COUNT, label=_("Số lượng tối đa")),
         "percent": ValueField(AMOUNT, label=_("Tỷ lệ phần trăm")),
-        "note": ValueField(label=_("Ghi chú")),
+        "note": ValueField(label=_("Ghi chú"), help_text=READERS),
         "source": ValueField(label=_("Căn cứ")),
     }

@@ -54,6 +54,14 @@ class FactTable:
             paths = [(*path[:-1], value) for path in paths for value in as_list(path[-1])]
         return [dict(zip(self.columns, path, strict=True)) for path in paths]
 
+    def key(self, row: Row) -> Row:
+        """Return the columns of a row that no other row of the section can repeat."""
+        if "person" in row:
+            return {"person": row["person"]}
+        if self.depth and not self.listed:
+            return {column: row[column] for column in self.columns[: self.depth]}
+        return row
+
     def section(self, rows: list[Row], before: Any) -> Any:
         """Return *rows* as the texts have them. A group that loses its last member stays, as rules name it."""
         if not self.depth:
@@ -105,6 +113,28 @@ def proposable(rules: Rules) -> dict[str, set[str]]:
         elif award.quota and award.quota.order == "listed":
             subjects[award.id] = {registration.unit for registration in rules.bloc.registrations}
     return subjects
+
+
+def idle_sections(rules: Rules) -> set[str]:
+    """Return the sections that nothing in the rules reads.
+
+    Some are never idle: papers print registrations, and a condition can only choose a group that exists.
+    """
+    policy = rules.bloc.awards
+    if policy is None:
+        return set()
+    quotas = [rule.quota for rule in policy.decisions if rule.quota]
+    bases = {quota.of.kind for quota in quotas if quota.of}
+    is_read = {
+        "registered": bool(policy.awards),
+        "reports": bool(policy.due),
+        "earlier": any(values_under("earlier", rules.policy())),
+        "staff": "staff" in bases,
+        "people": "people" in bases or any(award.to_people for award in policy.awards),
+        "proposed": bool(proposable(rules)),
+        "exceptions": any(quota.exception for quota in quotas),
+    }
+    return {name for name in is_read if not is_read[name]}
 
 
 def rename_units(facts: Mapping[str, Any], rename: Callable[[str], str | None]) -> dict[str, Any]:

@@ -109,6 +109,14 @@ class Snapshot:
         version = self.version._replace(figure=min(seen.figure, self.version.figure))
         return evolve(self, version=version)
 
+    def rules_as_seen(self, seen: Version) -> Rules:
+        """Return the rules and facts that a form showed. A posted version may hold any ids, also another year's."""
+        year = self.round.year_id
+        sheet = last_id(Sheet.objects.filter(year=year, pk__lte=seen.sheet))
+        if not sheet:
+            return self.rules_with_facts
+        return stored_rules(self.cache_key, sheet, last_id(Votes.objects.filter(year=year, pk__lte=seen.votes)))
+
 
 def last_id(acts: QuerySet[Act]) -> int:
     """Return the id of the latest of *acts*, or 0."""

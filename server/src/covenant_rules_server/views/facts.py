@@ -10,7 +10,8 @@ from django.utils.translation import gettext as _
 from covenant_rules_server.advice import explain
 from covenant_rules_server.forms.facts import BallotsForm, FactForm
 from covenant_rules_server.services.facts import record_facts
-from covenant_rules_server.state.facts import TABLES
+from covenant_rules_server.state.facts import TABLES, idle_sections
+from covenant_rules_server.state.overlaps import BALLOTS
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.warnings import of_outcome
 from covenant_rules_server.views.errors import shown_as_message
@@ -20,13 +21,18 @@ from covenant_rules_server.views.guards import Request, actor, for_office, poste
 @for_office
 def votes(request: Request) -> HttpResponse:
     """Take the ballots as they were counted."""
+    sent = None
+    if request.method == "POST":
+        seen = seen_version(request)
+        sent = BallotsForm(request.POST, Snapshot.of(request.round).rules_as_seen(seen))
+        if sent.is_valid():
+            with shown_as_message(request):
+                is_new = record_facts(actor(request), request.round, seen, BALLOTS, sent.section())
+                messages.success(request, _("Đã ghi kết quả kiểm phiếu.") if is_new else _("Không có gì thay đổi."))
+                return redirect("home", request.round.pk)
     snapshot = Snapshot.of(request.round)
-    form = BallotsForm(posted(request), snapshot.rules_with_facts)
-    if form.is_valid():
-        with shown_as_message(request):
-            is_new = record_facts(actor(request), request.round, seen_version(request), "ballots", form.section())
-            messages.success(request, _("Đã ghi kết quả kiểm phiếu.") if is_new else _("Không có gì thay đổi."))
-            return redirect("home", request.round.pk)
+    rules = snapshot.rules_with_facts
+    form = sent.carried_over(rules) if sent else BallotsForm(None, rules)
     return render(request, "votes.html", {"form": form, "version": snapshot.version})
 
 
@@ -36,22 +42,27 @@ def facts(request: Request) -> HttpResponse:
     name = request.GET.get("section", "violations")
     if name not in TABLES:
         raise Http404
+    removed = request.POST.get("remove")
+    typed = None if removed else posted(request)
+    if request.method == "POST":
+        seen = seen_version(request)
+        sent = FactForm(typed, Snapshot.of(request.round).rules_as_seen(seen), name)
+        if sent.rules.bloc.awards and (removed or sent.is_valid()):
+            with shown_as_message(request):
+                section = sent.without_row(removed) if removed else sent.with_new_row()
+                record_facts(actor(request), request.round, seen, name, section, below=sent.below())
+                messages.success(request, _("Đã lưu."))
+                return redirect(request.get_full_path())
     snapshot = Snapshot.of(request.round)
     rules = snapshot.rules_with_facts
-    removed = request.POST.get("remove")
-    form = FactForm(None if removed else posted(request), rules, name)
-    if rules.bloc.awards and (removed or form.is_valid()):
-        with shown_as_message(request):
-            section = form.without_row(removed) if removed else form.with_new_row()
-            record_facts(actor(request), request.round, seen_version(request), name, section, below=form.below())
-            messages.success(request, _("Đã lưu."))
-            return redirect(request.get_full_path())
     stored = rules.facts()
+    counts = {key: len(table.rows(stored.get(key))) for key, table in TABLES.items()}
+    idle = idle_sections(rules) - {name}
     of_awards = (warning for warning in rules.bloc.warnings if warning.span and warning.span.file == "awards")
     context = {
-        "form": form if rules.bloc.awards else None,
+        "form": FactForm(typed, rules, name) if rules.bloc.awards else None,
         "version": snapshot.version,
-        "sections": [(key, table.title, len(table.rows(stored.get(key)))) for key, table in TABLES.items()],
+        "sections": [(key, TABLES[key].title, count) for key, count in counts.items() if count or key not in idle],
         "warnings": explain([*of_outcome(snapshot), *of_awards], names=rules.names),
     }
     return render(request, "facts.html", context)
