@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping
+from datetime import date
 from functools import cached_property
 
 from attrs import evolve, frozen
 from django.db.models import TextChoices
+from django.utils.timezone import localdate
 from django.utils.translation import gettext_lazy as _
 
 from covenant_rules_server.models import Figure, Opinion, Round, Signature
@@ -158,9 +160,26 @@ def late_units(snapshot: Snapshot, progress: Mapping[str, Progress]) -> list[str
     due = snapshot.round.due
     if due is None or not snapshot.round.is_overdue:
         return []
-    registrations = snapshot.rules.registrations
     drafts = (unit for unit, state in progress.items() if state.status == Status.DRAFT)
-    return [unit for unit in drafts if (registrations[unit].active.last or due) >= due]
+    return [unit for unit in drafts if _existed_on(snapshot, unit, due)]
+
+
+def late_submissions(snapshot: Snapshot) -> dict[str, date]:
+    """Return the day on which each late unit first handed in. A form that was sent back does not become late."""
+    due = snapshot.round.due
+    if due is None or not snapshot.round.is_overdue:
+        return {}
+    signatures = _signatures_of(snapshot)
+    days = {}
+    for unit in participants(snapshot):
+        first = next((step for step in signatures.get(unit, ()) if step.kind == Step.SUBMIT), None)
+        if first and localdate(first.at) > due and _existed_on(snapshot, unit, due):
+            days[unit] = localdate(first.at)
+    return days
+
+
+def _existed_on(snapshot: Snapshot, unit: str, day: date) -> bool:
+    return (snapshot.rules.registrations[unit].active.last or day) >= day
 
 
 def _has_left(snapshot: Snapshot, unit: str) -> bool:

@@ -24,10 +24,19 @@ from covenant_rules_server.state.answers import SELF
 from covenant_rules_server.state.debts import Debts, Staffing, debts_of
 from covenant_rules_server.state.gaps import Awaited, awaited_figures
 from covenant_rules_server.state.log import recent_restore
-from covenant_rules_server.state.progress import Progress, Status, Step, late_units, participants, progress_of_all
+from covenant_rules_server.state.progress import (
+    Progress,
+    Status,
+    Step,
+    late_submissions,
+    late_units,
+    participants,
+    progress_of_all,
+)
 from covenant_rules_server.state.publications import age_of, publication_in_force
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import failures, outdated_sources
+from covenant_rules_server.state.winners import has_counted_ballots, winners_of
 from covenant_rules_server.views.confirmations import QUESTION, describe_debts, must_ask
 from covenant_rules_server.views.errors import shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, for_members, seen_version
@@ -97,6 +106,7 @@ def home(request: Request) -> HttpResponse:
         "has_ranks": bool(positions),
         "is_head": access.is_head,
         "late": set(late_units(snapshot, progress)),
+        "handed_in_late": late_submissions(snapshot),
         "is_juror": has_points and not set(access.units).isdisjoint(snapshot.rules.bloc.covenant.jurors.values()),
         "is_ready": bool(progress) and all(state.is_settled for state in progress.values()),
         "is_pending": bool(positions) and results.has_open_ranks(snapshot),
@@ -109,6 +119,8 @@ def home(request: Request) -> HttpResponse:
     if access.is_head:
         labels = snapshot.rules.source_labels
         context["outdated"] = [spoken(labels[name]) for name in outdated_sources(round_.year, snapshot.rules)]
+    if access.oversees and (context["is_ready"] or has_counted_ballots(snapshot)):
+        context["winners"] = winners_of(snapshot)
     if access.is_head and context["is_ready"]:
         context["open_decisions"] = results.open_decisions(snapshot)
         context["asks_to_publish"] = QUESTION in request.GET and results.is_incomplete(snapshot)
