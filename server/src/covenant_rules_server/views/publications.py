@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from io import BytesIO
+from typing import Any, Literal
 
 import covenant_rules as cr
 from django.contrib.auth.decorators import login_not_required
@@ -112,7 +113,7 @@ def details(request: HttpRequest, number: int, part: str) -> HttpResponseBase:
 
 
 def account(request: Request, number: int, unit: str) -> HttpResponse:
-    """Explain the published points of one unit, which reads its own whatever its peers may see."""
+    """Explain the published points, class and awards of one unit, which reads its own whatever its peers may see."""
     publication = get_object_or_404(_publications(), pk=number)
     access = Access.of(request.user, publication.round.year)
     if not (access.reads_details(publication) or (access.is_insider(unit) and access.reads_summary(publication))):
@@ -125,7 +126,19 @@ def account(request: Request, number: int, unit: str) -> HttpResponse:
         standings = cr.score(standings.bloc, stage=standings.stage, period=publication.round.period)
     text = standings[unit].ledger.text(language())
     lines = [(len(line) - len(line.lstrip()), line.strip()) for line in text.splitlines() if line.strip()]
-    return render(request, "account.html", {"publication": publication, "result": result, "lines": lines})
+    sentences = _own_sentences(standings, result, names_rivals=access.reads_details(publication))
+    context = {"publication": publication, "result": result, "sentences": sentences, "lines": lines}
+    return render(request, "account.html", context)
+
+
+def _own_sentences(standings: cr.Standings, published: dict[str, Any], *, names_rivals: bool) -> list[str]:
+    """Return the sentences that a unit signs about its class and awards. A broken tie tells a rival's figures."""
+    unit = published["unit"]
+    today = next(row for row in results.summarise(standings) if row["unit"] == unit)
+    if any(today[key] != published.get(key) for key in ("class_title", "awards")):
+        return []  # A later correction decides otherwise, so today's reasons would contradict the publication.
+    paper: Literal["account", "staff_form"] = "account" if names_rivals else "staff_form"
+    return cr.conclude(standings).why(unit, paper=paper, language=language()).splitlines()
 
 
 def _publications() -> QuerySet[Publication]:
