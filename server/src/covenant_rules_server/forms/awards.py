@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import covenant_rules as cr
@@ -160,7 +161,7 @@ class EditAwardForm(DraftForm):
             elif key:
                 self.entries[entry][key] = typed[field]
         if "name" in self.changed_data:
-            self.award["title"] = retitled(self.award["title"], typed["name"])
+            rename_decision(self.policy, self.award, typed["name"])
         if typed.get("places"):
             order = "listed" if self.conditions.to_people else "rank"
             self.award["quota"] = {"at_most": typed["places"], "order": order, "ties": "undecided", "unused": "lost"}
@@ -193,6 +194,30 @@ class RemoveAwardForm(DraftForm):
     def edit(self) -> Draft:
         """Remove it, and the conditions that keep its holders from other awards."""
         return self.with_parts(awards=without_decision(self.draft.rules.policy(), self.cleaned_data["award"]))
+
+
+def rename_decision(policy: dict[str, Any], decision: dict[str, Any], name: str) -> None:
+    """Rename a written award or election, and its ballots and shares whose titles were made from its own."""
+    before = vietnamese(decision["title"])
+    decision["title"] = retitled(decision["title"], name)
+    # The title of a shared ballot may end in the name of the other decision.
+    others = [other for key in ("awards", "elections") for other in policy.get(key) or [] if other is not decision]
+    own_ballots = _ballots_of(decision) - _ballots_of(others)
+    for ballot in policy.get("ballots") or []:
+        title = vietnamese(ballot["title"])
+        # A title made from a name is some opening words, such as “Bầu”, and then that name.
+        made = re.fullmatch(rf"(.* )?{re.escape(before)}", title, re.IGNORECASE)
+        has_new_name = len(name) > len(before) and title.casefold().endswith(name.casefold())
+        if ballot["id"] in own_ballots and made and not has_new_name:
+            ballot["title"] = retitled(ballot["title"], f"{made[1] or ''}{name}")
+    for share in policy.get("shares") or []:
+        title = vietnamese(share["title"])
+        if as_list(share["of"]) == [decision["id"]] and title.startswith(f"{before}:"):
+            share["title"] = retitled(share["title"], name + title.removeprefix(before))
+
+
+def _ballots_of(decisions: Any) -> set[str]:
+    return {*values_under("passed", decisions), *values_under("ballot", decisions)}
 
 
 def without_decision(policy: dict[str, Any], name: str) -> dict[str, Any]:

@@ -8,8 +8,8 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.forms.awards import TIES, without_decision
-from covenant_rules_server.forms.drafts import DraftForm, new_id, retitled, vietnamese
+from covenant_rules_server.forms.awards import TIES, rename_decision, without_decision
+from covenant_rules_server.forms.drafts import DraftForm, new_id, vietnamese
 from covenant_rules_server.forms.fields import COUNT, ValueField, keeping_choice
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.wording import label, labels
@@ -77,8 +77,8 @@ class ElectionForm(DraftForm):
             return self.with_parts(awards=without_decision(self.policy, self.election["id"]))
         if self.is_new:
             self._add()
-        if "name" in self.changed_data:
-            self.election["title"] = retitled(self.election["title"], typed["name"])
+        elif "name" in self.changed_data:
+            rename_decision(self.policy, self.election, typed["name"])
         self.election |= {key: typed[key] for key in ("seats", "ties")}
         self.ballot |= {key: typed[key] for key in ("members", "manner", "passes", "denominator")}
         if "quorum" in self.changed_data:
@@ -91,7 +91,7 @@ class ElectionForm(DraftForm):
         title = self.cleaned_data["name"]
         name = new_id(title, self.draft.rules.names)
         self.ballot |= {"id": new_id(f"bau {name}", self.draft.rules.names), "title": f"Bầu {title}"}
-        self.election |= {"id": name, "ballot": self.ballot["id"]}
+        self.election |= {"id": name, "title": title, "ballot": self.ballot["id"]}
         if self.cleaned_data.get("exclusive"):
             self.election["when"] = [{"not": {"award": other["id"]}} for other in self.elections]
         self.elections.append(self.election)
