@@ -305,7 +305,7 @@ def test_from_a_bloc_to_the_province_by_forms(enter, installation):
     head.press("Lưu").examine("classes").write("Từ điểm", "8").press("Lưu", "Xã B").look("unit").press(
         "Quay lại", "Làm tròn, xếp hạng"
     )
-    head.choose("Khi thiếu", "Tính 0 điểm").look("ranking").press("Lưu", "1.2 Trồng cây").look("bands").press(
+    head.choose("Khi thiếu", "zero").look("ranking").press("Lưu", "1.2 Trồng cây").look("bands").press(
         "Quay lại", "1.3 Kế hoạch"
     )
     head.choose("Cách tính điểm", "Các đơn vị chấm chéo, lấy trung bình").press("Lưu")
@@ -620,6 +620,8 @@ def test_a_double_click_sends_a_form_once(enter, installation):
 
     head.press("Mở khối mới").write("Tên khối", "Cụm").write("Năm", "2026").attach("Bảng điểm", "bang.docx", word_table())
     double_click("Đọc bảng điểm")
+    head.press("Làm tròn, xếp hạng")  # Its form has a field named `method`.
+    double_click("Lưu")
     head.press("Thêm đơn vị").write("Tên các đơn vị", "Xã A").press("Lưu", "Bảng chung", "Tổng kết", "Xã A")
     head.click("Điền từ tệp Excel hoặc Word").download("Tải biểu mẫu Excel")
     head.write("Cải cách", "25").write("Lý do: Cải cách", "theo sổ").press("Lưu").see("Đã lưu 1 mục")

@@ -46,7 +46,8 @@ function offerSelectAll(button) {
 // A double click must not open two blocs. No posted form answers with a file, so its page is about to be left.
 function sendOnce(event) {
   const form = event.target;
-  if (event.defaultPrevented || form.method !== "post") return;
+  // A field named `method` hides the form's property of that name.
+  if (event.defaultPrevented || form.getAttribute("method") !== "post") return;
   if (Date.now() - (sentAt.get(form) ?? 0) < PATIENCE) event.preventDefault();
   else sentAt.set(form, Date.now());
 }
