@@ -29,6 +29,11 @@ CHOOSE_COLUMNS = _("đặt tên cột là “TT”, “Nội dung”, “Điểm
 USE_OWN_FORM = _("bấm “Tải biểu mẫu Excel” trên phiếu của đơn vị, chép số liệu sang rồi tải lên lại")
 EDIT_CRITERION = _("ở “Thiết lập”, bấm tên tiêu chí rồi xem lại “Cách tính điểm” và các số của nó")
 EDIT_CLASSES = _("ở “Thiết lập”, bấm “Xếp loại” rồi xem lại các mức")
+WORDS_DIFFER = "W905"
+CORRECT_OR_CONFIRM = _(
+    "ở “Thiết lập”, bấm tên tiêu chí rồi sửa lời quy định hoặc cách tính cho khớp nhau; "
+    "nếu đã khớp, đánh dấu “Chỉ in lời ấy lên phiếu” trong “Các lựa chọn ít dùng”"
+)
 WORK_IT_OUT = _(
     "chỉ ghi một số, không ghi phép chia; ví dụ 45 trên 50 thì ghi 90 vào ô tỷ lệ phần trăm, ghi 45 vào ô số lượng"
 )
@@ -66,6 +71,13 @@ FORM_REMEDIES = {
     "W680": _("ở “Vi phạm, dữ kiện”, gỡ quyết định ấy hoặc ghi “Quyết định nâng tỷ lệ”"),
     "W687": _("nếu mỗi đơn vị có một phiếu, ở “Thiết lập” bấm tên danh hiệu hoặc chức danh rồi sửa số thành viên"),
     "W690": _("nếu không đúng ý, ở “Thiết lập” bấm tên hình thức khen thưởng rồi ghi “Chỉ xét từ hạng 1 đến hạng”"),
+    "W693": _(
+        "ở “Vi phạm, dữ kiện”, mục “Xin rút”, gỡ dòng ấy rồi thêm một dòng cho từng danh hiệu mà đơn vị xin rút; "
+        "chỉ chọn chức danh này nếu đơn vị cũng không nhận nó"
+    ),
+    "W694": _(
+        "ở “Thiết lập”, bấm “Làm tròn, xếp hạng” rồi thay “Điểm thưởng cao hơn” bằng một cách xét khác khi bằng điểm"
+    ),
     "W872": _("ở “Thiết lập”, bấm tên hình thức khen thưởng rồi tăng tỷ lệ"),
     "W905": _("ở “Thiết lập”, bấm tên tiêu chí rồi sửa lời quy định hoặc cách tính cho khớp nhau"),
     "W906": _("ở “Thiết lập”, sửa từng dòng chưa rõ, hoặc bấm “Xác nhận các dòng chưa rõ”"),
@@ -151,6 +163,8 @@ def _plain(diagnostic: cr.Diagnostic, names: Mapping[str, cr.Text], *, with_reme
 def _remedy(diagnostic: cr.Diagnostic, given: set[str]) -> str:
     if diagnostic.code == NO_NUMBER and DIVISION.fullmatch(diagnostic.values["value"].vi):
         return str(WORK_IT_OUT)
+    if diagnostic.code == WORDS_DIFFER and "own_help" in diagnostic.values:  # A confirmation would end it.
+        return str(CORRECT_OR_CONFIRM)
     if remedy := REMEDIES.get(diagnostic.code) or FORM_REMEDIES.get(diagnostic.code):
         return str(remedy)
     advice = diagnostic.help(language())

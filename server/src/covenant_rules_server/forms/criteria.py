@@ -14,12 +14,13 @@ from django import forms
 from django.http import Http404
 from django.utils.translation import gettext_lazy as _
 
-from covenant_rules_server.advice import explain, explain_cause
+from covenant_rules_server.advice import WORDS_DIFFER, explain, explain_cause
 from covenant_rules_server.forms import assigned_target
 from covenant_rules_server.forms.drafts import DraftForm, new_id, outline, put, retitled, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, StepField, ValueField, keeping_choice, stored_number
 from covenant_rules_server.forms.open_rows import (
-    WORDS_DIFFER,
+    describe_differences,
+    differing_words,
     is_marked_by,
     is_row_of,
     open_rows,
@@ -134,11 +135,12 @@ class CriterionForm(DraftForm):
                     ANY_NUMBER, label=label(f"limits.{key}"), help_text=help_text, initial=limits.get(key)
                 )
         rows = open_rows(self.draft)
-        self.intro = "\n".join(self._present_rule(rows))
+        differences = describe_differences(self.draft, [self.node["id"]])
+        self.intro = "\n".join([*self._present_rule(rows), *differences])
         self._add_numbers()
         self.add_section(ADDS_UP, sum_fields(self.draft.rules.bloc, self.covenant, self.node["id"]))
         self.row_boxes = {
-            f"row-{position}": row_box(row, proposal_of(self.node), initial=True)
+            f"row-{position}": row_box(row, proposal_of(self.node), differences, initial=True)
             for position, row in enumerate(rows)
             if is_row_of(row, self.node)
         }
@@ -265,7 +267,16 @@ class CriterionForm(DraftForm):
         edited = self._with_wording(is_rule_changed=_rule_of(self.node) != rule_before)
         if typed["words_only"] and not any(is_marked_by(row, self.node) for row in remaining):
             settled.add(self.node["id"])
-        return evolve(with_confirmed(edited, settled), open_rows=remaining)
+            self._accept_unscored_words(edited)
+        return evolve(with_confirmed(self, edited, settled), open_rows=remaining)
+
+    def _accept_unscored_words(self, edited: Draft) -> None:
+        """Take words that are only to be printed as known to differ. Not a target's, which are never scored."""
+        if not self._has_target_rule():
+            self.told_differences.update(differing_words(edited).values())
+
+    def _has_target_rule(self) -> bool:
+        return "with" in (self.node.get("registered") or {}) or assigned_target.is_assigned(self.node)
 
     def _set_title(self, title: str) -> None:
         """Change the title, and that of each question which merely repeated it."""
@@ -386,12 +397,13 @@ class CriterionForm(DraftForm):
         follows_words = is_settling or self.cleaned_data["way"] == "proposed" or self._contradiction(self.draft)
         if contradiction := self._contradiction(edited):
             problem = explain_cause(contradiction, edited.rules.names)
+            self.told_differences.add(contradiction.values["fingerprint"].vi)
         elif unseen and not follows_words:
             problem = unseen
         else:
             return
         remedy = _("Viết lại lời ấy hoặc xóa nó đi. Nếu lời ấy vẫn đúng, đánh dấu “Chỉ in lời ấy lên phiếu”.")
-        if "with" in (self.node.get("registered") or {}) or assigned_target.is_assigned(self.node):
+        if self._has_target_rule():
             remedy = _("Sửa các ô bên dưới hoặc lời ấy cho khớp nhau. Nếu đã khớp, đánh dấu “Chỉ in lời ấy lên phiếu”.")
         raise forms.ValidationError({"wording": f"{problem} {remedy}"})
 

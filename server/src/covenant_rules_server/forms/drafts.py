@@ -44,6 +44,8 @@ class DraftForm(forms.Form):
         self.edited = draft
         self.assumed: list[cr.Diagnostic] = []  # what the library took for granted in making the edit
         self.notices: list[str] = []  # what else the head should know of it
+        # The fingerprints of the differences between words and rule for which this page has refused a save.
+        self.told_differences: set[str] = set((data or {}).get("differences", "").split())
         self.sections: list[tuple[object, str, list[forms.BoundField]]] = []
         self.add_fields()
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Container, Mapping
 from typing import Any
 
@@ -9,13 +10,13 @@ from attrs import evolve
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from covenant_rules_server.advice import WORDS_DIFFER, explain_cause
 from covenant_rules_server.forms.drafts import DraftForm, outline, put, vietnamese
 from covenant_rules_server.forms.fields import AMOUNT, ValueField
 from covenant_rules_server.services.editions import Draft
 from covenant_rules_server.wording import open_question, spoken
 
 Row = dict[str, Any]
-WORDS_DIFFER = "W905"
 # Open rows are stored in both languages.
 NEW_WORDS = {
     "vi": "bảng ghi lời quy định hoặc đơn vị tính khác, còn cách tính vẫn như cũ; nếu cần, sửa ở trang của tiêu chí",
@@ -38,7 +39,8 @@ class OpenRowsForm(DraftForm):
         nodes = [node for node, _siblings in outline(covenant["contents"])]
         for position, row in enumerate(open_rows(self.draft)):
             owner = next((node for node in nodes if is_row_of(row, node)), {})
-            self.fields[f"row-{position}"] = row_box(row, proposal_of(owner), initial=False)
+            differences = describe_differences(self.draft, [node["id"] for node in nodes if is_marked_by(row, node)])
+            self.fields[f"row-{position}"] = row_box(row, proposal_of(owner), differences, initial=False)
 
     def edit(self) -> Draft:
         """Take the total, and drop the marked rows."""
@@ -46,7 +48,7 @@ class OpenRowsForm(DraftForm):
         if "scale" in self.changed_data:
             put(covenant, "scale", self.cleaned_data["scale"])
         remaining, settled = settle_rows(self, covenant)
-        return evolve(with_confirmed(self.with_parts(covenant=covenant), settled), open_rows=remaining)
+        return evolve(with_confirmed(self, self.with_parts(covenant=covenant), settled), open_rows=remaining)
 
 
 def open_rows(draft: Draft) -> list[Row]:
@@ -71,6 +73,22 @@ def differing_words(draft: Draft) -> dict[str, str]:
     return {warning.values["criterion"].vi: warning.values["fingerprint"].vi for warning in warnings}
 
 
+def describe_differences(draft: Draft, ids: Container[str]) -> list[str]:
+    """Return how the words of these criteria differ from their rules; one reason that several have is told once."""
+    by_reason = defaultdict(list)
+    for warning in draft.rules.bloc.warnings:
+        if warning.code == WORDS_DIFFER and warning.values["criterion"].vi in ids:
+            by_reason[warning.values["reason"].vi].append(warning)
+    sentences = []
+    for first, *others in by_reason.values():
+        sentences.append(explain_cause(first, draft.rules.names))
+        if others:
+            names = (warning.values["criterion"].vi for warning in others)
+            titles = (spoken(draft.rules.names.get(name, name)) for name in names)
+            sentences.append(_("Cũng như vậy ở: {}.").format(", ".join(titles)))
+    return sentences
+
+
 def reworded_criteria(draft: Draft) -> set[str]:
     """Return the ids of the criteria that kept their rules when a table with other words was uploaded."""
     return {row["criterion"] for row in draft.open_rows if NEW_WORDS in row["questions"]}
@@ -93,13 +111,16 @@ def proposal_of(node: Mapping[str, Any]) -> str:
     return str((node.get("review") or {}).get("proposed") or "")
 
 
-def row_box(row: Row, proposal: str, *, initial: bool) -> forms.Field:
-    """Return the box that settles a row. That drops its *proposal*, so such a box is never ticked in advance."""
+def row_box(row: Row, proposal: str, differences: list[str], *, initial: bool) -> forms.Field:
+    """Return the box that settles a row.
+
+    That drops its *proposal* and confirms the *differences* of its words, so such a box is never ticked in advance.
+    """
     title = f"{_('Dòng')} {row['row']}: {row['title']}" if row["row"] else row["title"]
-    sentences = [*map(open_question, row["questions"])]
+    sentences = [*map(open_question, row["questions"]), *differences]
     if proposal:
         sentences.append(_("Đánh dấu thì bỏ đề xuất này: {}").format(proposal))
-    is_ticked = initial and not proposal
+    is_ticked = initial and not proposal and not differences
     return forms.BooleanField(label=title, help_text=" ".join(sentences), required=False, initial=is_ticked)
 
 
@@ -116,9 +137,14 @@ def settle_rows(form: DraftForm, covenant: dict[str, Any]) -> tuple[list[Row], s
     return [row for position, row in unticked.items() if position < len(form.draft.open_rows)], settled
 
 
-def with_confirmed(draft: Draft, ids: Container[str]) -> Draft:
-    """Return the draft in which a person's word for these criteria outweighs the library's guess at their words."""
-    doubted = {name: fingerprint for name, fingerprint in differing_words(draft).items() if name in ids}
+def with_confirmed(form: DraftForm, draft: Draft, ids: Container[str]) -> Draft:
+    """Return the *draft* in which a person's word for these criteria outweighs the library's guess at their words.
+
+    That word covers only the differences that the *form* has shown. Any other stays a warning.
+    """
+    shown = {*differing_words(form.draft).values(), *form.told_differences}
+    differing = differing_words(draft)
+    doubted = {name: fingerprint for name, fingerprint in differing.items() if name in ids and fingerprint in shown}
     if not doubted:
         return draft
     covenant = draft.rules.definition("covenant")

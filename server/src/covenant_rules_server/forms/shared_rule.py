@@ -18,6 +18,7 @@ from covenant_rules_server.forms import assigned_target
 from covenant_rules_server.forms.drafts import DraftForm, put
 from covenant_rules_server.forms.fields import AMOUNT, StepField, ValueField
 from covenant_rules_server.forms.open_rows import (
+    describe_differences,
     differing_words,
     open_rows,
     reworded_criteria,
@@ -71,7 +72,12 @@ class SharedRuleForm(DraftForm):
         rule["most"].help_text = _("Của mỗi dòng, cũng bằng điểm hoặc % điểm chuẩn.")
         for name in RULE_LABELS:
             self.fields[name] = rule[name]
-        self.fields["words_hold"] = forms.BooleanField(label=_("Lời quy định đúng với quy tắc này"), required=False)
+        self.scored_rows = [row.id for row in self.group.rows if not row.is_waiting]
+        self.fields["words_hold"] = forms.BooleanField(
+            label=_("Lời quy định đúng với quy tắc này"),
+            help_text=" ".join(describe_differences(self.draft, self.scored_rows)),
+            required=False,
+        )
         self.remarks = self._remarks()
         self.member_lines = [(row, self._add_row(row)) for row in self.group.rows]
         self.other_lines = [(row, self._add_row(row)) for row in self.rows if row not in self.group.rows]
@@ -103,7 +109,8 @@ class SharedRuleForm(DraftForm):
         """Return the fields of the rule; the box for its words only where they may have to be confirmed."""
         names = ["wording", *RULE_LABELS]
         has_signed_words = any(row.wording and not row.is_waiting for row in self.group.rows)
-        if has_signed_words or "wording" in self.errors or "words_hold" in self.data:
+        is_doubted = self.fields["words_hold"].help_text or "wording" in self.errors
+        if has_signed_words or is_doubted or "words_hold" in self.data:
             names.append("words_hold")
         return [self[name] for name in names]
 
@@ -198,8 +205,11 @@ class SharedRuleForm(DraftForm):
         levels = assigned_target.fitting_levels(self.draft.rules, self.covenant)
         edited = self.with_parts(covenant=self.covenant, registrations=levels)
         doubted.update(differing_words(edited))
-        self._check_words([row for row in edited_rows if row.id in doubted])
-        return evolve(with_confirmed(edited, [row.id for row in edited_rows]), open_rows=remaining)
+        self._check_words(edited, [row for row in edited_rows if row.id in doubted])
+        confirmed = [row.id for row in edited_rows]
+        if self.cleaned_data["words_hold"]:
+            confirmed += self.scored_rows
+        return evolve(with_confirmed(self, edited, confirmed), open_rows=remaining)
 
     def _write_rule(self, row: TargetRow, *, is_stated: bool) -> bool:
         """Give *row* the rule and the answers of its line, and say whether any of them is new to it."""
@@ -259,11 +269,15 @@ class SharedRuleForm(DraftForm):
         remaining, _settled = settle_rows(self, self.covenant)
         return remaining
 
-    def _check_words(self, doubted: Sequence[TargetRow]) -> None:
+    def _check_words(self, edited: Draft, doubted: Sequence[TargetRow]) -> None:
         if doubted and not self.cleaned_data["words_hold"]:
             message = _(
                 "Lời quy định có thể không khớp với quy tắc ở các dòng: {}. Sửa cho khớp nhau; "
                 "nếu đã khớp, đánh dấu “Lời quy định đúng với quy tắc này”."
             )
             numbers = ", ".join(printed_number(row.id) or row.title for row in doubted)
-            raise forms.ValidationError({"wording": message.format(numbers)})
+            ids = {row.id for row in doubted}
+            differing = differing_words(edited)
+            self.told_differences.update(differing[name] for name in ids & differing.keys())
+            problems = [message.format(numbers), *describe_differences(edited, ids)]
+            raise forms.ValidationError({"wording": " ".join(problems)})

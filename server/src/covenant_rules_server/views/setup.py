@@ -13,7 +13,7 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
-from covenant_rules_server.advice import explain
+from covenant_rules_server.advice import explain, explain_cause
 from covenant_rules_server.forms.assigned_target import proposed
 from covenant_rules_server.forms.drafts import OUTDATED, DraftForm, RenamesForm, outline
 from covenant_rules_server.forms.links import LinkingForm
@@ -40,6 +40,7 @@ from covenant_rules_server.views.errors import error_response, shown_as_message
 from covenant_rules_server.views.guards import Request, actor, for_head, posted
 
 SHOWN_ELSEWHERE = ("W306", "W410", "W906")  # no units yet; targets that are not registered yet; open rows
+REMARKS = ("W315", "W316", "W420")  # They describe a year that may well be correct, and ask for no correction.
 
 
 @for_head
@@ -60,6 +61,7 @@ def setup(request: Request) -> HttpResponse:
         "waiting_targets": [node["id"] for node in nodes if proposed(node)],
         "reworded_targets": reworded_targets(draft),
         "warnings": list(_linked_warnings(draft.rules)),
+        "remarks": [explain_cause(warning, draft.rules.names) for warning in bloc.warnings if warning.code in REMARKS],
         "rows": sample_rows(draft.rules),
         "counts_staff": counts_staff(draft.rules),
     }
@@ -163,7 +165,7 @@ def settings(request: Request) -> HttpResponse:
 def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
     """Yield each warning with the criterion that it is about, if there is one."""
     for warning in rules.bloc.warnings:
-        if warning.code not in SHOWN_ELSEWHERE:
+        if warning.code not in (*SHOWN_ELSEWHERE, *REMARKS):
             subject = warning.values.get("node") or warning.values.get("criterion")
             node = subject.vi if subject else ""
             yield explain([warning], names=rules.names), node if node in rules.bloc.covenant.nodes else ""
@@ -171,7 +173,7 @@ def _linked_warnings(rules: Rules) -> Iterator[tuple[str, str]]:
 
 def _new_warnings(old: Rules, new: Rules) -> str:
     known = {warning.message("vi") for warning in old.bloc.warnings}
-    warnings = [warning for warning in new.bloc.warnings if warning.code not in SHOWN_ELSEWHERE]
+    warnings = [warning for warning in new.bloc.warnings if warning.code not in (*SHOWN_ELSEWHERE, *REMARKS)]
     warnings += outdated_ballots(old, new)
     told = explain((warning for warning in warnings if warning.message("vi") not in known), names=new.names)
     return "\n".join([*dict.fromkeys(strayed_references(old, new)), told]).strip()
