@@ -1,5 +1,7 @@
 """A dip is refuted however it is written, and a fair rule never is. The draw alone knows which way is better."""
 
+import sys
+import warnings
 from fractions import Fraction
 from itertools import pairwise
 from random import Random
@@ -272,6 +274,109 @@ def test_a_baseline_or_a_workload_is_no_result(function):
     assert proof
     assert proof.undirected == ("due",)
     assert "(due)" in opening_of(proof)
+
+
+def steps(margin, has_dip):
+    """Return the share of the points for a result that is *margin* above its bar."""
+    if margin >= 0:
+        return 1
+    if margin >= -10:
+        return 0.4 if has_dip else 0.7
+    if margin >= -20:
+        return 0.7 if has_dip else 0.4
+    return 0
+
+
+def with_context(has_dip):
+    """Return functions of the result `x` whose bar depends on the workload or baseline `due`, by name."""
+
+    def few_are_excused(due: Figure, x: Figure, /, *, points: Points) -> Points:
+        return points if due < 5 else points * steps(x - (80 if due >= 100 else 90), has_dip)
+
+    def none_earns_most(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        return points if due == 0 else 0.8 * points * steps(x - (80 if due >= 100 else 90), has_dip)
+
+    def fall(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        return points * steps(due - x - (30 if due >= 200 else 10), has_dip)
+
+    def rise(due: Figure, x: Figure, /, *, points: Points) -> Points:
+        return points * steps(x - due - (10 if due >= 900 else 50), has_dip)
+
+    return {function.__name__: function for function in (few_are_excused, none_earns_most, fall, rise)}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", with_context(has_dip=False))
+def test_a_figure_that_moves_the_bar_is_no_result_but_hides_no_dip(name):
+    fair = proof_of(with_context(has_dip=False)[name])
+
+    assert fair
+    assert "(due): in 1/1 it decides what another figure must reach" in opening_of(fair)
+    assert proof_of(with_context(has_dip=True)[name]).refuted
+
+
+def covenant_with(rule, settings=None, order=("x", "due")):
+    task = m.Criterion("1", "Task", 10, rule=rule, with_=settings or {}, from_={name: name for name in order})
+    return cr.covenant_of("Covenant", [task], measures={name: MEASURES[name] for name in order})
+
+
+def fewer_points_when_idle(x: Figure, due: Figure, /, *, points: Points) -> Points:
+    """A unit without work gets half the points, and one with little work earns less than that."""
+    if due == 0:
+        return points / 2
+    if x < 90:
+        return points / 2 if due >= 100 else 0
+    return points if due >= 100 else 0.4 * points
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_solver", [True, False])
+def test_a_refutation_on_a_guess_says_so_and_its_way_out_works(has_solver, monkeypatch):
+    rows = [
+        {"when": {"due": "0"}, "points": 5},
+        {"when": {"due": ">= 100", "x": ">= 90"}, "points": 10},
+        {"when": {"due": ">= 100"}, "points": 5},
+        {"when": {"x": ">= 90"}, "points": 4},
+        {"otherwise": 0},
+    ]
+    decision = covenant_with("core.decision", {"rows": rows})
+    function = covenant_with(declared(fewer_points_when_idle, better="higher"))
+
+    text = cr.prove(decision).text("en")
+    assert "No rule states that more of this figure is better; that is a guess from the points of 1." in text
+    assert "write the rule as a Python function whose first figure is the result" in text
+    proof = cr.prove(function)
+    assert proof
+    assert proof.undirected == ("due",)
+    assert "(due): the rule of 1 states a direction only for its first figure" in opening_of(proof)
+
+    if not has_solver:
+        monkeypatch.setitem(sys.modules, "z3", None)
+    with warnings.catch_warnings():
+        warnings.simplefilter("error" if has_solver else "ignore", UserWarning)
+        invariants(function)("better_never_scores_less")
+
+
+def test_a_stated_direction_or_a_lone_figure_is_no_guess():
+    stated = declared(with_context(has_dip=True)["fall"], better="lower")
+    table = {"< 70": 0, "70 ..< 80": 6, "80 ..< 90": 4, ">= 90": 10}
+    lone = cr.covenant_of("Covenant", [m.Criterion("1", "Task", 10, rule="core.banded", with_={"table": table})])
+
+    for covenant in (covenant_with(stated), lone):
+        proof = cr.prove(covenant)
+        assert proof.refuted
+        assert "guess" not in proof.text("en")
+
+
+def test_a_second_result_beside_the_stated_one_is_still_proved():
+    def both_low(x: Figure, due: Figure, /, *, points: Points) -> Points:
+        if x < 50 and due < 50:
+            return points
+        return points / 2 if x + due < 120 else 0
+
+    proof = cr.prove(covenant_with(declared(both_low, better="lower")))
+
+    assert opening_of(proof) == "Proved: “Covenant” keeps the claims below."
 
 
 def test_any_rule_may_divide_by_its_result():

@@ -12,9 +12,11 @@ from fractions import Fraction
 from functools import lru_cache
 from itertools import pairwise, product
 from math import prod
+from operator import gt
 from random import Random
 
 from covenant_rules.analysis.proofs.space import ROUND_NUMBERS
+from covenant_rules.compiled.switches import role_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import COMPARING, Apply, Calculation, Constant, Node, Symbol
@@ -32,6 +34,7 @@ class Best(Enum):
     BOTH_ENDS = auto()
     VARYING = auto()  # one end or the other, as the other figures decide
     CONTEXT = auto()  # either end, if the other figures are good enough
+    SETS_BAR = auto()  # one end, but it only decides what another figure must reach
 
 
 @lru_cache(maxsize=1024)
@@ -56,7 +59,47 @@ def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
         return Best.VARYING
     if ends and _is_context(usual_curves, max(tops.values()), is_first=is_first):
         return Best.CONTEXT
-    return ends.pop() if ends else Best.BOTH_ENDS
+    if not ends:
+        return Best.BOTH_ENDS
+    end = ends.pop()
+    if any(_sets_bar(formula, figure, other, end) for other in other_figures(formula, figure)):
+        return Best.SETS_BAR
+    return end
+
+
+def other_figures(formula: Node, figure: Symbol) -> list[Symbol]:
+    """Return the figures that *formula* reads beside *figure*; a target or a switch is not a figure."""
+    others = (symbol for symbol in tree.symbols(formula) if symbol != figure)
+    return [symbol for symbol in others if role_of(symbol.name)[0] is None]
+
+
+def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> bool:
+    """Say whether *figure* dips only by moving the bar of *result*, as a workload eases a target.
+
+    The points then never dip along *result*, and on both sides of each dip *result* spans the same points.
+    A dip in a real result changes the least or the most that the other figure can make of it.
+    """
+    usual = _usual_values(formula)
+    worst_first = list(_Curve(formula, figure).points(usual))
+    if best_end is Best.LOWEST:
+        worst_first.reverse()
+    along_result = _Curve(formula, result)
+    backgrounds = [{**usual, figure.name: value} for value in worst_first]
+    curves = [along_result.points(background) for background in backgrounds]
+    steps = (step for curve in curves for step in pairwise(curve.values()))
+    if len({before < after for before, after in steps if before != after}) != 1:
+        return False
+
+    has_dip = False
+    for worse, better in pairwise(range(len(curves))):
+        values = curves[worse].keys() | curves[better].keys()
+        before = [along_result.at(backgrounds[worse], value) for value in values]
+        after = [along_result.at(backgrounds[better], value) for value in values]
+        if any(map(gt, before, after)):
+            if (min(before), max(before)) != (min(after), max(after)):
+                return False
+            has_dip = True
+    return has_dip
 
 
 def _is_context(curves: Sequence[Sequence[Fraction]], top: Fraction, *, is_first: bool) -> bool:
@@ -81,15 +124,21 @@ def _place_of_top(points: Sequence[Fraction]) -> Best:
 
 def _backgrounds(formula: Node, figure: Symbol) -> Iterator[dict[str, Fraction]]:
     """Yield values for all symbols but *figure*: at their ends, and at the formula's thresholds."""
-    usual = {}
-    for symbol in tree.symbols(formula):
-        values = symbol.quantity.probes(map(Fraction, ROUND_NUMBERS))
-        usual[symbol.name] = values[len(values) // 2]
+    usual = _usual_values(formula)
     others = [symbol for symbol in tree.symbols(formula) if symbol != figure]
     axes = [list(_Curve(formula, symbol).points(usual)) for symbol in others]
     ends = [[axis[0], axis[-1]] for axis in axes]
     for chosen in dict.fromkeys([*_combinations(ends), *_combinations(axes)]):
         yield {symbol.name: value for symbol, value in zip(others, chosen, strict=True)}
+
+
+def _usual_values(formula: Node) -> dict[str, Fraction]:
+    """Return a round value from the middle of each symbol's range."""
+    usual = {}
+    for symbol in tree.symbols(formula):
+        values = symbol.quantity.probes(map(Fraction, ROUND_NUMBERS))
+        usual[symbol.name] = values[len(values) // 2]
+    return usual
 
 
 def _combinations(axes: Sequence[Sequence[Fraction]]) -> list[tuple[Fraction, ...]]:
@@ -109,6 +158,10 @@ class _Curve:
         margins = [margin for margin in _margins(nodes) if figure in tree.symbols(margin)]
         self._calculation = Calculation.of([formula, *dict.fromkeys(margins)])
         self._constants = [node.value for node in nodes if isinstance(node, Constant)]
+
+    def at(self, others: Mapping[str, Fraction], value: Fraction) -> Fraction:
+        """Return the points for one *value* of the figure."""
+        return self._calculation({**others, self._figure.name: value})[0]
 
     def points(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
         """Return the points by rising value of the figure: at its ends, and on both sides of each threshold."""

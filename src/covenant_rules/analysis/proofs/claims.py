@@ -7,7 +7,7 @@ from enum import StrEnum
 
 from attrs import frozen
 
-from covenant_rules.analysis.proofs.best_values import Best, best_values
+from covenant_rules.analysis.proofs.best_values import Best, best_values, other_figures
 from covenant_rules.analysis.proofs.reports import measures_of
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
 from covenant_rules.compiled.switches import role_of
@@ -31,6 +31,7 @@ class NoDirection(StrEnum):
     BOTH_ENDS = "both_ends"
     VARYING = "varying"
     CONTEXT = "context"
+    SETS_BAR = "sets_bar"
     LEVELS = "levels"
     COMPARED = "compared"  # it counts only through the bloc's mean, a rank or the like
     DIVISOR_AND_RESULT = "divisor_and_result"
@@ -47,6 +48,8 @@ class Claim:
         reason: why the sign is 0.
         is_tentative: whether any line may dispute it. The figure may be a plan, whose ambition a bonus rewards.
         is_sampled: whether the sign was found at sample values of other figures or targets.
+        is_guessed: whether the sign was sampled beside another figure, which may be the line's real result.
+        is_beside_result: whether the sign was sampled although the rule states another figure as its result.
     """
 
     sign: int
@@ -55,6 +58,8 @@ class Claim:
     reason: NoDirection | None = None
     is_tentative: bool = False
     is_sampled: bool = False
+    is_guessed: bool = False
+    is_beside_result: bool = False
 
 
 def better_of(claims: Iterable[Claim]) -> Better | None:
@@ -69,6 +74,11 @@ def better_of(claims: Iterable[Claim]) -> Better | None:
     if len(signs) != 1:
         return None
     return Better.HIGHER if signs == {1} else Better.LOWER
+
+
+def is_refutable(claims: Iterable[Claim]) -> bool:
+    """Say whether a loss in a figure is a flaw. Beside a stated result, the figure may be a baseline or a workload."""
+    return not any(claim.is_beside_result for claim in claims)
 
 
 def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
@@ -155,8 +165,14 @@ def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
         best = best_values(gained, evidence, is_first=is_first_alone)
         if best in (Best.HIGHEST, Best.LOWEST):
             sign = into_evidence if best is Best.HIGHEST else -into_evidence
-            is_sampled = len(symbols(formula)) > 1
-            return Claim(sign, is_award, is_tentative=not is_first_alone, is_sampled=is_sampled)
+            return Claim(
+                sign,
+                is_award,
+                is_tentative=not is_first_alone,
+                is_sampled=len(symbols(formula)) > 1,
+                is_guessed=bool(other_figures(formula, evidence)),
+                is_beside_result=bool(_stated_sign(line)) and sources[0] is None,
+            )
         reason = NoDirection[best.name]
     is_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
     if is_whole and not is_first_alone and not _has_own_threshold(line.formula, figure):

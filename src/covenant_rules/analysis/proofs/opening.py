@@ -42,6 +42,8 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
 def _reason(claims: Mapping[str, Claim]) -> Text:
     """Return why the *claims* of some lines give their figure no direction."""
     if better_of(claims.values()) is not None:
+        if stating := [line for line, claim in claims.items() if claim.is_beside_result]:
+            return phrase("because_beside_result", lines=", ".join(stating))
         return phrase("because_unsettled", lines=", ".join(claims))
     for reason in NoDirection:
         lines = [line for line, claim in claims.items() if claim.reason is reason]

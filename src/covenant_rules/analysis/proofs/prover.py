@@ -7,7 +7,7 @@ from functools import cached_property, partial
 
 from attrs import evolve
 
-from covenant_rules.analysis.proofs.claims import better_of
+from covenant_rules.analysis.proofs.claims import better_of, is_refutable
 from covenant_rules.analysis.proofs.improvements import claims_by_figure, improvement_answers
 from covenant_rules.analysis.proofs.limits import extreme_answers, limit_answers
 from covenant_rules.analysis.proofs.parties import Party, parties_of
@@ -79,19 +79,22 @@ class Prover:
         return tuple(dict.fromkeys(measures))
 
     def withdrawn(self, answers: Iterable[Answer]) -> list[Answer]:
-        """Return the undecided *answers* about a direction that only samples suggested.
+        """Return the *answers* about a direction that only samples suggested, and that cannot stand.
 
-        The covenant never made such a claim, so its figure is named as not examined and the verdict stands.
+        Those are the undecided ones, and the refuted ones beside a stated result. The covenant never made such a
+        claim, so its figure is named as not examined and the verdict stands.
         """
-        sampled = {
-            (figure, part)
-            for party in self.unlinked_parties
-            for figure, by_part in claims_by_figure(self.reports(party)).items()
-            for part, claims in by_part.items()
-            if any(claim.is_sampled for claim in claims)
-        }
-        undecided = (answer for answer in answers if answer.verdict is Verdict.UNDECIDED)
-        return [answer for answer in undecided if (answer.figure, answer.subject) in sampled]
+        void = set[tuple[str | None, str | None, Verdict]]()
+        for party in self.unlinked_parties:
+            for figure, by_part in claims_by_figure(self.reports(party)).items():
+                for part, claims in by_part.items():
+                    if any(claim.is_sampled for claim in claims):
+                        void.add((figure, part, Verdict.UNDECIDED))
+                    if not is_refutable(claims):
+                        void.add((figure, part, Verdict.REFUTED))
+        return [
+            answer for answer in answers if (answer.figure, answer.subject, answer.verdict) in void
+        ]
 
     def supposed(self) -> tuple[str, ...]:
         """Return what some party has not registered yet."""

@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 
+from covenant_rules.analysis.proofs.claims import SIGNS
+from covenant_rules.analysis.proofs.improvements import claims_by_line
 from covenant_rules.analysis.proofs.opening import opening
 from covenant_rules.analysis.proofs.phrases import (
     INDENT,
@@ -113,7 +115,26 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
     lines = [phrase(str(answer.verdict), sentence=sentence)]
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
         lines += _report_lines(answer.witnesses[0], covenant, answer.figure)
+        if guessing := _guessing_lines(answer, covenant):
+            lines.append(phrase(f"guessed_{answer.better}", lines=", ".join(guessing)))
+            lines.append(phrase("state_result"))
     return Text.joined(f"\n{INDENT}", lines)
+
+
+def _guessing_lines(answer: Answer, covenant: Covenant) -> list[str]:
+    """Return the lines from which the direction in *answer* was guessed; none if any line is sure of it."""
+    if answer.figure is None or answer.better is None:
+        return []
+    measure = answer.figure.partition("@")[0]
+    claims = claims_by_line(covenant)
+    agreeing = {
+        line.id: claim
+        for criterion in covenant.criteria
+        if answer.subject in (None, criterion.id)
+        for line in criterion.lines
+        if (claim := claims[line.id].get(measure)) and claim.sign == SIGNS[answer.better]
+    }
+    return list(agreeing) if all(claim.is_guessed for claim in agreeing.values()) else []
 
 
 def _ending_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from covenant_rules.account.ledger import explain
 from covenant_rules.account.rows import statement
 from covenant_rules.account.sums import RowKind
-from covenant_rules.analysis.proofs.claims import SIGNS, better_of
+from covenant_rules.analysis.proofs.claims import SIGNS, better_of, is_refutable
 from covenant_rules.analysis.proofs.improvements import claims_by_figure
 from covenant_rules.analysis.proofs.reports import measures_of
 from covenant_rules.analysis.proofs.space import step_to_try
@@ -120,7 +120,7 @@ def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
     """Yield the parts in which the better of two values of one figure earns less."""
     subject = lower.subject
     for criterion, claims in claims_by_figure(subject.reports).get(name, {}).items():
-        better = better_of(claims)
+        better = better_of(claims) if is_refutable(claims) else None
         with_lower, with_higher = (
             trial.card.total if criterion is None else trial.card.score(criterion).points
             for trial in (lower, higher)

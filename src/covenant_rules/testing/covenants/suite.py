@@ -128,15 +128,16 @@ class _Suite:
         __tracebackhide__ = True
         answers = self.prover.improvements()
         subjects = subjects_of(self.prover, self.prover.unlinked_parties)
-        self._fail_if_refuted(answers, subjects)
+        withdrawn = self.prover.withdrawn(answers)
+        standing = [answer for answer in answers if answer not in withdrawn]
+        self._fail_if_refuted(standing, subjects)
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided or not self.has_solver:
             measures = {(answer.figure or "").partition("@")[0] for answer in undecided or answers}
             for trial in extreme_trials(subjects):
                 _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
             self._attack(subjects, partial(laws.better_never_scores_less, measures=measures))
-        withdrawn = self.prover.withdrawn(answers)
-        self._warn([answer for answer in answers if answer not in withdrawn])
+        self._warn(standing)
         # A table whose best points lie in the middle calls neither end better, so nothing was asked of it.
         for problem in self.prover.bloc.warnings:
             if problem.code == TABLE_OUT_OF_ORDER:
