@@ -30,7 +30,7 @@ from covenant_rules.model.policy import ALL, LOST, AwardRule, ClassRule, Policy,
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.ceiling_ties import TIE_UNDER_CEILING, reversed_ranks
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic, diagnostic
+from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import is_half_year
 
@@ -192,7 +192,7 @@ def _too_many_points(outcome: _Outcome) -> Iterator[Located]:
                 award=award.title,
                 who=result.title,
                 points=total,
-                **{OWN_HELP: word("files.drop_upper_limit")},
+                own_help=word("files.drop_upper_limit"),
             )
             yield ("awards", policy.awards.index(award), "when"), warning
             return
