@@ -451,3 +451,9 @@ def test_rewriting_names_the_folder_of_the_old_file_without_a_warning(year):
     assert f"moved to `{year.folder / 'ban-cu' / '1'}`" in printed
     assert "W635" not in printed
     assert (year.folder / "ban-cu/1/covenant.xlsx").read_bytes() == old
+
+
+def test_figures_that_come_later_end_the_warning_of_an_old_question(tmp_path):
+    bloc = retitled(tmp_path, "Trồng rừng", "Trồng rừng", "Cây ăn quả").load()
+    assert "W995" in [warning.code for warning in bloc.warnings]
+    assert "W995" not in [warning.code for warning in cr.with_frame(bloc, [FIGURES]).warnings]
