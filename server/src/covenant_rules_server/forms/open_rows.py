@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Container, Mapping
 from typing import Any
 
@@ -74,19 +73,9 @@ def differing_words(draft: Draft) -> dict[str, str]:
 
 
 def describe_differences(draft: Draft, ids: Container[str]) -> list[str]:
-    """Return how the words of these criteria differ from their rules; one reason that several have is told once."""
-    by_reason = defaultdict(list)
-    for warning in draft.rules.bloc.warnings:
-        if warning.code == WORDS_DIFFER and warning.values["criterion"].vi in ids:
-            by_reason[warning.values["reason"].vi].append(warning)
-    sentences = []
-    for first, *others in by_reason.values():
-        sentences.append(explain_cause(first, draft.rules.names))
-        if others:
-            names = (warning.values["criterion"].vi for warning in others)
-            titles = (spoken(draft.rules.names.get(name, name)) for name in names)
-            sentences.append(_("Cũng như vậy ở: {}.").format(", ".join(titles)))
-    return sentences
+    """Return how the words of these criteria differ from their rules."""
+    warnings = (warning for warning in draft.rules.bloc.warnings if warning.code == WORDS_DIFFER)
+    return [explain_cause(warning, draft.rules.names) for warning in warnings if warning.values["criterion"].vi in ids]
 
 
 def reworded_criteria(draft: Draft) -> set[str]:
