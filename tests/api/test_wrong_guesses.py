@@ -20,6 +20,10 @@ def load(**fields):
     return cr.load(cr.covenant_of("Covenant", [m.Criterion("1", "Task", 10, **fields)]))
 
 
+def award(when, quota):
+    return cr.load(COVENANT, reports=ROWS, awards=m.Awards(compare="rounded", awards=[m.AwardRule("flag", "Flag", when, quota)]))
+
+
 def errors_of(**fields):
     with pytest.raises(cr.SpecError) as refused:
         load(**fields)
@@ -40,6 +44,12 @@ def errors_of(**fields):
         (lambda: cr.load(cr.load(COVENANT), reports=ROWS), TypeError, r"with_frame\(bloc, rows\)` replaces all"),
         (lambda: cr.load(COVENANT, registrations=[cr.Registration("a", "A")]), TypeError, r"model\.Registration`"),
         (lambda: cr.load(COVENANT, reports=[{"id": "a", "1.1": 90}]), cr.SpecError, "each row needs the key `unit`"),
+        (lambda: cr.load(COVENANT, reports=[ROWS[0], {"unit": "b", "measure": "1.1", "value": 5}]), cr.SpecError, "all rows must have one form"),
+        (lambda: cr.load(COVENANT, reports={"a": {"1.1": 90}}), cr.SpecError, "rows are a list of dicts"),
+        (lambda: cr.load(COVENANT, registrations=["a"]), cr.SpecError, r"`model\.Registration`.*unit, title"),
+        (lambda: cr.load(cr.covenant_of("C", [RATE], rounding=1)), cr.SpecError, r"`model\.Rounding`.*decimals, mode"),
+        (lambda: award([m.Measured("rank", 1)], 1), cr.SpecError, r"`model\.Quota`"),
+        (lambda: award([m.Measured("total", ">= 90")], None), cr.SpecError, r'model\.Measured\("points"'),
         (lambda: cr.Limits, AttributeError, r"`model\.Limits`"),
         (lambda: cr.to_yaml, AttributeError, r"`model\.to_yaml`"),
         (lambda: cr.explain, AttributeError, r"help\(covenant_rules\)"),
@@ -89,6 +99,26 @@ def test_a_rule_that_is_a_ready_criterion_too_suggests_use():
     assert [error.suggestion for error in errors_of(rule="police.clearance", with_=settings)] == ["use: police.clearance"]
     assert [error.suggestion for error in errors_of(lines=[m.Line(award="police.clearance", with_=settings)])] == [None]
     assert load(use="police.clearance", with_=settings)
+
+
+def test_a_computed_target_is_told_to_become_a_measure():
+    computation = {"sum": {"planned": 1, "added": 1}}
+    figures = {name: m.Measure(name, "count", low=0, high=99) for name in ("1", "planned", "added")}
+
+    def covenant(target, **measures):
+        task = m.Criterion("1", "Task", 10, rule="core.achievement", with_={"target": {"from": target}})
+        return cr.covenant_of("Covenant", [task], measures=figures | measures)
+
+    with pytest.raises(cr.SpecError, match="as a measure with this `from`"):
+        cr.load(covenant(computation))
+    named = covenant("due", due=m.Measure("Due", from_=computation))
+    assert cr.evaluate(named, {"1": 6, "planned": 8, "added": 2}).points == 6
+
+
+def test_points_of_a_bonus_line_are_told_its_cap():
+    bloc = load(lines=[FULL, m.Line(bonus="core.per_case", with_={"each": 1}, points=5)])
+
+    assert ["`at_most`" in warning.help("en") for warning in bloc.warnings if warning.code == "W165"] == [True]
 
 
 def test_all_faults_of_a_signature_are_told_at_once():
