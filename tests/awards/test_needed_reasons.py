@@ -131,6 +131,13 @@ def test_those_below_a_full_class_share_a_sentence_and_their_accounts_name_the_r
     assert "ahead are a" in year.own_reasons("c")[0]
 
 
+def test_the_order_of_a_class_moves_nobody_up_for_a_withdrawal():
+    policy = classes(f"quota: {quota(2)}") + "awards:\n" + award("Flag", "{rank: 1}")
+    year = Year(scored(UNITS, policy + "withdrawal: move_up\nfacts: {withdrawn: [{unit: a, because: merger}]}"), "en")
+
+    assert year.own_reasons("c")[0].endswith("a – rank 1; b – rank 2; c – rank 3")
+
+
 def test_an_open_tie_does_not_fill_a_class():
     remarks = minutes(classes(f"quota: {quota(1)}"), UNITS | {"b": 99}, "class")
 

@@ -420,7 +420,8 @@ class Grounds:
         for own in reason.facts:
             facts = [fact for who in rivals for fact in self._same_of(who, own)]
             for fact in dict.fromkeys([*facts, own]):
-                yield word("awards.owned").filled(self.names[fact.who], self._fact(fact, reason))
+                number = self._fact(_without_moving_up(fact), reason)
+                yield word("awards.owned").filled(self.names[fact.who], number)
 
     def _same_of(self, who: str, like: Fact) -> Iterable[Fact]:
         facts = self.evaluator.facts
@@ -551,6 +552,14 @@ def _places(reason: Reason) -> int:
     places = reason.phrase.values[0]
     assert isinstance(places, int)
     return places
+
+
+def _without_moving_up(fact: Fact) -> Fact:
+    """Return a rank as the standings give it: a quota orders by those, whoever has withdrawn."""
+    match fact.phrase:
+        case Phrase("awards.moved_up", (rank, _)):
+            return evolve(fact, phrase=Phrase("awards.rank", (rank,)))
+    return fact
 
 
 def _did_not_stand(blocker: Reason) -> bool:
