@@ -523,12 +523,12 @@ class Grounds:
 
 def lost_place(verdict: Verdict) -> Reason | None:
     """Return why an award is refused although neither its conditions nor a better rival are the cause."""
-    return departure(verdict) or _blocker(verdict, _PLACES_LOST)
+    return _blocker(verdict, _DEPARTURES) or _blocker(verdict, _PLACES_LOST)
 
 
-def departure(verdict: Verdict) -> Reason | None:
-    """Return the withdrawal or the disqualification that stands against an award."""
-    return _blocker(verdict, _DEPARTURES)
+def is_departure(reason: Reason) -> bool:
+    """Say whether *reason* is a withdrawal or a disqualification."""
+    return _key_of(reason) in _DEPARTURES
 
 
 def is_vetoed(verdict: Verdict) -> bool:
