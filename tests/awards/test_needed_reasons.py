@@ -116,6 +116,16 @@ facts:
     assert [line for line in year.own_reasons(unit) if "merger" in line] == sentences
 
 
+def test_a_unit_that_is_barred_twice_is_still_told():
+    policy = "awards:\n" + award("Praise", "{points: '>= 80'}", places=None) + """
+withdrawal: stay
+disqualification: stay
+facts: {withdrawn: [{unit: d, because: merger}], disqualified: [{unit: d, because: fraud}]}
+"""
+
+    assert minutes(policy) == ["Praise: a; b; c", "d does not get “Praise”: withdrew (merger)"]
+
+
 def test_a_veto_is_told_once_in_a_year_without_classes():
     year = Year(scored(UNITS, "awards:\n" + award("Flag", "{rank: '>= 1'}"), a=1, e=1), "en")
     told = [line for line in [*year.decisions("class"), *year.decisions("award")] if "veto" in line]

@@ -20,7 +20,7 @@ from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Mea
 from covenant_rules.model.policy import AwardRule, Order, Policy
 from covenant_rules.output.wording.grounds import (
     Grounds,
-    departure,
+    is_departure,
     is_vetoed,
     lost_place,
     places_filled,
@@ -146,11 +146,11 @@ class PassedOver:
         if self._has_another(verdict):
             return False
         rule = self._rules[verdict.name]
-        if rule.to_people or self._is_contender(verdict) or departure(verdict) is None:
+        unmet = [reason for reason in verdict.reasons if reason.state is not State.GIVEN]
+        if rule.to_people or self._is_contender(verdict) or not any(map(is_departure, unmet)):
             return True
         # Who withdraws from an award that was out of reach has lost nothing.
-        unmet = [reason for reason in verdict.reasons if reason.state is not State.GIVEN]
-        return unmet == [departure(verdict)] and not self._is_shown_by_ranking(verdict)
+        return all(map(is_departure, unmet)) and not self._is_shown_by_ranking(verdict)
 
     def _is_contender(self, verdict: Verdict) -> bool:
         return verdict.who in self._contenders[verdict.name]
