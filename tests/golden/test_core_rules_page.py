@@ -124,10 +124,9 @@ def test_the_rules_in_other_lines_score(language, row, points, keys, figures, ex
 @pytest.mark.parametrize(
     ("number", "figures", "expected"),
     [
-        (1, {"faults": 3, "price": 2}, "4"),
-        (2, {"faults": 2, "rate": 60}, "7.5"),
-        (2, {"faults": 3, "rate": 60}, "0"),
-        (3, {"rate": 60, "weight": 8}, "4.8"),
+        (1, {"faults": 2, "rate": 60}, "7.5"),
+        (1, {"faults": 3, "rate": 60}, "0"),
+        (2, {"rate": 60, "weight": 8}, "4.8"),
     ],
 )
 def test_the_recipes_score(language, number, figures, expected):
