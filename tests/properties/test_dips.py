@@ -315,6 +315,17 @@ def test_a_figure_that_moves_the_bar_is_no_result_but_hides_no_dip(name):
     assert proof_of(with_context(has_dip=True)[name]).refuted
 
 
+@pytest.mark.slow
+def test_a_figure_that_can_forfeit_the_points_is_a_result():
+    """At 92, one fault earns nothing, and three earn all."""
+    bars = {"0": ">= 80", "1 .. 2": ">= 95", "3 .. 5": ">= 90"}
+    rows = [{"when": {"due": faults, "x": bar}, "points": 10} for faults, bar in bars.items()]
+
+    proof = cr.prove(covenant_with("core.decision", {"rows": [*rows, {"otherwise": 0}]}, ("due", "x")))
+
+    assert [answer.figure for answer in proof.refuted if answer.subject == "1"] == ["due"]
+
+
 def covenant_with(rule, settings=None, order=("x", "due")):
     task = m.Criterion("1", "Task", 10, rule=rule, with_=settings or {}, from_={name: name for name in order})
     return cr.covenant_of("Covenant", [task], measures={name: MEASURES[name] for name in order})

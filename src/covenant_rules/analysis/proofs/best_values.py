@@ -78,6 +78,7 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
 
     The points then never dip along *result*, and on both sides of each dip *result* spans the same points.
     A dip in a real result changes the least or the most that the other figure can make of it.
+    A figure whose middle value forfeits the points by itself is a result too.
     """
     usual = _usual_values(formula)
     worst_first = list(_Curve(formula, figure).points(usual))
@@ -88,6 +89,9 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
     curves = [along_result.points(background) for background in backgrounds]
     steps = (step for curve in curves for step in pairwise(curve.values()))
     if len({before < after for before, after in steps if before != after}) != 1:
+        return False
+    least = min(min(curve.values()) for curve in curves)
+    if max(along_result.points(usual).values()) == least:
         return False
 
     has_dip = False
