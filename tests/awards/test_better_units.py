@@ -169,6 +169,8 @@ def test_the_first_award_is_questioned_once_for_its_upper_limit(awards):
         [{"points": "< 85"}, {"rank": 1}],
         [{"class": "tot"}],
         [{"points": "> 100"}, CLOSED],
+        [CLOSED, {"points": "> 100"}],
+        [{"points": "70 ..< 100"}, {"rank": 1}],
         [{"rank": 1}, {"points": "< 90"}],
         [{"all": [CLOSED, {"measure": {"of": "ideas", "is": 0}}]}],
         [{"any": [CLOSED, {"rank": 1}]}],
@@ -216,6 +218,7 @@ def test_the_bonus_of_a_slot_counts_before_units_register():
         covenant([{"bonus": "2.2"}], content={"ceiling": 10}),
         covenant([{"points": "2"}], CEILING),
         covenant(["penalty"], CEILING),
+        covenant([{"points": "1"}, {"points": "2"}, "bonus"], CEILING, apart={}),
     ],
 )
 def test_fair_tie_breakers_are_quiet_and_keep_the_better_unit_ahead(written):
