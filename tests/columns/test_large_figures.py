@@ -83,9 +83,13 @@ def test_amounts_beyond_64_bits_stay_in_columns(kind, size, decimals):
 @pytest.mark.slow
 @pytest.mark.usefixtures("in_columns")
 @pytest.mark.parametrize("aggregate", AGGREGATES)
-def test_an_aggregate_joins_chunks_of_both_widths(aggregate, tmp_path):
+def test_an_aggregate_joins_chunks_of_any_width_and_scale(aggregate, tmp_path):
     signed = covenant(10**17, 15, {"bloc": aggregate, "of": "amount"})
-    frame = table(drawn(15_000))
+    # The first chunk fits 64 bits, the second needs 128, and the last fits without its decimals.
+    amounts = [*drawn(15_000), 20_000]
+    amounts[CHUNK] = 100_000 / 7
+    amounts[CHUNK + 5] = 1 / 3
+    frame = table(pl.Series(amounts, dtype=pl.Float64))
     frame.write_csv(tmp_path / "in.csv")
 
     cr.batch(cr.load(signed), tmp_path / "in.csv", tmp_path / "out.parquet")
@@ -138,12 +142,17 @@ def test_a_target_may_be_too_fine_for_columns():
 
 def test_only_the_column_that_needs_them_has_more_bits():
     quantity = Quantity("money", 0, 10**6, 15)
-    columns = {"small": [1, 2], "large": [1, 15_000], "wrong": [1, 10**7]}
+    columns = {
+        "small": [1, 2],
+        "whole": [1, 15_000],
+        "fine": [1 / 3, 15_000.0],
+        "wrong": [1, 10**7],
+    }
     words = {name: Word(Kind.MEASURE, name, quantity) for name in columns}
 
     cells = read_cells(pl.DataFrame(columns), words, lambda: None)
 
-    assert cells.numbers.dtypes == [pl.Int64, pl.Int128, pl.Int64]
+    assert cells.numbers.dtypes == [pl.Int64, pl.Int64, pl.Int128, pl.Int64]
 
 
 @pytest.mark.parametrize("columns", [["unit"], ["unit", "measure", "value"]])

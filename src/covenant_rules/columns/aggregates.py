@@ -10,8 +10,9 @@ import polars as pl
 from attrs import evolve
 
 from covenant_rules.columns.bloc_ranks import FIGURE, SIGNS, TAKES_PART, BlocRanks
+from covenant_rules.columns.cells import FINEST
 from covenant_rules.columns.evidence import Evidence
-from covenant_rules.columns.integers import MAX_NUMERATOR
+from covenant_rules.columns.integers import MAX_NUMERATOR, times
 from covenant_rules.columns.names import NotPlainError
 from covenant_rules.columns.ranking import GROUP
 from covenant_rules.compiled.bloc import FACT_LIMITS, FACTS
@@ -50,7 +51,7 @@ class Aggregates:
         for part in parts:
             for measure in measures:
                 gathered[measure].append(_figures(part, measure))
-                own_scales[measure] = part.measure(measure)[1]
+                own_scales[measure] = _full_scale(part, measure)
         self.blocs = pl.concat(gathered[next(iter(measures))]).select(GROUP).unique()
         self.scales: dict[str, int] = {}
         self._ranks: dict[str, BlocRanks] = {}
@@ -110,17 +111,27 @@ class Aggregates:
 
 
 def _figures(part: Evidence, measure: str) -> pl.DataFrame:
-    values, _ = part.measure(measure)
+    values, scale = part.measure(measure)
     bare = measure.partition("@")[0]
     if bare in FACTS and bare not in part.scales and values.has_nulls():
         raise NotPlainError  # it may be known to lie within a range
     return pl.DataFrame(
         {
             GROUP: part.table[GROUP],
-            FIGURE: values.cast(pl.Int128),
+            FIGURE: times(values, _full_scale(part, measure) // scale).cast(pl.Int128),
             TAKES_PART: _takes_part(part, measure),
         }
     )
+
+
+def _full_scale(part: Evidence, measure: str) -> int:
+    """Return the denominator that serves all chunks; each may have dropped the decimals that it does not use."""
+    declared = part.covenant.measures.get(measure.partition("@")[0])
+    if declared is None:
+        return part.measure(measure)[1]
+    decimals = declared.quantity.decimals
+    scale: int = 10 ** (FINEST if decimals is None else decimals)
+    return scale
 
 
 def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int) -> bool:

@@ -87,7 +87,7 @@ class Cells:
 
     Attributes:
         numbers: for each column how many parts of one over its scale; null where a cell is empty or wrong.
-        scales: the denominator of each column.
+        scales: the denominator of each column, which may differ between the chunks of a table.
         wrong: the errors and warnings of cells.
     """
 
@@ -126,9 +126,10 @@ def read_cells(
             tops, problems = _ask(cells.gather(rows), word, scales[name], decimal_mark)
             numbers[name] = filled_at(numbers[name], is_unread, tops)
             findings += [(rows[at], name, problem) for at, problem in problems]
-        if word.kind is Kind.TARGET:
-            numbers[name], scales[name] = _shortest(numbers[name], scales[name])
         numbers[name] = compact(numbers[name])
+        is_wide_figure = word.kind is Kind.MEASURE and numbers[name].dtype == pl.Int128
+        if word.kind is Kind.TARGET or is_wide_figure:
+            numbers[name], scales[name] = _shortest(numbers[name], scales[name])
     if not_plain:
         findings += _borrowed_marks(table, words, not_plain, decimal_mark)
     return Cells(pl.DataFrame({name: numbers[name] for name in words}), scales, findings)
@@ -199,16 +200,20 @@ def _borrowed_marks(
 
 
 def _shortest(numbers: pl.Series, scale: int) -> tuple[pl.Series, int]:
-    """Return numbers without the decimals that none of them uses: a divisor's would widen every sum above it."""
+    """Return numbers without the decimals that none of them uses.
+
+    A divisor's would widen every sum above it, and a large amount mostly fits 64 bits without them.
+    """
     if scale == 1:
         return numbers, scale
-    common = int(np.gcd.reduce(integer_array(numbers.drop_nulls()), initial=scale))
+    tails = integer_array(numbers.drop_nulls() % integer_column([scale]))
+    common = int(np.gcd.reduce(tails, initial=scale))
     unused = 1
     while common % (10 * unused) == 0:
         unused *= 10
     if unused == 1:
         return numbers, scale
-    return numbers // unused, scale // unused
+    return compact(numbers // integer_column([unused])), scale // unused
 
 
 def _respelt(cells: pl.Series, decimal_mark: Callable[[], str | None]) -> pl.Series:
