@@ -5,13 +5,15 @@ from fractions import Fraction
 from math import ceil, floor
 from operator import sub
 from random import Random
+from unittest.mock import Mock
 
 import polars as pl
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from covenant_rules.columns import cells
+import covenant_rules as cr
+from covenant_rules.columns import cells, tables
 from covenant_rules.columns.names import Kind, Word
 from covenant_rules.files.tabular.cells import plain_text
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
@@ -115,3 +117,16 @@ def test_no_computed_rate_is_left_to_the_reader_of_single_cells(monkeypatch, for
 
     assert as_column(values, UNDECLARED) == wanted
     assert list(map(plain_number_parser(UNDECLARED), map(plain_text, values))) == wanted
+
+
+def test_computed_rates_show_the_decimal_mark_of_their_table_in_few_shapes(monkeypatch):
+    criterion = cr.Criterion("1", "Thu", 60, rule="core.achievement", with_={"target": 25})
+    bloc = cr.load(cr.covenant_of("Giao ước", [criterion]))
+    figures = ["12.500", *(repr(22 + part / 997) for part in range(1, 200))]
+    shown = Mock(wraps=tables.shown_decimal_mark)
+    monkeypatch.setattr(tables, "shown_decimal_mark", shown)
+
+    scores = cr.score(bloc, {"unit": [f"u{row}" for row in range(len(figures))], "1": figures})
+
+    assert scores.table["total"][0] == 30  # half of the target
+    assert shown.call_count <= 1 + 2**4  # each of four decimals is a zero or not

@@ -83,10 +83,11 @@ def test_amounts_beyond_64_bits_stay_in_columns(kind, size, decimals):
 @pytest.mark.slow
 @pytest.mark.usefixtures("in_columns")
 @pytest.mark.parametrize("aggregate", AGGREGATES)
-def test_an_aggregate_joins_chunks_of_any_width_and_scale(aggregate, tmp_path):
+@pytest.mark.parametrize("gap", [None, 0], ids=["with a gap", "complete"])
+def test_an_aggregate_joins_chunks_of_any_width_and_scale(aggregate, gap, tmp_path):
     signed = covenant(10**17, 15, {"bloc": aggregate, "of": "amount"})
     # The first chunk fits 64 bits, the second needs 128, and the last fits without its decimals.
-    amounts = [*drawn(15_000), 20_000]
+    amounts = [gap if amount is None else amount for amount in [*drawn(15_000), 20_000]]
     amounts[CHUNK] = 100_000 / 7
     amounts[CHUNK + 5] = 1 / 3
     frame = table(pl.Series(amounts, dtype=pl.Float64))

@@ -10,7 +10,7 @@ import polars as pl
 from attrs import evolve, frozen
 
 from covenant_rules.columns.arrays import Ints, Mask
-from covenant_rules.columns.cells import BadCell, Wrong
+from covenant_rules.columns.cells import THREE_DIGITS, BadCell, Wrong
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Vocabulary, Word, read_header
 from covenant_rules.columns.outcome import warn_of_absent_units
 from covenant_rules.columns.ranking import NO_GROUP, BlocNumbers
@@ -120,8 +120,10 @@ class Table:
             rows = rows.select(texts).unpivot(variable_name=MEASURE, value_name=VALUE)
         text = pl.col(VALUE)
         # Only the size of a number like `2.500` can tell its mark; of all others one of each shape is enough.
-        depends_on_size = text.str.contains("^[^.,]*[.,][0-9]{3}[^.,]*$")
-        shape = pl.when(depends_on_size).then(text).otherwise(text.str.replace_all("[2-9]", "1"))
+        depends_on_size = text.str.contains(THREE_DIGITS)
+        # The further decimals of a computed rate tell no more.
+        short = text.str.replace("^(-?[0-9]{1,9}[.,][0-9]{4})[0-9]{1,24}$", "$1")
+        shape = pl.when(depends_on_size).then(text).otherwise(short.str.replace_all("[2-9]", "1"))
         spellings = rows.filter(text.str.contains("[.,]")).select(MEASURE, shape).unique()
         marks = {
             shown_decimal_mark(text, self.words[name].quantity)
