@@ -1,6 +1,7 @@
 """A figure that `load` accepts is scored alike in a table of any size."""
 
 from decimal import Decimal
+from fractions import Fraction
 from random import Random
 
 import polars as pl
@@ -96,6 +97,15 @@ def test_an_aggregate_joins_chunks_of_any_width_and_scale(aggregate, gap, tmp_pa
     cr.batch(cr.load(signed), tmp_path / "in.csv", tmp_path / "out.parquet")
 
     assert_as_loaded(signed, frame, pl.read_parquet(tmp_path / "out.parquet"))
+
+
+@pytest.mark.usefixtures("in_columns")
+def test_points_from_the_sum_of_a_bloc_are_not_rounded():
+    signed = covenant(1001, 15, {"bloc": "sum", "of": "amount"})
+
+    scores = cr.score(cr.load(signed), table([5] * ROWS))
+
+    assert Fraction(scores.table["points:A"][0]) == Fraction(60 * (5 * ROWS - 1), 1000)
 
 
 @pytest.mark.slow

@@ -15,7 +15,7 @@ from covenant_rules.columns.arrays import Ints, Mask
 from covenant_rules.columns.integers import MAX_NUMERATOR, integer_array
 from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.lowering import COUNT, ENDLESS, Shape
+from covenant_rules.formula.lowering import COUNT, Shape
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.tree import Symbol
@@ -118,7 +118,8 @@ def shape(quantity: Quantity, scale: int, column: pl.Series | None = None) -> Sh
 
     These are powers of two, so that other rows hardly ever need another program.
     """
-    most = ENDLESS
+    # The types of results are chosen without a column, so that bound must hold for any.
+    most = MAX_NUMERATOR
     if column is not None and len(column) and None in (quantity.low, quantity.high):
         ends: list[Any] = [column.min() or 0, column.max() or 0]
         most = 2 ** max(abs(end) for end in ends).bit_length()
