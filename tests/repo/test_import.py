@@ -79,8 +79,14 @@ def test_public_names():
 
 @pytest.mark.slow
 def test_no_float_in_the_arithmetic():
-    """No module writes a float literal, but those with proved errors, that measure a PDF, or that stand in for Python's floats."""
-    allowed = ("columns/estimates.py", "office/readers/pdf_text.py", "office/readers/pdf_letters.py", "formula/stand_ins.py")
+    """No module writes a float literal, but those with proved errors, that measure a PDF, or that read or stand in for floats."""
+    allowed = (
+        "columns/estimates.py",
+        "columns/computed_figures.py",
+        "office/readers/pdf_text.py",
+        "office/readers/pdf_letters.py",
+        "formula/stand_ins.py",
+    )
     floats = [
         f"{name_of(path)}:{node.lineno}"
         for path in MODULES
