@@ -213,8 +213,23 @@ class Grid:
             anchors.update(dict.fromkeys(covered, (top, left)))
         return anchors
 
+    @cached_property
+    def _first_rows(self) -> Mapping[int, int]:
+        """The first row below the header in which each column holds something."""
+        first: dict[int, int] = {}
+        for row in self.values:
+            if len(first) == len(self.keys):
+                break
+            if row > 0:
+                for column in self.filled_columns(row):
+                    first.setdefault(column, row)
+        return first
+
     def span(self, row: int, column: int) -> Span:
         """Return the location of a cell."""
+        if self.keys and row < 1:
+            # Mappings have no header, so a key is shown in the first row that has a value for it.
+            row = self._first_rows.get(column, 1)
         row = max(row, 1)
         if self.lines:
             return self._span_in_line(row, column)
