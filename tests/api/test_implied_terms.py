@@ -89,6 +89,22 @@ def test_a_target_that_may_be_a_misspelling_is_refused():
     assert errors([attrs.evolve(TASK, with_={**PLANNED, "target": {"from": "police.ofences"}})]) == ["E230"]
 
 
+def with_target_from(name, own_id="1.2"):
+    return attrs.evolve(TASK, id=own_id, with_={**PLANNED, "target": {"from": name}})
+
+
+@pytest.mark.parametrize("name", ["planed", "plannedd", "registered", "100"])
+def test_a_mistaken_target_is_refused_although_every_measure_is_read(name):
+    assert errors([TASK, with_target_from(name)], measures={"1.1": CASES, "planned": CASES}) == ["E230"]
+
+
+@pytest.mark.parametrize(("result", "name"), [("plan_2026", "plan_2025"), ("thu_ngan_sach_nha_nuoc", "thu_ngan_sach_nha_nuoc_kh")])
+def test_a_target_may_be_named_after_its_result(result, name):
+    covenant = cr.covenant_of("Covenant", [with_target_from(name, result)])
+
+    assert cr.evaluate(covenant, {result: 3, name: 4}).points == 30
+
+
 @pytest.mark.parametrize(
     ("low", "high", "limits"),
     [

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date
+from difflib import get_close_matches
 from fractions import Fraction
 from typing import Any
 
@@ -17,7 +18,7 @@ from covenant_rules.formula.computed_numbers import SURE_DIGITS
 from covenant_rules.formula.quantity import ANY, ENDLESS_FIGURE, IN_WORDS, Quantity, Unit, like
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.model.plain_converters import to_plain
-from covenant_rules.model.terms import Combine
+from covenant_rules.model.terms import REGISTERED, Combine
 from covenant_rules.model.values import Scalar, python_values
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import Ready, indicator_of
@@ -28,6 +29,8 @@ from covenant_rules.text.names import key_text
 
 _DAYS = Quantity(Unit.DATE, low=date(1900, 1, 1), high=date(2199, 12, 31))
 _RATE = Quantity(Unit.PERCENT, low=0, decimals=None)
+# `planed` is this like `planned`, while `plan_2025` and `plan_2026` are less so.
+_LIKENESS_OF_A_MISSPELLING = 0.9
 
 
 def measure_for(name: str, quantity: Quantity) -> model.Measure:
@@ -68,9 +71,7 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
             own_id = key_text(criterion.id)
             criteria[own_id] = _unliked(criterion, criteria)
             for name, quantity in _named_figures(criteria[own_id], declared, registry):
-                # Any other name with a dot is a sector's, whose misspelling must be told.
-                is_own = "." not in name.removeprefix(own_id)
-                if is_own and name not in declared and name not in FACTS:
+                if _is_new_figure(name, own_id, declared):
                     title = Text.same("{} ({})").filled(criterion.title, name)
                     added.setdefault(name, evolve(measure_for(name, quantity), title=title))
     if not added or not added.keys().isdisjoint(criteria):
@@ -79,6 +80,16 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
     if not declared.keys() <= named:
         return covenant
     return evolve(covenant, measures={**declared, **added})
+
+
+def _is_new_figure(name: str, criterion_id: str, declared: Mapping[str, model.Measure]) -> bool:
+    """Say whether *name* is no known figure, and no mistake that loading must tell."""
+    if name in FACTS or name == REGISTERED or name.isdecimal():
+        return False
+    if "." in name.removeprefix(criterion_id):  # a sector's figure
+        return False
+    about_as_long = [known for known in declared if abs(len(known) - len(name)) <= 1]
+    return not get_close_matches(name, about_as_long, cutoff=_LIKENESS_OF_A_MISSPELLING)
 
 
 def _scored(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:
