@@ -146,3 +146,17 @@ def test_every_call_in_the_help_of_the_package_runs():
     assert len(calls) > 15
     for call in calls:
         assert eval(call, names) is not None, call
+
+
+def test_an_empty_text_names_no_figure():
+    assert cr.evaluate(load(rule="core.percentage", from_=""), {"1": 50}).points == 5
+
+
+def test_loaded_awards_are_read_back_as_the_error_says():
+    bloc = award([m.Measured("rank", 1)], None)
+
+    with pytest.raises(TypeError, match=r"model.read\(model.Awards, bloc\)"):
+        cr.load(COVENANT, awards=bloc.awards)
+    again = cr.load(COVENANT, reports=ROWS, awards=m.read(m.Awards, bloc))
+
+    assert cr.conclude(cr.score(again)).of("a") == ("flag",)

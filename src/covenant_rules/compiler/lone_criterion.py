@@ -179,9 +179,10 @@ def _check_types(item: model.Criterion | model.Line) -> None:
     Raises:
         TypeError: with the type that is wanted.
     """
-    if isinstance(item.from_, str):
+    if item.from_ and isinstance(item.from_, str):
         raise TypeError(
-            f'`from_` is a text; wanted is a dict by parameter, as in `{{"value": "{item.from_}"}}`'
+            "`from_` is a text; wanted is a dict by the rule's parameter, such as `actual` or `value`: "
+            f'`{{"value": "{item.from_}"}}`'
         )
     if isinstance(item, model.Criterion) and item.indicator is not None:
         expect(item.indicator, model.Indicator, "indicator")

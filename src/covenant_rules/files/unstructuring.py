@@ -61,11 +61,15 @@ def unstructure(value: object) -> object:
 
 def _loaded_already(value: object) -> TypeError:
     name = type(value).__name__
+    if isinstance(value, policy.Policy):
+        return TypeError(
+            f"this {name} is what `load` returns; to write one, use `covenant_rules.model.Awards`. "
+            "`model.read(model.Awards, bloc)` gives a loaded bloc's awards back"
+        )
     if isinstance(value, Bloc):
         way = "`with_frame(bloc, rows)` replaces all its reports"
     else:
-        written = "Awards" if isinstance(value, policy.Policy) else name
-        way = f"to write one, use `covenant_rules.model.{written}`"
+        way = f"to write one, use `covenant_rules.model.{name}`"
     return TypeError(f"this {name} is what `load` returns; {way}. {READ_BACK}")
 
 
