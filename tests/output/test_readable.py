@@ -190,7 +190,7 @@ def test_a_difference_of_editions_has_titles():
         "Work (line 2, penalty)",
         "Per case → If there is any case",
         "→ “Lost files”",
-        "→ no points",
+        "→ give and take nothing",
     ):
         assert change in text
     assert re.search(r"An +95.00 +93.00 +−2.00", text)
