@@ -138,7 +138,6 @@ def test_two_tellers_of_different_ballots_are_asked_nothing(meeting):
     meeting.teller.submit("votes", count(FLAG, a=4))
     add_row(meeting.teller, "violations", unit="xa-d", kind="Nộp chậm")
     assert "Đã ghi" in meeting.head.submit(page, count(ELECTION, c=3)).text
-    assert "Không có gì thay đổi" in meeting.head.submit(page).text
     assert meeting.votes() == {FLAG: {"xa-a": "4"}, ELECTION: {"xa-c": "3"}}
     assert len(facts_of(meeting.bloc)["violations"]) == 1
 
@@ -190,6 +189,27 @@ def test_rows_are_added_and_removed_as_their_page_showed_them(meeting):
     meeting.head.submit(page, {"remove": "0"})
 
     assert [row["kind"] for row in facts_of(meeting.bloc)["violations"]] == ["Ba", "Bốn"]
+
+
+def test_an_older_page_that_is_saved_as_it_was_is_not_passed_over_in_silence(meeting):
+    meeting.head.submit("votes", count(FLAG, a=3))
+    page = meeting.head.get("votes")
+    meeting.head.submit(page, count(FLAG, a=4))
+    assert "vừa ghi" in meeting.head.submit(page).text
+    assert meeting.votes() == {FLAG: {"xa-a": "4"}}
+
+    page = add_row(meeting.head, "violations", unit="xa-a", kind="Một")
+    meeting.head.submit(page, {"remove": "0"})
+    asked = add_row(meeting.head, "violations", page, unit="xa-a", kind="Một")
+    add_row(meeting.head, "violations", asked)
+    assert [row["kind"] for row in facts_of(meeting.bloc)["violations"]] == ["Một"]
+
+
+def test_one_withdrawal_in_two_peoples_words_is_not_stored_twice_unasked(meeting):
+    page = meeting.head.get("facts?section=withdrawn")
+    add_row(meeting.teller, "withdrawn", unit="xa-a", because="Xin nhường")
+    assert "vừa ghi" in add_row(meeting.head, "withdrawn", page, unit="xa-a", because="Nhường đơn vị bạn").text
+    assert len(facts_of(meeting.bloc)["withdrawn"]) == 1
 
 
 def test_a_second_value_of_one_row_is_not_taken_unasked(meeting):

@@ -25,7 +25,12 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
     with writing(round_.year):
         now = Snapshot.of(round_)
         shown = now.rules_as_seen(seen).facts().get(name)
+        before = now.rules_with_facts.facts().get(name)
+        latest = Votes.objects.filter(pk=now.version.votes).first()
         if (shown or None) == (section or None):
+            if latest and (before or None) != (shown or None):
+                # Whoever goes back to an older page and saves it may mean to restore it.
+                raise RefusedError(overtaken(latest, latest.summary))
             return False
         if seen.sheet < now.version.sheet:
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
@@ -38,10 +43,8 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
                 raise RefusedError(overtaken(act, act.summary)) from None
             if below and saved.policy().get(MOVING_KEYS[name], below) != below:
                 raise RefusedError(overtaken(act, act.summary))
-        before = now.rules_with_facts.facts().get(name)
         if (before or None) == (merged or None):
             return False
-        latest = Votes.objects.filter(pk=now.version.votes).first()
         facts = {**(latest.facts if latest else {}), name: merged}
         if below:
             facts[MOVING_KEYS[name]] = below

@@ -30,6 +30,8 @@ GROUP_TITLES = {  # of the groups that the server's own rules declare
 # Of the server's own rules. They are not translated: the library matches what is typed with the id.
 VIOLATION_WORDS = {"ky-luat": "Kỷ luật", "suy-thoai": "Suy thoái", "tham-nhung": "Tham nhũng"}
 
+FREE_WORDS = ("because", "authority", "note", "source")
+
 
 @frozen
 class FactTable:
@@ -55,12 +57,12 @@ class FactTable:
         return [dict(zip(self.columns, path, strict=True)) for path in paths]
 
     def key(self, row: Row) -> Row:
-        """Return the columns of a row that no other row of the section can repeat."""
+        """Return the columns that say which fact a row is about, without its free words."""
         if "person" in row:
             return {"person": row["person"]}
         if self.depth and not self.listed:
             return {column: row[column] for column in self.columns[: self.depth]}
-        return row
+        return {column: value for column, value in row.items() if column not in FREE_WORDS}
 
     def section(self, rows: list[Row], before: Any) -> Any:
         """Return *rows* as the texts have them. A group that loses its last member stays, as rules name it."""
