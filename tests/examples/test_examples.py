@@ -46,8 +46,8 @@ def test_the_weak_unit_is_reminded_once_and_the_flag_waits_for_the_last_report()
 
 @pytest.mark.skipif(find_spec("durable") is None, reason="durable-rules is not installed")
 def test_a_second_rule_fires_too_and_its_failure_is_seen(tmp_path):
-    rule = "    @when_all(m.total < 65)\n    def warn(context):\n        raise OSError('no mail')\n\n"
-    before = '    @when_all(m.award == "flag")'
+    rule = "    @when_all(message.total < 65)\n    def warn(context):\n        raise OSError('no mail')\n\n"
+    before = '    @when_all(message.award == "flag")'
     program = (EXAMPLES / "reminders.py").read_text(encoding="utf-8").replace(before, rule + before)
     (tmp_path / "changed.py").write_text(program, encoding="utf-8")
 
