@@ -291,10 +291,18 @@ def with_context(has_dip):
     """Return functions of the result `x` whose bar depends on the workload or baseline `due`, by name."""
 
     def few_are_excused(due: Figure, x: Figure, /, *, points: Points) -> Points:
-        return points if due < 5 else points * steps(x - (80 if due >= 100 else 90), has_dip)
+        if due < 5:
+            return points
+        if due >= 100:
+            return points * steps(x - 80, has_dip)
+        return points * steps(x - 90, has_dip)
 
     def none_earns_most(x: Figure, due: Figure, /, *, points: Points) -> Points:
-        return points if due == 0 else 0.8 * points * steps(x - (80 if due >= 100 else 90), has_dip)
+        if due == 0:
+            return points
+        if due >= 100:
+            return 0.8 * points * steps(x - 80, has_dip)
+        return 0.8 * points * steps(x - 90, has_dip)
 
     def fall(x: Figure, due: Figure, /, *, points: Points) -> Points:
         return points * steps(due - x - (30 if due >= 200 else 10), has_dip)

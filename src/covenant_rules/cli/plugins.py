@@ -206,7 +206,7 @@ def check_command(
     else:
         for definition in overwritten:
             write(say("ready.overwritten", language, definition) + "\n")
-        failures = " ".join(one.message for one in found.outcomes if one.is_bad)
+        failures = " ".join(outcome.message for outcome in found.outcomes if outcome.is_bad)
         for warning in warnings:
             if warning.message("en") not in failures:  # some warnings fail a check
                 write(render(warning, language) + "\n\n")

@@ -220,7 +220,7 @@ class Standings:
         found = self.get(unit)
         if found is not None:
             return found
-        problem = unknown_unit(str(unit), {one.unit: one.title for one in self})
+        problem = unknown_unit(str(unit), {result.unit: result.title for result in self})
         if isinstance(unit, int) and -len(self) <= unit < len(self):
             problem = evolve(problem, suggestion=None)
             advice = word("calls.index_is_an_id").filled(Text.each(problem.help), unit)

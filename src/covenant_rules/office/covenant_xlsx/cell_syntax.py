@@ -107,7 +107,7 @@ def choices(key: str) -> Mapping[str, Text]:
         units = (one for one in Unit if one is not Unit.ANY)
         return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
     if key in ("withdrawal", "disqualification"):
-        return FrozenDict({str(one): choices("awards")[one] for one in Below})
+        return FrozenDict({str(choice): choices("awards")[choice] for choice in Below})
     key = {
         "compare": "ranking.precision",
         "quota.rounding": "rounding.mode",

@@ -173,7 +173,7 @@ class PassedOver:
         evaluator = self.grounds.evaluator
         match condition:
             case Marked("class", names):
-                order = [one.id for one in self.grounds.conclusions.policy.classes]
+                order = [class_rule.id for class_rule in self.grounds.conclusions.policy.classes]
                 own = self.grounds.classes[unit]
                 return own is not None and set(names) <= set(order[order.index(own) + 1 :])
             case Not(Measured("rank", band)) if band.holds(Fraction(1)):
