@@ -98,11 +98,33 @@ def test_a_mistaken_target_is_refused_although_every_measure_is_read(name):
     assert errors([TASK, with_target_from(name)], measures={"1.1": CASES, "planned": CASES}) == ["E230"]
 
 
-@pytest.mark.parametrize(("result", "name"), [("plan_2026", "plan_2025"), ("thu_ngan_sach_nha_nuoc", "thu_ngan_sach_nha_nuoc_kh")])
+@pytest.mark.parametrize(
+    ("result", "name"),
+    [
+        ("revenue_2026", "revenue_2025"),
+        ("thu_ngan_sach_th", "thu_ngan_sach_kh"),
+        ("thu_ngan_sach_nha_nuoc", "thu_ngan_sach_nha_nuoc_kh"),
+    ],
+)
 def test_a_target_may_be_named_after_its_result(result, name):
-    covenant = cr.covenant_of("Covenant", [with_target_from(name, result)])
+    named = with_target_from(name, result)
+    line = m.Line(award=named.rule, with_=named.with_, from_={"actual": result})
+    in_a_line = m.Criterion("2", "Task", 40, lines=[line])
+    indicated = m.Criterion("2", "Task", 40, indicator=m.Indicator(result, "higher"), with_={"target": {"from": name}, "below": "proportion"})
+    alike = attrs.evolve(named, rule=None, like="1.1")
+    figures = {result: 3, name: 4}
 
-    assert cr.evaluate(covenant, {result: 3, name: 4}).points == 30
+    assert total([named], figures) == 30
+    assert total([in_a_line], figures) == 30
+    assert total([indicated], figures, measures={result: CASES}) == 30
+    assert total([TASK, alike], {"1.1": 0, "planned": 1, **figures}) == 30
+
+
+def test_a_target_with_another_number_is_no_misspelling():
+    criteria = [with_target_from("ke_hoach_10", "10"), with_target_from("ke_hoach_11", "11")]
+    figures = {"10": 1, "ke_hoach_10": 4, "11": 1, "ke_hoach_11": 2}
+
+    assert total(criteria, figures, measures={"10": CASES, "ke_hoach_10": CASES}) == 10 + 20
 
 
 @pytest.mark.parametrize(
