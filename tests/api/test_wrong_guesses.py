@@ -39,7 +39,7 @@ def errors_of(**fields):
         (lambda: cr.covenant_of("C", [RATE], measures=[m.Measure("Rate")]), TypeError, "a dict by id"),
         (lambda: cr.covenant_of("C", cr.load(COVENANT).covenant.contents), TypeError, r"loaded Content; `model.read\("),
         (lambda: cr.load(cr.covenant_of("C", COVENANT.contents)), cr.SpecError, "measures=old.measures"),
-        (lambda: cr.load(RATE), TypeError, r"covenant_of\(title, criteria\)"),
+        (lambda: cr.load(RATE), cr.SpecError, r"covenant_of\(title, criteria\)"),
         (lambda: cr.load([RATE]), TypeError, r"a list.*covenant_of\(title, criteria\)"),
         (lambda: cr.load(cr.load(COVENANT), reports=ROWS), TypeError, r"with_frame\(bloc, rows\)` replaces all"),
         (lambda: cr.load(COVENANT, registrations=[cr.Registration("a", "A")]), TypeError, r"model\.Registration`"),
@@ -72,6 +72,21 @@ def errors_of(**fields):
 def test_a_wrong_guess_is_told_what_works(guess, kind, words):
     with pytest.raises(kind, match=words):
         guess()
+
+
+@pytest.mark.parametrize("part", [RATE, COVENANT.contents[0], {"id": "1", "title": "Task", "points": 10}])
+def test_check_returns_the_faults_of_a_part_that_is_given_as_a_covenant(part):
+    first = cr.check(part)[0]
+
+    assert first.code == "E202"
+    assert "covenant_of(title, criteria)" in first.help("en")
+
+
+def test_a_covenant_that_lacks_one_key_is_told_to_add_it():
+    definition = m.to_dict(COVENANT)
+    del definition["edition"]
+
+    assert [error.help("en") for error in cr.check(definition)] == ["add it: there is no default"]
 
 
 @pytest.mark.parametrize(
