@@ -120,11 +120,31 @@ def test_a_target_may_be_named_after_its_result(result, name):
     assert total([TASK, alike], {"1.1": 0, "planned": 1, **figures}) == 30
 
 
-def test_a_target_with_another_number_is_no_misspelling():
-    criteria = [with_target_from("ke_hoach_10", "10"), with_target_from("ke_hoach_11", "11")]
-    figures = {"10": 1, "ke_hoach_10": 4, "11": 1, "ke_hoach_11": 2}
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("chi_tieu_10", "chi_tieu_11"),
+        ("target1", "target11"),
+        ("ty_le_giai_quyet_an_hs", "ty_le_giai_quyet_an_ds"),
+        ("thu_ngan_sach_quy_ii", "thu_ngan_sach_quy_iii"),
+        ("dien_tich_trong_lua", "dien_tich_trong_dua"),
+    ],
+)
+def test_targets_of_one_series_are_no_misspellings(first, second):
+    criteria = [with_target_from(f"{name}_kh", f"{name}_th") for name in (first, second)]
+    figures = {f"{first}_th": 1, f"{first}_kh": 4, f"{second}_th": 1, f"{second}_kh": 2}
 
-    assert total(criteria, figures, measures={"10": CASES, "ke_hoach_10": CASES}) == 10 + 20
+    assert total(criteria, figures) == 10 + 20
+
+
+@pytest.mark.parametrize("name", ["planed", "plannned"])
+def test_a_misspelling_of_another_reported_target_is_refused(name):
+    assert errors([TASK, with_target_from(name)]) == ["E230"]
+    assert errors([with_target_from(name), TASK]) == ["E230"]
+
+
+def test_two_criteria_may_share_a_reported_target():
+    assert total([TASK, with_target_from("planned")], {"1.1": 1, "1.2": 2, "planned": 4}) == 10 + 20
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date
 from fractions import Fraction
@@ -24,11 +25,12 @@ from covenant_rules.rules.ready import Ready, indicator_of
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text
-from covenant_rules.text.misspellings import may_be_misspelling
 from covenant_rules.text.names import key_text
 
 _DAYS = Quantity(Unit.DATE, low=date(1900, 1, 1), high=date(2199, 12, 31))
 _RATE = Quantity(Unit.PERCENT, low=0, decimals=None)
+# Shorter words and numbers tell the ids of a series apart, as in `quy_i` and `quy_ii`.
+_LONG_WORD = re.compile(r"[A-Za-z]{4,}")
 
 
 def measure_for(name: str, quantity: Quantity) -> model.Measure:
@@ -69,7 +71,7 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
             own_id = key_text(criterion.id)
             criteria[own_id] = _unliked(criterion, criteria)
             for name, quantity in _named_figures(criteria[own_id], declared, registry):
-                if _is_new_figure(name, criterion, declared):
+                if _is_new_figure(name, own_id, [*declared, *added]):
                     title = Text.same("{} ({})").filled(criterion.title, name)
                     added.setdefault(name, evolve(measure_for(name, quantity), title=title))
     if not added or not added.keys().isdisjoint(criteria):
@@ -80,31 +82,24 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
     return evolve(covenant, measures={**declared, **added})
 
 
-def _is_new_figure(
-    name: str, criterion: model.Criterion, declared: Mapping[str, model.Measure]
-) -> bool:
+def _is_new_figure(name: str, criterion_id: str, known: Collection[str]) -> bool:
     """Say whether *name* is no known figure, and no mistake that loading must tell."""
-    if name in declared or name in FACTS or name == REGISTERED or name.isdecimal():
+    if name in known or name in FACTS or name == REGISTERED or name.isdecimal():
         return False
-    if "." in name.removeprefix(key_text(criterion.id)):  # a sector's figure
+    if "." in name.removeprefix(criterion_id):  # a sector's figure
         return False
-    # A target is often named after its result, and never means that result itself.
-    others = declared.keys() - _results(criterion)
-    about_as_long = [known for known in others if abs(len(known) - len(name)) <= 1]
-    return not any(may_be_misspelling(name, known) for known in about_as_long)
+    return not any(_lacks_a_letter(name, other) or _lacks_a_letter(other, name) for other in known)
 
 
-def _results(leaf: model.Criterion | model.Line) -> Iterator[str]:
-    """Yield the figures that the rules of *leaf* take as they are reported."""
-    for line in _lines_of(leaf):
-        yield from _results(line)
-    sources: list[object] = list(dict(leaf.from_ or {}).values())
-    if isinstance(leaf, model.Criterion) and leaf.indicator is not None:
-        sources.append(leaf.indicator.figure)
-    for source in sources:
-        name = python_values(to_plain(source))
-        if isinstance(name, str):
-            yield name
+def _lacks_a_letter(name: str, other: str) -> bool:
+    """Say whether *name* is *other* without one letter of a long word, as `planed` is `planned`."""
+    if len(name) != len(other) - 1:
+        return False
+    for word in _LONG_WORD.finditer(other):
+        for position in range(word.start(), word.end()):
+            if name == other[:position] + other[position + 1 :]:
+                return True
+    return False
 
 
 def _scored(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:

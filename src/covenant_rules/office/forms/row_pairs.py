@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
+from difflib import SequenceMatcher
 from fractions import Fraction
 from functools import cached_property
 from itertools import pairwise
@@ -23,11 +24,12 @@ from covenant_rules.files.tabular.cells import MARKS
 from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.office.forms.filled_forms import POINTS, TITLE, FilledRow, Key
 from covenant_rules.text.language import Language
-from covenant_rules.text.misspellings import may_be_misspelling
 from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
 PAGE_START = f"{SAYS}unit:"
+# The share of its letters that a title keeps when a slip in it is mended.
+LEAST_RESEMBLANCE = Fraction(9, 10)
 MAX_COMPARED_LETTERS = 300
 _NUMBER = re.compile(r"\d+")
 _PART_OF_POINTS = re.compile(r"\d{1,20}(?:\.\d{1,20}|/[1-9]\d{0,20})?")
@@ -250,7 +252,9 @@ def _resembles(title: str, other: str) -> bool:
     shorter, longer = sorted((_bare(title), _bare(other)), key=len)
     if longer.startswith(f"{shorter} "):
         return True
-    return may_be_misspelling(shorter, longer)
+    if _NUMBER.findall(shorter) != _NUMBER.findall(longer):
+        return False
+    return SequenceMatcher(None, shorter, longer, autojunk=False).ratio() >= LEAST_RESEMBLANCE
 
 
 def _bare(title: str) -> str:
