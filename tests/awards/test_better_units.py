@@ -160,6 +160,15 @@ def test_the_first_award_is_questioned_once_for_its_upper_limit(awards):
     assert not at_the_meeting(covenant(), BELOW, awards)
 
 
+def test_a_title_that_the_winner_also_gets_is_no_higher_award():
+    awards = policy(">= 90", CLOSED, {"points": ">= 70"})
+    awards["awards"][1]["quota"] = {"at_most": "none"}
+
+    assert at_the_meeting(covenant(), ABOVE, awards) == [
+        "W689 a misses “Giải 1” only because its 102 points are more than the condition allows"
+    ]
+
+
 @pytest.mark.parametrize(
     "conditions",
     [

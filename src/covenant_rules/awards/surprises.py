@@ -173,7 +173,8 @@ def _too_many_points(outcome: _Outcome) -> Iterator[Located]:
     """Warn once where the first award ends at the full points, and a unit misses it only for having more.
 
     A later award or a lower band may be meant for weaker units, as a prize for effort is.
-    A unit that gets another award may have the higher one, unless that is for those who miss the first.
+    A unit that gets another award may have the higher one, unless that is for those who miss the first,
+    or a winner of the first gets it too.
     """
     policy = outcome.policy
     of_units = (award for award in policy.awards if not (award.elected or award.to_people))
@@ -187,6 +188,8 @@ def _too_many_points(outcome: _Outcome) -> Iterator[Located]:
     candidates = outcome.evaluator.truth(required(policy, award), award.id).possible
     has_first = Marked("award", (award.id,))
     lesser = {other.id for other in policy.awards if Not(has_first) in _parts(policy, other.when)}
+    for winner in outcome.states[award.id]:
+        lesser |= outcome.awards_of(winner)
     for result in outcome.standings:
         if outcome.awards_of(result.unit) - lesser:
             continue
