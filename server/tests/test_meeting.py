@@ -195,8 +195,11 @@ def test_an_older_page_that_is_saved_as_it_was_is_not_passed_over_in_silence(mee
     meeting.head.submit("votes", count(FLAG, a=3))
     page = meeting.head.get("votes")
     meeting.head.submit(page, count(FLAG, a=4))
-    assert "vừa ghi" in meeting.head.submit(page).text
+    asked = meeting.head.submit(page)
+    assert "nhập lại rồi bấm Lưu" in asked.text
     assert meeting.votes() == {FLAG: {"xa-a": "4"}}
+    meeting.head.submit(asked, count(FLAG, a=3))
+    assert meeting.votes() == {FLAG: {"xa-a": "3"}}
 
     page = add_row(meeting.head, "violations", unit="xa-a", kind="Một")
     meeting.head.submit(page, {"remove": "0"})
@@ -205,10 +208,27 @@ def test_an_older_page_that_is_saved_as_it_was_is_not_passed_over_in_silence(mee
     assert [row["kind"] for row in facts_of(meeting.bloc)["violations"]] == ["Một"]
 
 
+def test_a_count_that_was_corrected_meanwhile_is_no_conflict(meeting):
+    page = meeting.head.get("votes")
+    meeting.teller.submit("votes", count(FLAG, a=2))
+    meeting.teller.submit("votes", count(FLAG, a=3))
+    assert "Không có gì thay đổi" in meeting.head.submit(page, count(FLAG, a=3)).text
+    assert meeting.votes() == {FLAG: {"xa-a": "3"}}
+
+
+def test_a_row_that_the_page_showed_is_no_conflict(meeting):
+    page = add_row(meeting.head, "violations", unit="xa-a", kind="Chậm", note="Quý I")
+    add_row(meeting.teller, "violations", unit="xa-b", kind="Vắng")
+    add_row(meeting.head, "violations", page, unit="xa-a", kind="Chậm", note="Quý II")
+    assert [row["unit"] for row in facts_of(meeting.bloc)["violations"]] == ["xa-a", "xa-b", "xa-a"]
+
+
 def test_one_withdrawal_in_two_peoples_words_is_not_stored_twice_unasked(meeting):
     page = meeting.head.get("facts?section=withdrawn")
     add_row(meeting.teller, "withdrawn", unit="xa-a", because="Xin nhường")
-    assert "vừa ghi" in add_row(meeting.head, "withdrawn", page, unit="xa-a", because="Nhường đơn vị bạn").text
+    asked = add_row(meeting.head, "withdrawn", page, unit="xa-a", because="Nhường đơn vị bạn")
+    assert "vừa ghi" in asked.text
+    assert "mỗi đơn vị một dòng" not in asked.text  # that instruction is for a worksheet's cell
     assert len(facts_of(meeting.bloc)["withdrawn"]) == 1
 
 

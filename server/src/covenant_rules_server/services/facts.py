@@ -26,25 +26,31 @@ def record_facts(actor: Actor, round_: Round, seen: Version, name: str, section:
         now = Snapshot.of(round_)
         shown = now.rules_as_seen(seen).facts().get(name)
         before = now.rules_with_facts.facts().get(name)
-        latest = Votes.objects.filter(pk=now.version.votes).first()
         if (shown or None) == (section or None):
-            if latest and (before or None) != (shown or None):
+            if (before or None) != (shown or None):
                 # Whoever goes back to an older page and saves it may mean to restore it.
-                raise RefusedError(overtaken(latest, latest.summary))
+                raise RefusedError(_("Nội dung đã thay đổi từ lúc mở trang. Muốn đổi lại thì nhập lại rồi bấm Lưu."))
             return False
         if seen.sheet < now.version.sheet:
             raise RefusedError(_("Giao ước vừa được sửa. Xin mở lại trang."))
         merged = section
+        conflicts: list[Votes] = []
         for act in Votes.objects.filter(year=round_.year, pk__gt=seen.votes):
             saved = now.rules_as_seen(now.version._replace(votes=act.pk))
             try:
                 merged = merge_section(name, shown, section, saved.facts().get(name))
             except OverlapError:
-                raise RefusedError(overtaken(act, act.summary)) from None
+                conflicts.append(act)
+                continue
             if below and saved.policy().get(MOVING_KEYS[name], below) != below:
-                raise RefusedError(overtaken(act, act.summary))
+                conflicts.append(act)
+            else:
+                conflicts.clear()  # what stood in the way was corrected since
+        if conflicts:
+            raise RefusedError(overtaken(conflicts[0], conflicts[0].summary))
         if (before or None) == (merged or None):
             return False
+        latest = Votes.objects.filter(pk=now.version.votes).first()
         facts = {**(latest.facts if latest else {}), name: merged}
         if below:
             facts[MOVING_KEYS[name]] = below

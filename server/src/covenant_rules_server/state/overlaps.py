@@ -52,7 +52,7 @@ def _merge_rows(table: FactTable, shown: Any, edited: Any, saved: Any) -> Any:
     for row in edited_rows:
         if row in shown_rows or row in rows:
             continue
-        if any(table.key(row) == table.key(other) for other in rows):
+        if any(table.key(row) == table.key(other) for other in rows if other not in shown_rows):
             raise OverlapError
         rows.append(row)
     return table.section(rows, saved)
