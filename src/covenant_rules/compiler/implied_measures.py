@@ -73,7 +73,7 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
             for name, quantity in _named_figures(criteria[own_id], declared, registry):
                 if _is_new_figure(name, own_id, [*declared, *added]):
                     title = Text.same("{} ({})").filled(criterion.title, name)
-                    added.setdefault(name, evolve(measure_for(name, quantity), title=title))
+                    added[name] = evolve(measure_for(name, quantity), title=title)
     if not added or not added.keys().isdisjoint(criteria):
         return covenant
     named = set(_words([evolve(covenant, measures=None), *declared.values()]))
