@@ -25,6 +25,7 @@ RELEASES = {
     "58098b31": 12,
     "bab19375": 13,
     "9ce31bdb": 14,
+    "cd5652c2": 14,
 }
 LAST = list(RELEASES)[-1]
 PACKAGED = ("pyproject.toml", "src", "plugins", "server")
