@@ -1,6 +1,7 @@
 """Blocs that each signed a covenant of their own, to awards: by the command, and from dicts.
 
-Each side does the whole job in one process, and the sides take turns over three rounds.
+Each side does the whole job in one process, in each of three rounds. The sides take turns of 50 blocs,
+so that a change of the machine's pace falls on all of them.
 """
 
 from __future__ import annotations
@@ -28,16 +29,19 @@ from benchmarks.own_targets import ROOT, SCRIPT
 from benchmarks.peers import drawn_rules
 from benchmarks.timing import (
     Comparison,
+    PausedProcess,
     Timing,
     middle,
     rounds_for,
     scaled,
+    score_command,
     time_folders,
     time_process,
     verdict,
 )
 
 BLOCS = 500
+BLOCS_IN_A_TURN = 50
 PUBLICODES = ROOT / "benchmarks/node_modules/publicodes"
 FROM_FILES = "from YAML and CSV"
 FIRST_TOTAL = "import sys, covenant_rules as cr; next(iter(cr.score(cr.load(sys.argv[1])))).total"
@@ -69,12 +73,20 @@ def own_covenants(folder: Path, scale: float) -> Iterator[Comparison | Timing]:
 
 
 def _one_round(blocs: Sequence[DrawnBloc], folder: Path) -> Iterator[Comparison]:
-    from_folders = by_command(folder, len(blocs))
+    table = folder / "table.csv"
+    process = PausedProcess(score_command(folder, table, "--jobs", "1"))
     with ExitStack() as stack:
         peers = _peers(stack)
-        answers = {peer: list(map(score, blocs)) for peer, score in peers.items()}
         worker = _start(stack, sys.executable, "-m", "benchmarks.bloc_worker")
-        answers["dicts"] = [Answer(**_ask(worker, bloc.arguments)) for bloc in blocs]
+        sides = {**peers, "dicts": partial(_by_dicts, worker)}
+        answers = {side: [] for side in sides}
+        for start in range(0, len(blocs), BLOCS_IN_A_TURN):
+            turn = blocs[start : start + BLOCS_IN_A_TURN]
+            for side, score in sides.items():
+                answers[side].extend(map(score, turn))
+            # The command does not say how far it is, so it gets the time that these blocs took as dicts.
+            process.run_for(_seconds(answers["dicts"][start:]))
+    from_folders = _answers_in(table, len(blocs), *process.finish())
     command = f"`covenant-rules score` of {len(blocs)} blocs in YAML and CSV, from folders to one table"
     for peer in peers:
         yield _compare(command, from_folders, peer, answers[peer])
@@ -92,9 +104,14 @@ def _compare_dicts(answers: Mapping[str, Sequence[Answer]], peers: Sequence[str]
 
 
 def by_command(folder: Path, count: int) -> list[Answer]:
-    """Return each bloc's answer, with an even share of the time that one process takes for all."""
+    """Return each bloc's answer from one uninterrupted process."""
     table = folder / "table.csv"
     _, seconds, megabytes = time_folders(folder, table, "--jobs", "1")
+    return _answers_in(table, count, seconds, megabytes)
+
+
+def _answers_in(table: Path, count: int, seconds: float, megabytes: float) -> list[Answer]:
+    """Return each bloc's answer in the command's table, with an even share of its time."""
     results = [{} for _ in range(count)]
     with table.open(encoding="utf-8", newline="") as file:
         for row in csv.DictReader(file):
@@ -146,6 +163,10 @@ def _peers(stack: ExitStack) -> dict[str, Callable[[DrawnBloc], Answer]]:
         peers["zen-engine, decision"] = _by_zen
     peers[f"{SCRIPT}, as a floor"] = by_script
     return peers
+
+
+def _by_dicts(worker: subprocess.Popen, bloc: DrawnBloc) -> Answer:
+    return Answer(**_ask(worker, bloc.arguments))
 
 
 def _by_publicodes(worker: subprocess.Popen, bloc: DrawnBloc) -> Answer:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import gc
 import os
+import signal
 import subprocess
 import sys
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import partial
 from operator import attrgetter
 from pathlib import Path
@@ -55,6 +57,36 @@ class Timing:
     call: str
     seconds: float
     family: str = ""
+
+
+class PausedProcess:
+    """A command that runs only while it has the turn, so that one process can alternate with its peers."""
+
+    def __init__(self, command: Sequence[object]) -> None:
+        self._meter = subprocess.Popen(  # noqa: S603
+            [sys.executable, "-c", METER, *command], stdout=subprocess.PIPE, text=True, process_group=0
+        )
+        self._signal(signal.SIGSTOP)
+
+    def run_for(self, seconds: float) -> None:
+        """Let it run for so many seconds by the clock, or until it ends."""
+        self._signal(signal.SIGCONT)
+        with suppress(subprocess.TimeoutExpired):
+            self._meter.wait(seconds)
+        self._signal(signal.SIGSTOP)
+
+    def finish(self) -> tuple[float, float]:
+        """Let it end; return its processor seconds and its megabytes, as `time_process` does."""
+        self._signal(signal.SIGCONT)
+        usage, _ = self._meter.communicate()
+        if self._meter.returncode:
+            raise subprocess.CalledProcessError(self._meter.returncode, self._meter.args)
+        seconds, megabytes = map(float, usage.split())
+        return seconds, megabytes
+
+    def _signal(self, number: int) -> None:
+        if self._meter.poll() is None:
+            os.killpg(self._meter.pid, number)
 
 
 def scaled(size: int, scale: float) -> int:
@@ -110,11 +142,15 @@ def time_command(words: Sequence[object], checkout: Path) -> tuple[float, float]
     return median(rounds), megabytes
 
 
+def score_command(folder: Path, table: Path, *options: str) -> list[object]:
+    """Return the command that scores many folders into one table."""
+    return [sys.executable, "-m", "covenant_rules", "score", folder, "--out", table, *options]
+
+
 def time_folders(folder: Path, table: Path, *options: str) -> tuple[float, float, float]:
     """Score many folders; return the seconds on the clock and of all processes, and the largest one's megabytes."""
-    command = [sys.executable, "-m", "covenant_rules", "score", folder, "--out", table, *options]
     started = monotonic()
-    seconds, megabytes = time_process(command)
+    seconds, megabytes = time_process(score_command(folder, table, *options))
     return monotonic() - started, seconds, megabytes
 
 

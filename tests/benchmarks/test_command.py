@@ -1,5 +1,8 @@
 """The benchmark runs, its peers compute our results, and it rewrites its page."""
 
+import sys
+import time
+
 import polars as pl
 import pytest
 from benchmarks import report
@@ -8,7 +11,7 @@ from benchmarks.comparisons import folders
 from benchmarks.own_covenants import own_covenants
 from benchmarks.peers import script
 from benchmarks.results import compare
-from benchmarks.timing import Comparison, Timing, middle
+from benchmarks.timing import Comparison, PausedProcess, Timing, middle
 from benchmarks.workloads import ROOT
 
 pytestmark = pytest.mark.slow
@@ -49,6 +52,24 @@ def test_a_bloc_with_other_results_is_noticed(tmp_path, monkeypatch):
     monkeypatch.setattr("benchmarks.peers.drawn_rules._points", lambda rule, _: rule.points)
     results = [row.results for row in own_covenants(tmp_path, 0) if "script" in getattr(row, "peer", "")]
     assert results[:2] == ["3 differ", "3 differ"]
+
+
+def test_short_turns_lose_no_bloc(tmp_path, monkeypatch):
+    monkeypatch.setattr("benchmarks.own_covenants.BLOCS_IN_A_TURN", 2)
+
+    comparisons = [row for row in own_covenants(tmp_path, 0) if isinstance(row, Comparison)]
+
+    assert {row.results for row in comparisons} == {"equal"}
+
+
+def test_a_paused_process_waits_for_its_turn(tmp_path):
+    mark = tmp_path / "done"
+    process = PausedProcess([sys.executable, "-c", "import sys; open(sys.argv[1], 'w').close()", mark])
+
+    time.sleep(0.5)
+    assert not mark.exists()
+    process.finish()
+    assert mark.exists()
 
 
 def test_the_families_lead_with_their_median_and_worst():
