@@ -17,7 +17,7 @@ You write with the classes in `m`, and compute with the functions in `cr`::
     list the figures to report   bloc.covenant.measures
     score one report             cr.evaluate(covenant, {"late": 3}).decimal
     score and rank all units     cr.score(cr.load(covenant, reports=rows))
-    replace all reports          cr.with_frame(bloc, rows)
+    replace all reports          cr.with_frame(bloc, rows)  # the units stay; load changes them
     take the best three          standings[:3]
     take one unit's result       standings["a"]
     show or store its total      result.decimal

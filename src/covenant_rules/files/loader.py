@@ -132,7 +132,8 @@ def load(
             sector whose functions it names.
         registrations: what to read instead of the folder's `registrations.yaml`, or a list of `model.Registration`.
         reports: what to read instead of the folder's own: a file (CSV, Excel, ods, Word, Parquet), a folder
-            of them, a data frame, or rows that are mappings. An upload may be any of these files.
+            of them, a data frame, or rows that are mappings. An upload may be any of these files. Several tables,
+            each a list of rows or the bytes of a file, stand in one list: `[marks, tasks]`.
         awards: what to read instead of the folder's `awards.yaml`.
         links: what to read instead of the folder's `links.yaml`. Unless it is a file, no path in it is opened.
         sources: the years that *links* names: each a bloc, standings, a path, or the bytes of a record.
@@ -301,6 +302,7 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[object]) -> Bloc:
     """Return *bloc* with the reports of a data frame, long or wide.
 
     The frame replaces all earlier reports and their warnings. To correct one figure, pass all rows again.
+    The units stay: one without a row is awaited, and a new one is refused. To change them, call `load` again.
 
     Args:
         bloc: a covenant with its registrations.

@@ -29,6 +29,7 @@ from covenant_rules.files.tabular.frame_reader import (
     report_table,
 )
 from covenant_rules.files.tabular.limits import MAX_TEXT_BYTES
+from covenant_rules.files.tabular.row_objects import is_list_of_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.language import unmarked
@@ -72,7 +73,7 @@ def read_reports(
         problems: where diagnostics are added.
         texts: where the text of a single CSV file in UTF-8 is kept.
     """
-    files = files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _uploads(path)
+    files = files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _tables(path)
     for file in files:
         try:
             yield from _read(file, bloc, problems, texts if len(files) == 1 else {})
@@ -80,15 +81,15 @@ def read_reports(
             problems += error.diagnostics
 
 
-def _uploads(source: Path | Given) -> list[Path | Given]:
-    """Return each file of a list of bytes, which are read together like those of a folder."""
+def _tables(source: Path | Given) -> list[Path | Given]:
+    """Return each table of a list of uploads and lists of rows; they are read together like a folder's files."""
     content: object = source.content if isinstance(source, Given) else None
     if (
         isinstance(content, list | tuple)
         and content
-        and all(type(data) is bytes for data in content)
+        and all(type(table) is bytes or is_list_of_rows(table) for table in content)
     ):
-        return [Given(f"{source}[{position}]", data) for position, data in enumerate(content)]
+        return [Given(f"{source}[{position}]", table) for position, table in enumerate(content)]
     return [source]
 
 

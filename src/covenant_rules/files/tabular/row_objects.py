@@ -15,7 +15,8 @@ COLUMN_TWICE = "E502"
 SPENT_GENERATOR = "E612"
 NAMELESS_ROW = (
     "{shown} has a row of type {kind}; wanted are rows that name their columns, "
-    "such as `dict(row)` or a named tuple, or the cursor itself"
+    "such as `dict(row)` or a named tuple, or the cursor itself. "
+    "`load` takes several tables as lists: `reports=[list(marks), list(tasks)]`"
 )
 FRAME_PROTOCOLS = ("__arrow_c_stream__", "__arrow_c_array__", "__dataframe__")
 
@@ -25,6 +26,22 @@ def holds_rows(source: object) -> bool:
     if isinstance(source, Mapping) or any(hasattr(source, name) for name in FRAME_PROTOCOLS):
         return False
     return isinstance(source, Iterable) or hasattr(source, "fetchone")
+
+
+def is_list_of_rows(source: object) -> bool:
+    """Say whether *source* is a whole table, and not one row whose values have no names.
+
+    >>> is_list_of_rows([{"unit": "an"}]), is_list_of_rows([]), is_list_of_rows(["an", 28])
+    (True, True, False)
+    """
+    if not isinstance(source, list | tuple) or _names_its_columns(source):
+        return False
+    return not source or _names_its_columns(source[0])
+
+
+def _names_its_columns(row: object) -> bool:
+    has_fields = dataclasses.is_dataclass(row) or attrs.has(type(row))
+    return has_fields or any(hasattr(row, name) for name in ("keys", "_fields", "model_dump"))
 
 
 def named_rows(source: Any, shown: str) -> Iterator[Any]:
