@@ -92,10 +92,15 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
                 "write `score(bloc, frame, decimals=2)`, or leave it out"
             )
         return score_bloc(covenant, stage=stage, period=period)
-    if frame is None or not isinstance(covenant, Bloc | Covenant):
+    if frame is None:
         raise TypeError(
             f"`score` takes a loaded bloc, and this is a {type(covenant).__name__}; "
             "write `score(load(covenant, reports=rows))`, or `evaluate(covenant, figures)` for one unit"
+        )
+    if not isinstance(covenant, Bloc | Covenant):
+        raise TypeError(
+            f"`score` takes a loaded bloc, and this is a {type(covenant).__name__}; "
+            "write `score(load(covenant), frame)`"
         )
     with from_extra("columns"):
         from covenant_rules.columns.batch import score_frame  # noqa: PLC0415  (polars is heavy)

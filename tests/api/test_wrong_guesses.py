@@ -40,6 +40,8 @@ def errors_of(**fields):
         (lambda: cr.covenant_of("C", cr.load(COVENANT).covenant.contents), TypeError, r"loaded Content; `model.read\("),
         (lambda: cr.load(cr.covenant_of("C", COVENANT.contents)), cr.SpecError, "measures=old.measures"),
         (lambda: cr.load(RATE), cr.SpecError, r"covenant_of\(title, criteria\)"),
+        (lambda: cr.score(COVENANT, ROWS), TypeError, r"write `score\(load\(covenant\), frame\)`$"),
+        (lambda: cr.score(COVENANT), TypeError, r"write `score\(load\(covenant, reports=rows\)\)`"),
         (lambda: cr.load([RATE]), TypeError, r"a list.*covenant_of\(title, criteria\)"),
         (lambda: cr.load(cr.load(COVENANT), reports=ROWS), TypeError, r"with_frame\(bloc, rows\)` replaces all"),
         (lambda: cr.load(COVENANT, registrations=[cr.Registration("a", "A")]), TypeError, r"model\.Registration`"),
