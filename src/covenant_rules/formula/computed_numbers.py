@@ -11,6 +11,20 @@ MAX_DIVISOR = 10**5
 NOISE_DIVISOR = 10**12  # a computed number is off by at most one over this
 # Fifteen digits still tell these rates apart, but only if nothing beyond the last digit is forgiven.
 MAX_RATE_DIVISOR = 10**6
+MAX_DIGITS = 4000  # Python prints no whole number of more than 4,300 digits
+
+
+def is_huge_decimal(value: object) -> bool:
+    """Say whether *value* is a `Decimal` with too many digits once it is written out, as in a fraction.
+
+    A request may hold `1e999999999`, whose billion digits would stop the program that reads it.
+
+    >>> [is_huge_decimal(Decimal(text)) for text in ("1e5000", "1e-5000", "1e2", "0e-5000")]
+    [True, True, False, False]
+    """
+    if not isinstance(value, Decimal) or value.is_zero():
+        return False
+    return abs(value.adjusted()) > MAX_DIGITS or len(str(value)) > MAX_DIGITS
 
 
 def sure_digits(number: Fraction, digits: int = SURE_DIGITS) -> Fraction:

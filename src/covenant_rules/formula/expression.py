@@ -28,7 +28,7 @@ from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.formula.levels import Level, RespellError, number_of_level
 from covenant_rules.formula.paths import MAX_DECISIONS, NoneTest, current_trace, required_trace
 from covenant_rules.formula.places import author_frame, author_place, is_authors, is_tool_asking
-from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.quantity import Unit, exact
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
@@ -600,8 +600,10 @@ def node_of(value: object) -> Node:
         return value.node
     if isinstance(value, Level):
         return node_of(value.figure)
-    if isinstance(value, int | Fraction) or (isinstance(value, Decimal) and value.is_finite()):
+    if isinstance(value, int | Fraction):
         return Constant(Fraction(value))
+    if isinstance(value, Decimal) and value.is_finite():
+        return Constant(exact(value))
     if isinstance(value, float | Decimal):
         return Constant(_number_of_float(float(value)))
     if isinstance(value, date | timedelta):

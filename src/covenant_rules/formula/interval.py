@@ -15,7 +15,9 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from attrs import frozen
 
+from covenant_rules.formula.computed_numbers import is_huge_decimal
 from covenant_rules.formula.rounding import RoundingMode, round_exact
+from covenant_rules.text.diagnostics import NumberError, diagnostic
 from covenant_rules.text.language import decimal_places, exact_text
 
 End = Fraction | None
@@ -231,9 +233,12 @@ def _as_interval(operand: object) -> Interval | None:
 
     Raises:
         TypeError: it is a float. The float 27.3 lies above 27.3, so these points would not reach it.
+        NumberError: it is a huge `Decimal`.
     """
     if isinstance(operand, Interval):
         return operand
+    if is_huge_decimal(operand):
+        raise NumberError(diagnostic("E151", value=f"{operand:.6}"))
     if isinstance(operand, Decimal):
         return Interval.point(Fraction(operand))
     if isinstance(operand, Rational):  # numpy's integers would overflow

@@ -11,6 +11,7 @@ from typing import Any
 
 from attrs import frozen
 
+from covenant_rules.formula.computed_numbers import is_huge_decimal
 from covenant_rules.formula.quantity import (
     exact,
     meant_decimal,
@@ -63,7 +64,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
             return str(value)
         case date():
             return value.isoformat().removesuffix("T00:00:00")  # a database gives days with a time
-        case float() | Decimal() if not isfinite(value):
+        case float() | Decimal() if not isfinite(value) or is_huge_decimal(value):
             return str(value)  # refused as no number
         case float():
             return unmistakable_text(Fraction(shortest_decimal(value)))

@@ -31,6 +31,7 @@ from covenant_rules.files.tabular.row_objects import (
     holds_rows,
     named_rows,
 )
+from covenant_rules.formula.computed_numbers import is_huge_decimal
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, extra_advice
 from covenant_rules.text.language import word
 from covenant_rules.text.names import key_text
@@ -136,11 +137,11 @@ def _is_mixed(column: Any) -> bool:
 def plain(value: Any) -> Any:
     """Return a scalar of numpy as Python has it, and None for what pandas writes where nothing is known.
 
-    NaN stays: it may be a failed sum.
+    NaN stays: it may be a failed sum. A huge `Decimal` becomes text, which is refused at its row.
     """
     if type(value) in (str, int, float):
         return value
-    if isinstance(value, str):
+    if isinstance(value, str) or is_huge_decimal(value):
         return key_text(value)
     if type(value).__name__ in ("NAType", "NaTType"):
         return None
