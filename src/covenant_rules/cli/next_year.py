@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from covenant_rules.awards.officers import offices
 from covenant_rules.cli.blocs import installed_rules, opened
 from covenant_rules.cli.next_year_review import review_lines
 from covenant_rules.cli.options import Folder, Lang, Stage
@@ -19,12 +20,14 @@ from covenant_rules.files.conversion import read
 from covenant_rules.files.links.movements import running_movements
 from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.links.structuring import LAST_YEAR
+from covenant_rules.files.next_office import elects_other_officers, without_signers
 from covenant_rules.files.next_year import next_path, next_year
 from covenant_rules.files.office import office_beside
 from covenant_rules.files.year_files import LINKS, WORKBOOK, Files, is_workbook
 from covenant_rules.model.links import Links
 from covenant_rules.output.atomic_write import make_folder, write_whole
 from covenant_rules.scoring.report_checks import choose_stage
+from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import corrections_of_final
@@ -78,6 +81,12 @@ def next_year_command(
         }
     if office := office_beside(folder):
         contents[office.name] = read_data(office, str(office))
+        if offices(bloc) and elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
+            emptied = without_signers(contents[office.name])
+            notices.append(say("links.other_officers", language, office.name))
+            if emptied != contents[office.name]:
+                notices.append(say("links.signers_emptied", language))
+            contents[office.name] = emptied
     make_folder(out)
     for name, content in contents.items():
         write_whole(out / name, content)

@@ -15,11 +15,13 @@ from covenant_rules.compiler.documents.in_memory import written
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml, read_yaml
 from covenant_rules.compiler.structuring import structure
+from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import name_key
 
 OFFICE = "office.yaml"
+SIGNERS = ("signer", "secretary")
 UNKNOWN_UNIT = "E550"
 MEMBER_TWICE = "E569"
 
@@ -89,6 +91,7 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
         document = parse_yaml(written(source, shown="office"), "office", in_paths=True)
     else:
         document = read_yaml(Path(source), str(source))
+    _drop_empty_names(document.value)
     problems = Problems(document.places, [])
     office = structure(document, Office, problems)
     if office is None:
@@ -108,3 +111,15 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
             raise SpecError(diagnostic(MEMBER_TWICE, location, unit=name))
         members |= dict.fromkeys(named, member)
     return evolve(office, members=members)
+
+
+def _drop_empty_names(office: Plain) -> None:
+    """Take a signer's empty name as left out; `next-year` leaves it so after an election."""
+    if not isinstance(office, dict):
+        return
+    for signer in map(office.get, SIGNERS):
+        if not isinstance(signer, dict):
+            continue
+        name = signer.get("name")
+        if isinstance(name, Scalar) and not name.text:
+            del signer["name"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Annotated, Any, get_args, get_origin
 
 import attrs
@@ -12,12 +12,13 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.problems import PathKey, Places, Problems
 from covenant_rules.compiler.structuring import keys
 from covenant_rules.model.awards import Awards
-from covenant_rules.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Facts, Policy
+from covenant_rules.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Facts, Policy, Who
 from covenant_rules.text.language import Text
 from covenant_rules.text.unit_names import UnitNames
 
 AMBIGUOUS_NAME = "E484"
 LISTED_TWICE = "E885"
+MAX_PIECES = 6  # into which commas may cut one name
 
 
 def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
@@ -41,6 +42,14 @@ def plain_with_ids(awards: dict[str, Any], bloc: Bloc) -> dict[str, Any]:
         return awards
     resolver = _Resolver(_names(bloc.awards, bloc), Problems(Places("", ()), []))
     return awards | {"facts": resolver.resolve(awards["facts"], Facts, ("facts",))}
+
+
+def is_earlier_id(name: str) -> bool:
+    """Say whether the name of an earlier award is taken as written.
+
+    It may be an award that this year does not have, whose id merely resembles another.
+    """
+    return name.isascii() and name.islower() and " " not in name
 
 
 def _names(policy: Policy, bloc: Bloc) -> dict[str, UnitNames]:
@@ -76,7 +85,8 @@ class _Resolver:
         if get_origin(kind) is Annotated:
             return self._id_for(value, kind.__metadata__[0], path)
         if isinstance(value, tuple | list):
-            items = (self.resolve(item, inner[0], (*path, n)) for n, item in enumerate(value))
+            listed = self._whole_names(value, path) if inner[0] == Who else value
+            items = (self.resolve(item, inner[0], (*path, n)) for n, item in enumerate(listed))
             return type(value)(items)
         if kind is Text:
             return value
@@ -92,6 +102,19 @@ class _Resolver:
             }
             return evolve(value, **changes)
         return value
+
+    def _whole_names(self, pieces: Sequence[str], path: PathKey) -> list[str]:
+        """Return a list of units or people in which the names that were split at their commas are whole again."""
+        places = self.problems.places.values
+        names: list[str] = []
+        start = 0
+        while start < len(pieces):
+            name, count = _first_name(pieces[start : start + MAX_PIECES], self.names["person"])
+            if (*path, start) in places:  # later checks know only the new position
+                places[*path, len(names)] = places[*path, start]
+            names.append(name)
+            start += count
+        return names
 
     def _resolve_mapping(
         self, mapping: Mapping[str, Any], key_kind: Any, value_kind: Any, path: PathKey
@@ -116,14 +139,30 @@ class _Resolver:
                     marks.setdefault((*resolved, *path[len(written) :]), marks[path])
 
     def _id_for(self, name: str, mark: str, path: PathKey) -> str:
-        # An earlier award may be one that this year does not have, whose id merely resembles another.
-        if mark == "earlier" and name.isascii() and name.islower() and " " not in name:
+        if mark == "earlier" and is_earlier_id(name):
             return name
         ids = self.names[mark].matches(name)
         if len(ids) > 1:
             is_key = path[-1] == name
             self.problems.add(AMBIGUOUS_NAME, path, key=is_key, name=name, ids=", ".join(ids))
         return ids[0] if ids else name
+
+
+def _first_name(pieces: Sequence[str], known: UnitNames) -> tuple[str, int]:
+    """Return the name that *pieces* begin with, and how many of them it takes.
+
+    “Sở Văn hóa” and “Thể thao và Du lịch” are one name if a unit has it. Pieces that each name somebody stay apart.
+    """
+    ids = [known.matches(piece) for piece in pieces]
+    for count in range(len(pieces), 1, -1):
+        if all(len(matches) == 1 for matches in ids[:count]):
+            break
+        # A workbook has already put an id for a piece that is another unit's whole title.
+        titles = [known.titles[p].vi if p in known.titles else p for p in pieces[:count]]
+        name = ", ".join(titles)
+        if known.matches(name):
+            return name, count
+    return pieces[0], 1
 
 
 def _titles(rules: Iterable[ClassRule | AwardRule | Ballot | Due]) -> dict[str, Text]:

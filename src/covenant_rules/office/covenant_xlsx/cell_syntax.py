@@ -406,7 +406,10 @@ def facts_from_lines(section: str, value: Any) -> Any:
         }
         count = {key: one for key, one in value.items() if key in _COUNT}
         votes = {key: one for key, one in value.items() if key not in _COUNT}
-        return {**count, "votes": {**count.get("votes", {}), **votes}} if votes else count
+        keyed_votes = count.get("votes", {})
+        if not votes or not isinstance(keyed_votes, dict):  # the loader refuses any other shape
+            return count
+        return {**count, "votes": {**keyed_votes, **votes}}
     if section in ("groups", "proposed") and isinstance(value, dict):
         return {
             name: _names(members) if isinstance(members, str) else members
@@ -417,16 +420,21 @@ def facts_from_lines(section: str, value: Any) -> Any:
     if section == "decided" and isinstance(value, dict):
         return [{"unit": unit, **_decision(entry)} for unit, entry in value.items()]
     if section == "violations" and isinstance(value, dict):
-        done = ((unit, what) for unit, kinds in value.items() for what in re.split("[,;] *", kinds))
-        return [
-            {
-                "unit": unit,
-                "kind": id_of(what) or what,
-                **({"note": what} if id_of(what) != what else {}),
-            }
-            for unit, what in done
-        ]
+        return [entry for unit, kinds in value.items() for entry in _violations(unit, kinds)]
     return value
+
+
+def _violations(unit: str, kinds: object) -> list[dict[str, Any]]:
+    """Return an entry for each violation that the line of *unit* names."""
+    if not isinstance(kinds, str):  # brackets, which the loader refuses at the cell
+        return [{"unit": unit, "kind": kinds}]
+    entries = []
+    for text in re.split("[,;] *", kinds):
+        entry = {"unit": unit, "kind": id_of(text) or text}
+        if id_of(text) != text:
+            entry["note"] = text
+        entries.append(entry)
+    return entries
 
 
 def _decision(entry: object) -> dict[str, Any]:

@@ -34,6 +34,7 @@ from covenant_rules.office.covenant_xlsx.cell_syntax import (
     spread,
     told,
 )
+from covenant_rules.office.covenant_xlsx.earlier_awards import EARLIER, earlier_in_lines
 from covenant_rules.office.covenant_xlsx.links import COLUMNS, LINKS, link_rows
 from covenant_rules.office.covenant_xlsx.membership import MEMBER_OF, move_groups_to_rows
 from covenant_rules.office.covenant_xlsx.reader import (
@@ -159,12 +160,7 @@ def bloc_workbook(
     ]
     _call_by_titles([rule for _, rule in decided], other_titles)
     book.table(AWARDS, layout.POLICY, decided)
-    _titled(body)
-    given = dict.fromkeys(SETTINGS) | dict(_leaves(body, ""))
-    facts = policy.pop("facts", None) or {}
-    given |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
-    given |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, one) for key, one in facts.items()}
-    given[AMOUNT_DECIMALS] = str(FINE_DECIMALS)
+    given = _general_values(body, policy)
     settings = [
         {"meaning": book.meaning(key), VALUE: value, KEY: key} for key, value in given.items()
     ]
@@ -178,6 +174,18 @@ def bloc_workbook(
     if review:
         write_review(book, review, language)
     return book.data()
+
+
+def _general_values(body: dict[str, Any], policy: dict[str, Any]) -> dict[str, Any]:
+    """Return the value of each row of General by its key, from what the other worksheets left of the files."""
+    _titled(body)
+    given = dict.fromkeys(SETTINGS) | dict(_leaves(body, ""))
+    facts = policy.pop("facts", None) or {}
+    given |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
+    given |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, one) for key, one in facts.items()}
+    given[EARLIER] = earlier_in_lines(facts.get("earlier"))
+    given[AMOUNT_DECIMALS] = str(FINE_DECIMALS)
+    return given
 
 
 def _criteria_rows(

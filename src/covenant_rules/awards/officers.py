@@ -1,0 +1,67 @@
+"""Who holds the elected offices of a year, such as the head of the bloc and its deputy."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.titles import upper_first
+from covenant_rules.model.policy import AwardRule
+from covenant_rules.text.language import Text
+
+_TERM_OF_OFFICE = re.compile(
+    r"^next year['’]s "
+    r"|,? \(?(?:cho |for |in |of )?"
+    r"(?:(?:năm học |năm |nhiệm kỳ )?20\d\d(?: ?[-–] ?20\d\d)?(?![\d/])"
+    r"|(?:năm học|năm|nhiệm kỳ) (?:sau|tới|tiếp theo|kế tiếp)|next year)\)?",
+    re.IGNORECASE,
+)
+
+
+def offices(bloc: Bloc) -> list[AwardRule]:
+    """Return the offices that *bloc* fills by election."""
+    if bloc.awards is None:
+        return []
+    return [rule for rule in bloc.awards.awards if rule.elected]
+
+
+def officers(bloc: Bloc) -> dict[str, set[str]]:
+    """Return, by office, the units that were elected to it in the year before that of *bloc*.
+
+    A unit that `facts.earlier` states replaces the linked one, so that a head can be corrected.
+    """
+    if bloc.awards is None:
+        return {}
+    ids = [office.id for office in offices(bloc)]
+    stated = [held for held in bloc.awards.year.earlier or () if held.award in ids]
+    linked = [held for held in bloc.links.earlier or () if held.award in ids and not held.is_open]
+    year = _year_of_election(bloc, [held.year for held in stated] + [held.year for held in linked])
+    holders = {}
+    for office in ids:
+        stated_units = {held.unit for held in stated if (held.award, held.year) == (office, year)}
+        linked_units = {held.who for held in linked if (held.award, held.year) == (office, year)}
+        holders[office] = stated_units or linked_units
+    return holders
+
+
+def _year_of_election(bloc: Bloc, known_years: Iterable[int]) -> int | None:
+    """Return the year before that of *bloc*; for a covenant without dates, the last with a known election."""
+    first_day = bloc.covenant.year.first
+    if first_day is None:
+        return max(known_years, default=None)
+    return first_day.year - 1
+
+
+def without_term(office: Text) -> Text:
+    """Return the title of an office without its term, since earlier elections were for other years.
+
+    >>> without_term(Text(vi="Khối trưởng năm học 2026–2027", en="Next year's head"))
+    Text(vi='Khối trưởng', en='Head')
+    """
+
+    def shorten(title: str) -> str:
+        bare = _TERM_OF_OFFICE.sub("", title)
+        return upper_first(bare) if title[:1].isupper() else bare
+
+    return Text.each(lambda language: shorten(office.in_(language)))

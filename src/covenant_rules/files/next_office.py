@@ -1,0 +1,56 @@
+"""Next year's `office.yaml`, which must not name the former signers once the bloc has elected other officers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import yaml
+
+from covenant_rules.awards.conclude import conclude
+from covenant_rules.awards.officers import officers, offices
+from covenant_rules.compiler.documents.problems import decoded
+from covenant_rules.files.office import OFFICE, SIGNERS
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.diagnostics import SpecError
+
+
+def elects_other_officers(standings: Standings) -> bool:
+    """Say whether some election is decided, and its winners are not known to hold that office already."""
+    present = officers(standings.bloc)
+    given = conclude(standings).awards
+    for office in offices(standings.bloc):
+        winners = {award.unit for award in given if award.name == office.id}
+        if winners and winners != present[office.id]:
+            return True
+    return False
+
+
+def without_signers(data: bytes) -> bytes:
+    """Return an office file with empty names for the signer and the secretary; keys and comments stay.
+
+    >>> without_signers(b"signer: {title: Head, name: An}  # since May").decode()
+    'signer: {title: Head, name: ""}  # since May'
+    """
+    try:
+        text = decoded(data, OFFICE)
+        office = yaml.compose(text, yaml.SafeLoader)
+    except (SpecError, yaml.YAMLError, RecursionError):
+        return data  # no paper is written from such a file, and `papers` names its mistake
+    names = {
+        (name.start_mark.index, name.end_mark.index)
+        for signer in _values_under(office, SIGNERS)
+        for name in _values_under(signer, ("name",))
+        if name.value
+    }
+    if not names:
+        return data
+    for start, end in sorted(names, reverse=True):
+        # A name of several lines ends only where the next key begins, so the line break is kept.
+        last_letter = start + len(text[start:end].rstrip())
+        text = f'{text[:start]}""{text[last_letter:]}'
+    return text.encode()
+
+
+def _values_under(node: yaml.Node | None, keys: tuple[str, ...]) -> Iterator[yaml.Node]:
+    if isinstance(node, yaml.MappingNode):
+        yield from (value for key, value in node.value if key.value in keys)
