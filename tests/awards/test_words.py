@@ -9,6 +9,7 @@ from attrs import evolve
 
 from covenant_rules.awards.phrases import band_text
 from covenant_rules.awards.words import condition_text, share_text
+from covenant_rules.formula.quantity import Measure, Quantity
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import ANY, AllOf, AnyOf, Held, Marked, Measured, Not, OfUnit
 from covenant_rules.model.policy import (
@@ -103,3 +104,20 @@ RANK = Measured("rank", band(1, 1))
 def test_a_condition_in_words(asked, vi, en):
     """What a policy asks, as a reader says it."""
     assert condition_text(POLICY, asked) == Text(vi=vi, en=en)
+
+
+@pytest.mark.parametrize(
+    ("what", "node"),
+    [("weakest", "criteria"), ("weakest", "contents"), ("percent", None), ("percent", "1"), ("points", None), ("points", "1"), ("without_bonus", None), ("months", None)],
+)
+def test_more_than_nothing_of_a_computed_number_is_not_one_or_more(what, node):
+    text = condition_text(POLICY, Measured(what, band(0, with_low=False), node))
+    assert "trên 0" in text.vi
+    assert "more than 0" in text.en
+
+
+@pytest.mark.parametrize(("merge", "words"), [(None, "từ 1 trở lên"), ("mean", "trên 0")])
+def test_more_than_no_case_is_one_or_more_unless_a_merged_unit_takes_the_mean(merge, words):
+    cases = Measure("cases", Text.same("Số vụ"), Quantity("count", low=0), merge)
+    policy = evolve(POLICY, measures={"cases": cases})
+    assert condition_text(policy, Measured("measure", band(0, with_low=False), "cases")).vi == f"Số vụ: {words}"
