@@ -244,3 +244,50 @@ def test_why_collects_the_names_of_a_year_once_and_keeps_nothing_alive(monkeypat
         assert reference() is None
     finally:
         gc.enable()
+
+
+def refusal_for(violation, veto=""):
+    policy = "awards:\n" + award("Flag", "{not: {violation: any}}") + veto
+    return " ".join(minutes(f"{policy}facts: {{violations: [{{unit: a, {violation}}}]}}"))
+
+
+def test_a_violation_that_was_typed_in_words_is_printed_in_those_words():
+    refusal = refusal_for("kind: khien-trach, note: Khiển trách")
+
+    assert "violation “Khiển trách”" in refusal
+    assert "khien-trach" not in refusal
+
+
+def test_a_note_that_says_more_than_the_kind_stands_beside_it():
+    assert "violation “fire” (two hectares)" in refusal_for("kind: fire, note: two hectares")
+
+
+@pytest.mark.parametrize(("title", "words"), [("Discipline", "“Discipline” (Khiển trách)"), ("Khiển trách", "“Khiển trách”)")])
+def test_a_typed_violation_keeps_the_title_of_its_veto_unless_that_repeats_it(title, words):
+    veto = f"vetoes: [{{id: veto, title: {title}, when: [{{violation: khien-trach}}]}}]\n"
+
+    assert words in refusal_for("kind: khien-trach, note: Khiển trách", veto)
+
+
+GROUPS = """
+conditions: [{id: rural, title: Rural, when: [{group: communes}]}]
+facts: {groups: {offices: [a, c], communes: [b, d, e]}, violations: [{unit: a, kind: fire}]}
+"""
+
+
+@pytest.mark.parametrize(
+    "communes",
+    ["{group: communes}", "{not: {group: offices}}", "{holds: rural}", "{all: [{group: communes}, {points: '> 1'}]}", "{any: [{group: communes}, {not: {group: offices}}]}"],
+)
+def test_nobody_is_told_of_the_award_of_another_group(communes):
+    policy = "awards:\n" + award("Flag", "{group: offices}, {not: {violation: any}}") + award("Letter", communes, 2)
+    flag, barred, letter = minutes(policy + GROUPS)
+
+    assert (flag, letter) == ("Flag: c", "Letter: b; d")
+    assert barred.startswith("a ranks first but is not proposed for “Flag”, because")
+
+
+def test_a_leader_whose_group_has_no_award_is_told_why():
+    policy = "awards:\n" + award("Letter", "{group: communes}, {not: {violation: any}}")
+
+    assert minutes(policy + GROUPS)[1].startswith("a ranks first but is not proposed for “Letter”")
