@@ -243,3 +243,14 @@ def test_what_two_files_say_is_told_with_both_names(folder, capsys):
     (folder / "registrations.yaml").write_text("covenant: vi-du\nunits: []\n", encoding="utf-8")
     assert run(["score", str(folder), "--lang", "vi"]) == 1
     assert "cả `covenant.xlsx` và `registrations.yaml` đều ghi các đơn vị" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_the_missing_class_of_a_vetoed_unit_is_told_at_its_own_cell(folder):
+    veto = {SORT: words("worksheets")["sort_vetoes"].vi, TITLE: "Kỷ luật", "Điều kiện": "có vi phạm: bất kỳ"}
+    person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, veto])
+    general(folder)
+    page = openpyxl.load_workbook(folder / "covenant.xlsx")["Quy định chung"]
+    (empty,) = (row[1] for row in page.iter_rows() if row[2].value == "awards.vetoed")
+    (missing,) = (problem for problem in check(folder, registry=CORE) if problem.code == "E878")
+    assert str(missing.span).endswith(person.place(empty))
