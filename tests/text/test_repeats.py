@@ -1,5 +1,8 @@
 """What one edit causes in many places is explained once."""
 
+import random
+import re
+
 from covenant_rules.text.diagnostics import Span, diagnostic, told
 
 
@@ -24,7 +27,7 @@ def test_a_missing_target_with_a_bonus_is_printed_once():
 
 def missing_targets(unit_count, criterion_count):
     return [
-        diagnostic("W410", Span("a", unit, 1), unit=f"xa-{unit}", line=line, setting="target", criterion=f"“Mục {line}”")
+        diagnostic("W410", Span("a", unit, 1), unit=f"xa-{unit}", line=line, setting="target", criterion=f"{line} “Mục {line}”")
         for unit in range(1, unit_count + 1)
         for line in range(criterion_count)
     ]
@@ -35,16 +38,29 @@ def test_a_few_missing_targets_are_each_named():
     assert text.count("“Mục") == 21
 
 
-def test_of_many_missing_targets_only_the_units_are_named():
+def test_units_that_lack_the_same_targets_share_a_line():
     (text,) = told(missing_targets(3, 12), "en")
-    assert text.splitlines()[-2:] == [
+    assert text.splitlines()[-3:] == [
         "… and 35 more places with W410 in a:",
-        "    units that still lack targets: xa-1, xa-2, xa-3",
+        "    no target yet for 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11: xa-1",
+        "    no target yet for 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11: xa-2, xa-3",
     ]
+
+
+def test_each_of_many_scattered_targets_is_named_with_its_unit():
+    scattered = random.Random(1).sample(missing_targets(40, 12), 90)
+    (text,) = told(scattered, "en")
+    named = {
+        (unit, number)
+        for numbers, units in re.findall("no target yet for (.*): (.*)", text)
+        for unit in units.split(", ")
+        for number in numbers.split(", ")
+    }
+    assert named == {(problem.values["unit"].en, problem.values["line"].en) for problem in scattered[1:]}
 
 
 def test_a_long_list_of_units_counts_the_rest():
     (text,) = told(missing_targets(300, 2), "en")
-    *named, rest = text.rpartition("targets: ")[2].split(", ")
-    assert named == [f"xa-{unit}" for unit in range(1, len(named) + 1)]
-    assert rest == f"and {300 - len(named)} more"
+    *named, rest = text.rpartition("0, 1: ")[2].split(", ")
+    assert named == [f"xa-{unit}" for unit in range(2, len(named) + 2)]
+    assert rest == f"and {299 - len(named)} more"

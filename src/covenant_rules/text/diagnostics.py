@@ -507,7 +507,7 @@ def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
         by_message.setdefault(problem.message(language), []).append(problem)
     first = alike[0]
     if first.code == _MISSING_TARGET and len(by_message) > MOST_LINES:
-        lines = [_units_line(alike, language)]
+        lines = _missing_target_lines(alike, language)
     else:
         lines = _message_lines(by_message, file_count)
     within = say("commands.alike_files", language, file_count) if file_count > 1 else _file(first)
@@ -516,11 +516,29 @@ def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
     return "\n".join([head, *lines])
 
 
-def _units_line(missing_targets: Sequence[Diagnostic], language: Language) -> str:
-    """Return a line that names each unit once, since a new year lacks every target of every unit."""
-    units = list(dict.fromkeys(problem.values["unit"] for problem in missing_targets))
-    named = fitted_list(units, ", ", word("commands.more_units"), LONGEST_LIST)
-    return "    " + _shown(say("commands.without_targets", language, named.in_(language)))
+def _missing_target_lines(warnings: Sequence[Diagnostic], language: Language) -> list[str]:
+    """Return one line for all units that lack the same targets, as in a new year nearly all units do."""
+    numbers_by_unit: dict[Text, list[Text]] = {}
+    for warning in warnings:
+        numbers_by_unit.setdefault(warning.values["unit"], []).append(_criterion_number(warning))
+    units_by_numbers: dict[tuple[Text, ...], list[Text]] = {}
+    for unit, numbers in numbers_by_unit.items():
+        units_by_numbers.setdefault(tuple(dict.fromkeys(numbers)), []).append(unit)
+    lines = []
+    for missing, units in list(units_by_numbers.items())[:MOST_PROBLEMS]:
+        criteria = fitted_list(missing, ", ", word("rule_review.more_criteria"), LONGEST_LIST)
+        names = fitted_list(units, ", ", word("commands.more_units"), LONGEST_LIST)
+        line = word("commands.without_targets").filled(criteria, names)
+        lines.append("    " + _shown(line.in_(language)))
+    if len(lines) < len(units_by_numbers):
+        lines.append("    …")
+    return lines
+
+
+def _criterion_number(missing_target: Diagnostic) -> Text:
+    """Return `2.1` for a warning about criterion `2.1 “New jobs”`; an old pickle names only the line."""
+    criterion = missing_target.values.get("criterion", missing_target.values["line"])
+    return Text.same(criterion.vi.partition(" “")[0])
 
 
 def _message_lines(by_message: Mapping[str, Sequence[Diagnostic]], file_count: int) -> list[str]:
