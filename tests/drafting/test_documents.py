@@ -1,144 +1,201 @@
-"""Tables in PDF and .doc files, and what a document says about itself."""
+"""A criterion says which documents to hand in: they are imported, kept and printed, and change nothing else.
+
+The tables are made up, and the expected texts are model-labelled.
+"""
 
 from __future__ import annotations
 
-import subprocess
-import zlib
-from fractions import Fraction
+import io
 
+import docx
+import openpyxl
 import pytest
-from docx import Document
-from tests.drafting.tables import as_csv, rows_of
-from tests.support import pdf
-from tests.support.shared import shared_file
+from tests.drafting.tables import as_csv, as_docx, rows_of
 
 import covenant_rules as cr
-from covenant_rules.office.readers import old_word, pdf_reader
+from covenant_rules.office.xlsx.covenant import bloc_workbook
 
-HEAD = ("TT", "Nội dung", "Điểm chuẩn")
-LONG_TITLE = "Giải quyết hồ sơ của người dân và doanh nghiệp đúng thời hạn đã hẹn"
-FIRST = [
-    HEAD,
-    ("1", f"{LONG_TITLE}\nTừ 90% trở lên: 6 điểm\nDưới 90%: 0 điểm", "6"),
-    ("2", "Dự họp", "4"),
+HEAD = "TT|Nội dung|Điểm chuẩn|Tự chấm|Tài liệu kiểm chứng\n"
+UNITS = [{"unit": "xa-a", "title": "Xã A"}]
+LONG = "Kế hoạch có ký số, biên bản họp và báo cáo kết quả của cả bốn quý trong năm"
+ODD_TEXTS = [
+    "=SUM(A1:A2)",
+    "- Sổ văn bản đi.\n- 04 báo cáo quý.",
+    "<b>Ảnh</b> & {{ title }} {% if x %} {}",
+    "1,50",
+    "có",
+    "[Mẫu 01]: bản chính # đã ký",
+    "Quyết định ngày 15/11/2025",
 ]
-SECOND = [HEAD, ("", "của khối", ""), ("3", "Gửi báo cáo", "5"), ("", "Tổng cộng", "15")]
 
 
-def test_a_table_runs_over_the_pages_of_a_pdf():
-    result = cr.import_table(pdf.document(FIRST, SECOND, title="BẢNG ĐIỂM NĂM 2026"))
-    covenant = result.definition()
+def criteria_of(node):
+    for child in node.get("contents") or node["criteria"]:
+        yield from criteria_of(child) if "criteria" in child else [child]
+
+
+def imported_documents(drawing, write=as_docx):
+    covenant = cr.import_table(write(rows_of(drawing))).definition()
+    return [criterion.get("documents") for criterion in criteria_of(covenant)]
+
+
+def covenant_with(*documents):
+    table = "TT|Nội dung|Điểm|Cách chấm\n1|Báo cáo|40|Mỗi báo cáo chậm trừ 2 điểm\n2|Kế hoạch|60|"
+    covenant = cr.import_table(as_csv(rows_of(table))).definition() | {"edition": "2025"}
+    for criterion, text in zip(criteria_of(covenant), documents, strict=False):
+        criterion["documents"] = text
+    return covenant
+
+
+def documents_in(bloc):
+    return [criterion.documents for criterion in bloc.covenant.criteria]
+
+
+def signed_cells(bloc, language="vi"):
+    paper = cr.papers(cr.score(bloc), language=language, warnings=[])["giao-uoc.docx"]
+    return [cell.text for table in docx.Document(io.BytesIO(paper)).tables for row in table.rows for cell in row.cells]
+
+
+@pytest.mark.parametrize(
+    ("header", "expected"),
+    [
+        ("Tài liệu kiểm chứng¶(số, ngày ban hành)", "Biên bản"),
+        ("CÁC MINH CHỨNG", "Biên bản"),
+        ("Hồ sơ chứng minh", "Biên bản"),
+        ("Documents to hand in", "Biên bản"),
+        ("Ghi chú", None),
+        ("Tài liệu tham khảo", None),
+    ],
+)
+@pytest.mark.parametrize("drawing", ["TT|Nội dung|Điểm|{}\n1|Dự họp|4|Biên bản\n2|Báo cáo|6|-", "TT|Nội dung|{}|Điểm\n1|Dự họp|Biên bản|4\n2|Báo cáo|x|6"])
+def test_the_column_is_known_by_its_header(header, expected, drawing):
+    assert imported_documents(drawing.format(header), as_csv) == [expected, None]
+
+
+TABLES = {
+    "a heading speaks for all under it": (
+        "I|Chuyên môn|10||Báo cáo năm\n1|Dự họp|4||Biên bản\n2|Kế hoạch|6||\nII|Phong trào|5||\n1|Hội thi|5||Ảnh",
+        ["Báo cáo năm\nBiên bản", "Báo cáo năm", "Ảnh"],
+    ),
+    "levels and further rows belong to their criterion": (
+        "1|Kế hoạch|4||Bản chính\n|Đúng hạn|4||Sổ văn bản\n|Trễ hạn|2||Sổ văn bản\n||||Ảnh\n2|Dự họp|6||\n|Tổng cộng|10||Ký tên",
+        ["Bản chính\nSổ văn bản\nẢnh", None],
+    ),
+    "a merged cell and a ditto repeat, and a blank does not": (
+        "1|Dự họp|1||Biên bản\n2|Báo cáo|2||^\n3|Kế hoạch|3||Như trên, kèm ảnh\n4|Hội thi|4||",
+        ["Biên bản", "Biên bản", "Biên bản, kèm ảnh", None],
+    ),
+    "a scored row holds a unit's own evidence": (
+        "1|Dự họp|1|0|Biên bản số 3\n2|Báo cáo|2||^\n3|Kế hoạch|3||Như trên\n4|Hội thi|4||Ảnh",
+        [None, None, None, "Ảnh"],
+    ),
+    "so do the rows above and under a score": (
+        "I|Chuyên môn|10||Báo cáo số 7\n1|Kế hoạch|4||Số 15\n|Đúng hạn|4|x|\n|Trễ hạn|2||\n2|Dự họp|6|5,5|\n||||Số 16",
+        [None, None],
+    ),
+    "the sum of an empty form is no score": (
+        "I|Chuyên môn|10|0|\n1|Dự họp|4||Biên bản\n2|Kế hoạch|6||Không cần",
+        ["Biên bản", "Không cần"],
+    ),
+}
+
+
+@pytest.mark.parametrize(("drawing", "expected"), TABLES.values(), ids=TABLES)
+def test_each_cell_reaches_the_criteria_that_it_speaks_of(drawing, expected):
+    assert imported_documents(HEAD + drawing) == expected
+
+
+def test_a_section_beside_its_criteria_does_not_spread_the_first_ones_documents():
+    drawing = "Lĩnh vực|Tiêu chí|Điểm|Minh chứng\nChuyên môn|Dự họp|4|Biên bản\n^|Kế hoạch|6|\nPhong trào|Hội thi|5|Ảnh\n^|Văn nghệ|5|"
+
+    assert imported_documents(drawing) == ["Biên bản", None, "Ảnh", None]
+
+
+def test_the_column_changes_no_rule_question_or_fingerprint():
+    rows = rows_of(
+        "TT|Nội dung|Điểm|Cách chấm|Minh chứng\n1|Báo cáo|4|Mỗi lần chậm trừ 1 điểm|Sổ văn bản\n2|Sáng kiến|6|Từ 1 đến 6 điểm|Quyết định"
+    )
+    with_column = cr.import_table(as_csv(rows))
+    without = cr.import_table(as_csv([row[:-1] for row in rows]))
+    covenant = with_column.definition()
+
+    assert [criterion.pop("documents") for criterion in criteria_of(covenant)] == ["Sổ văn bản", "Quyết định"]
+    assert covenant == without.definition()
+    assert [one.message("en") for one in with_column.diagnostics] == [one.message("en") for one in without.diagnostics]
+
+
+@pytest.mark.parametrize("text", ODD_TEXTS)
+def test_any_text_is_kept_and_printed_as_it_is(text, tmp_path):
+    bloc = cr.load(covenant_with(text), registrations=UNITS)
+    workbook = bloc_workbook({"covenant.yaml": cr.definition(bloc)["covenant"]}, cr.Registry.of(), "en")
+    cr.write_form(bloc, tmp_path / "form.xlsx", unit="xa-a")
+    form_cells = [cell for sheet in openpyxl.load_workbook(tmp_path / "form.xlsx") for row in sheet for cell in row]
+    printed = "Tài liệu kiểm chứng:" + ("\n" if "\n" in text else " ") + text
+
+    assert documents_in(cr.load(workbook)) == [text, None]
+    assert documents_in(cr.load(cr.next_year(bloc)["covenant"])) == [text, None]
+    assert [cell.data_type for cell in form_cells if str(cell.value).endswith(printed)] == ["s"]
+    assert sum(cell.endswith(printed) for cell in signed_cells(bloc)) == 1
+
+
+@pytest.mark.parametrize(("language", "header"), [("vi", "Tài liệu kiểm chứng"), ("en", "Documents to hand in")])
+def test_the_workbook_has_a_column_for_them(language, header):
+    parts = {"covenant.yaml": cr.definition(cr.load(covenant_with("Biên bản")))["covenant"]}
+    sheet = openpyxl.load_workbook(io.BytesIO(bloc_workbook(parts, cr.Registry.of(), language))).worksheets[0]
+    (column,) = [cells for cells in sheet.iter_cols(values_only=True) if cells[1] == header]
+
+    assert [text for text in column[2:] if text] == ["Biên bản"]
+
+
+def test_the_covenant_prints_a_long_shared_list_once_and_the_form_on_each_row():
+    bloc = cr.load(covenant_with(LONG, LONG), registrations=UNITS)
+    signed = [cell.rpartition("\n")[2] for cell in signed_cells(bloc) if "kiểm chứng" in cell]
+    rows = [row for page in cr.questions(bloc, "xa-a", language="en") for row in page.rows if row.kind == "criterion"]
+
+    assert signed == [f"Tài liệu kiểm chứng: {LONG}", "Tài liệu kiểm chứng: như mục 1"]
+    assert [row.how.endswith(f"Documents to hand in: {LONG}") for row in rows] == [True, True]
+
+
+def test_an_edit_refuses_no_filled_form_and_lapses_no_review(tmp_path):
+    before = cr.load(covenant_with("Biên bản"), registrations=UNITS)
+    cr.write_form(before, tmp_path / "form.xlsx", unit="xa-a")
+    book = openpyxl.load_workbook(tmp_path / "form.xlsx")
+    asked = [row for row in book.worksheets[0] if row[-1].value in before.covenant.measures]
+    for row, value in zip(asked, (3, 50), strict=True):
+        row[5].value = value
+    book.save(tmp_path / "form.xlsx")
+
+    after = cr.load(covenant_with("Sổ văn bản", "Ảnh"), registrations=UNITS, reports=tmp_path / "form.xlsx")
+
+    assert cr.score(after)["xa-a"].card.unrounded.exact == 40 - 3 * 2 + 50
+    assert [warning.code for warning in after.warnings] == [warning.code for warning in before.warnings]
+    assert after.covenant.nodes["1"].is_read_whole
+
+
+def test_a_copy_takes_the_rule_but_not_the_documents():
+    covenant = covenant_with("Biên bản")
     criteria = covenant["contents"][0]["criteria"]
+    copy = {"title": "Báo cáo quý", "points": 40, "like": "1"}
+    criteria += [{"id": "3", **copy}, {"id": "4", **copy, "documents": "Ảnh"}]
 
-    assert [criterion["title"] for criterion in criteria] == [
-        LONG_TITLE,
-        "Dự họp của khối",
-        "Gửi báo cáo",
+    assert documents_in(cr.load(covenant)) == ["Biên bản", None, None, "Ảnh"]
+
+
+def test_a_typed_rule_leaves_them_alone():
+    covenant = cr.apply_wording(covenant_with("Biên bản"), "1", "Có: 40 điểm; không: 0 điểm")
+
+    assert documents_in(cr.load(covenant)) == ["Biên bản", None]
+
+
+def test_ready_criteria_and_slots_have_their_own():
+    ready = {"use": "police.clearance", "with_": {"target": 75}}
+    criteria = [
+        cr.Criterion("1", "Phá án", 10, **ready, documents="Biểu thống kê"),
+        cr.Criterion("2", "Phá án lần nữa", 10, **ready),
+        cr.Criterion("3", "Chỉ tiêu riêng", 10, registered=cr.model.Slot(unfilled="pending"), documents="Quyết định giao"),
     ]
-    assert criteria[0]["lines"][0]["with"]["table"] == {">= 90": 6, "< 90": 0}
-    assert (result.printed_total, result.agrees) == (15, True)
-    assert (covenant["title"], covenant["edition"]) == ("BẢNG ĐIỂM NĂM 2026", "2026")
+    units = [UNITS[0] | {"slots": {"3": {"use": "police.clearance", "with": {"target": 80}}}}]
+    bloc = cr.load(cr.covenant_of("Khối", criteria), registrations=units)
+    rows = [row for page in cr.questions(bloc, "xa-a") for row in page.rows if row.kind == "criterion"]
 
-
-def test_a_scanned_page_among_others_is_named():
-    (warning,) = cr.import_table(pdf.document(FIRST, None)).diagnostics
-
-    assert (warning.code, warning.values["pages"].en) == ("W973", "2")
-
-
-@pytest.mark.parametrize(
-    ("data", "code"),
-    [
-        (pdf.document(None), "E968"),
-        (pdf.document([("TT", "Néi dung", "§iÓm"), ("1", "Dù häp ®ñ", "4")]), "E969"),
-        (b"%PDF-1.4\nnothing", "E967"),
-    ],
-    ids=["scan", "old font", "damaged"],
-)
-def test_a_pdf_without_usable_text_is_refused(data, code):
-    with pytest.raises(cr.CovenantError, match=code):
-        cr.import_table(data)
-
-
-@pytest.mark.parametrize(
-    "limit", ["MAX_PAGES", "MAX_CHARS_ON_PAGE", "MAX_RULES_ON_PAGE", "MAX_UNPACKED"]
-)
-def test_a_pdf_beyond_a_limit_is_refused(monkeypatch, limit):
-    monkeypatch.setattr(pdf_reader, limit, 1)
-    data = pdf.document(FIRST, SECOND) + b"stream\n" + zlib.compress(b" " * 100)
-
-    with pytest.raises(cr.CovenantError, match="E970"):
-        cr.import_table(data)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "total", "sections"),
-    [("bnv-1187", 100, "9.5 9 12 10.5 14.5 12 16 16.5"), ("nd335", 30, "10 10 10")],
-)
-def test_a_real_pdf_gives_its_total_and_sections(name, total, sections):
-    result = cr.import_table(shared_file(f"tables/pdf/{name}.pdf"))
-    points = [content["points"] for content in result.definition()["contents"]]
-
-    assert (result.printed_total, result.perfect_total) == (total, total)
-    assert points == [*map(Fraction, sections.split())]
-
-
-@pytest.mark.slow
-def test_tables_under_their_own_headings_are_not_joined():
-    result = cr.import_table(shared_file("tables/pdf/so-tay.pdf"))
-
-    assert [warning.code for warning in result.diagnostics] == ["W951", "W953"]
-    assert "(a+b+c)/3" in result.diagnostics[0].message("en")
-
-
-@pytest.mark.slow
-@pytest.mark.external
-@pytest.mark.skipif(old_word.find_libreoffice() is None, reason="needs LibreOffice")
-def test_an_old_word_file_is_converted(tmp_path):
-    document = Document()
-    table = document.add_table(len(FIRST), len(HEAD))
-    for row, texts in zip(table.rows, FIRST, strict=True):
-        for cell, text in zip(row.cells, texts, strict=True):
-            cell.text = text
-    document.add_paragraph("Người lập")  # LibreOffice saves no table that ends a document
-    document.save(str(tmp_path / "bang.docx"))
-    profile = f"-env:UserInstallation={(tmp_path / 'profile').as_uri()}"
-    command = [
-        old_word.find_libreoffice(),
-        profile,
-        "--headless",
-        "--convert-to",
-        "doc",
-        "bang.docx",
-    ]
-    subprocess.run(command, cwd=tmp_path, check=True, capture_output=True, timeout=120)
-
-    assert cr.import_table(tmp_path / "bang.doc").perfect_total == 10
-
-
-@pytest.mark.parametrize(("data", "code"), [(b"\xd0\xcf\x11\xe0", "E971"), (b"<html>", "E972")])
-def test_an_old_word_file_that_is_not_converted_says_how_to_save_it(monkeypatch, data, code):
-    monkeypatch.setattr(old_word, "find_libreoffice", lambda: None)
-
-    with pytest.raises(cr.CovenantError, match=code) as caught:
-        cr.import_table(data, name="bang.doc")
-
-    assert "Save As" in caught.value.diagnostics[0].help("en")
-
-
-@pytest.mark.parametrize(
-    "drawing",
-    [
-        "TT|Đơn vị|Tổng điểm\n1|Văn phòng|95\n2|Thanh tra|90",
-        "TT|Họ và tên|Điểm tối đa|Điểm đạt\n1|Người thứ nhất|100|95\n2|Người thứ hai|100|90",
-        "TT|Tên|Điểm|Xếp hạng\n1|Đông Sơn|95|1\n2|Tây Sơn|90|2",
-        "TT|Thành viên|Điểm\n1|Xã Đông Sơn|95\n2|Phường Tây Sơn|90",
-    ],
-)
-def test_a_list_of_results_is_no_covenant(drawing):
-    table = as_csv(rows_of(drawing))
-
-    with pytest.raises(cr.CovenantError, match="E962"):
-        cr.import_table(table)
-    assert cr.import_table(table, columns=cr.TableColumns(points=3)).perfect_total
+    assert [row.how.partition("Tài liệu kiểm chứng: ")[2] for row in rows] == ["Biểu thống kê", "", "Quyết định giao"]

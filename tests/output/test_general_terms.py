@@ -88,7 +88,7 @@ IN_THE_TABLE_OF_CRITERIA = {
 NAMES = {"id", "title", "source", "covenant", "edition"}
 DECIDES_NOTHING = {
     covenant.Covenant: "themed",
-    covenant.Criterion: "owner wording review",
+    covenant.Criterion: "owner wording review documents",
     covenant.Review: "open proposed read confirmed",
     # A figure outside these is refused, not scored in another way.
     covenant.Measure: "low high decimals part_of",

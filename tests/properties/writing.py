@@ -127,6 +127,7 @@ def criterion(found, measures):
         not_applicable=found.not_applicable,
         owner=found.owner,
         wording=found.wording,
+        documents=found.documents,
     )
     if found.slot is not None:
         return {**spelt, "registered": {"unfilled": found.slot.unfilled, "floors": dict(found.slot.floors)}}

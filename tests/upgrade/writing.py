@@ -9,6 +9,7 @@ from typing import get_args
 from tests.upgrade import corrected_years, releases, routes
 
 import covenant_rules as cr
+from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.drawing import Feature
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 
@@ -111,6 +112,9 @@ def _write_drawn(case, seed, semantics):
     if semantics < THEMED_SINCE:
         for drawn in (year, *year.sources.values()):
             drawn.covenant.pop("themed", None)
+    for drawn in (year, *year.sources.values()):
+        for node in nodes_of(drawn.covenant):
+            node.pop("documents", None)  # up to 0.13.0, it would have the whole year refused
     if semantics == 1:
         _give_both_languages([year.covenant, year.registrations, year.awards])
     for drawn in (year, *year.sources.values()):

@@ -95,6 +95,7 @@ _SILENT = {
     "source",
     "unranked_because",
     "wording",
+    "documents",
     "ready",
     "themed",
 }  # no points in them

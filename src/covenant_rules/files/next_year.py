@@ -44,7 +44,7 @@ PROLONGED = "W590"
 
 DAY = r"\d{4}-\d\d-\d\d|\d{1,2}/\d{1,2}/\d{4}"
 # Prose, and the days from which a line is in force.
-UNDATED_KEYS = ("id", "title", "source", "because", "owner", "valid")
+UNDATED_KEYS = ("id", "title", "source", "because", "owner", "documents", "valid")
 _CITED_YEAR = (
     r"\b(?:theo(?! khối| cụm)|luật|nghị định|nghị quyết|quyết định|thông tư|chỉ thị"
     r"|kế hoạch số|đề án|đến năm"

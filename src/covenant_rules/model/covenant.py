@@ -294,6 +294,7 @@ class Criterion(AddedFields):
         use: a sector's ready criterion, which takes only settings.
         indicator: a figure of your own that is scored against the target in *with_*.
         review: how far its rule was checked against *wording*; loading warns while that is open.
+        documents: what units are asked to hand in as proof. Forms and the covenant print it; nothing enforces it.
 
     >>> import covenant_rules as cr
     >>> cr.Criterion("1.1", "Dự họp", 4, graded=1).points
@@ -326,6 +327,7 @@ class Criterion(AddedFields):
     use: str | None = field(default=None, converter=to_ready_name, kw_only=True)
     review: Review | None = field(default=None, kw_only=True)
     indicator: Indicator | None = field(default=None, kw_only=True)
+    documents: str | None = field(default=None, kw_only=True)
 
     __repr__ = brief_repr
 

@@ -1,4 +1,4 @@
-"""The office's own words for its rules. A paragraph that rows share is quoted once."""
+"""The office's own words for its rules, and for the documents that it asks for. A paragraph that rows share is quoted once."""
 
 from __future__ import annotations
 
@@ -9,6 +9,15 @@ from covenant_rules.compiled.titles import bare_title, printed_number
 from covenant_rules.text.language import Language, say
 
 MAX_REPEATED = 60  # letters of a rule that is printed again, and not referred to
+
+
+def documents_text(documents: str | None, language: Language) -> str:
+    """Return the documents to hand in after their label; "" if there are none."""
+    documents = (documents or "").strip()
+    if not documents:
+        return ""
+    separator = "\n" if "\n" in documents else " "  # a list begins on its own line
+    return f"{say('labels.documents', language)}:{separator}{documents}"
 
 
 @define
@@ -27,11 +36,22 @@ class Quotations:
             texts.append(criterion.caution.in_(self.language))
         return texts
 
+    def documents(self, criterion: Criterion) -> str:
+        """Return the documents that *criterion* asks for, or a reference to a row that asks for the same."""
+        in_full = documents_text(criterion.documents, self.language)
+        reference = self._reference(criterion, in_full)
+        return documents_text(reference, self.language) if reference else in_full
+
     def _quotation(self, criterion: Criterion, wording: str) -> str:
+        in_full = say("papers.wording", self.language, wording)
+        reference = self._reference(criterion, in_full)
+        return say("papers.wording", self.language, reference) if reference else in_full
+
+    def _reference(self, criterion: Criterion, text: str) -> str:
+        """Return “as in item 1.2” if an earlier row printed this long *text*; else "", and note the row."""
         language = self.language
-        in_full = say("papers.wording", language, wording)
-        first = self._first_with.setdefault(" ".join(wording.split()), criterion)
-        if first.id == criterion.id or len(in_full) <= MAX_REPEATED:
-            return in_full
+        first = self._first_with.setdefault(" ".join(text.split()), criterion)
+        if first.id == criterion.id or len(text) <= MAX_REPEATED:
+            return ""
         item = printed_number(first.id) or f"“{bare_title(first.title.in_(language))}”"
-        return say("papers.wording", language, say("terms.as_in_item", language, item))
+        return say("terms.as_in_item", language, item)

@@ -16,7 +16,7 @@ from covenant_rules_server.forms.drafts import outline
 from covenant_rules_server.state.references import without_references
 from covenant_rules_server.state.rules import Rules
 
-PRINTED_KEYS = ("id", "title", "points", "wording")
+PRINTED_KEYS = ("id", "title", "points", "wording", "documents")
 SOURCE_KEYS = ("from", "figure")  # under these, a text may be the id of a measure
 
 

@@ -14,7 +14,7 @@ from covenant_rules_server.state.facts import group_title
 from covenant_rules_server.state.rules import PARTS, THIS_YEAR, Rules, as_compared
 from covenant_rules_server.wording import label, spoken
 
-PROSE_KEYS = ("title", "note", "because", "source", "kind", "authority")
+PROSE_KEYS = ("title", "note", "because", "source", "kind", "authority", "documents")
 
 
 @frozen

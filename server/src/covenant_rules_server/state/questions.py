@@ -27,6 +27,7 @@ from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.wording import (
     POINTS,
     Language,
+    label,
     labels,
     language,
     points,
@@ -174,9 +175,19 @@ def rule_sentences(rules: Rules, node: str) -> list[str]:
             continue
         if row.is_asked:
             sentences.append(f"{row.title}: {row.how}" if row.how else row.title)
-        elif row.how:
-            sentences.append(row.how)
+        elif rule := _without_documents(row, rules.bloc.covenant):
+            sentences.append(rule)
     return sentences
+
+
+def _without_documents(row: Any, covenant: cr.Covenant) -> str:
+    """Return how a row is scored, without the documents to hand in, with which that of a criterion ends."""
+    how: str = row.how
+    if row.kind != "criterion":
+        return how
+    criterion: Any = covenant.nodes[row.number]
+    documents = (criterion.documents or "").strip()
+    return how.removesuffix(documents).rstrip().removesuffix(f"{label('documents')}:").rstrip()
 
 
 def key_title(rules: Rules, key: str) -> str:

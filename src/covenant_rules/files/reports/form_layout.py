@@ -56,7 +56,7 @@ from covenant_rules.text.reprs import brief_repr
 from covenant_rules.text.stages import FINAL, corrected_stages, is_half_year, stage_key
 from covenant_rules.wording.form_rules import RuleTexts, only_measure, rule_texts
 from covenant_rules.wording.methods import Method
-from covenant_rules.wording.quotations import Quotations
+from covenant_rules.wording.quotations import Quotations, documents_text
 
 COLUMNS = (
     "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",
@@ -147,7 +147,10 @@ class Row:
 
     @property
     def how(self) -> str:
-        """What an answer is worth, as it will be counted; empty where the criterion says it."""
+        """What an answer is worth, as it will be counted; empty where the criterion says it.
+
+        On the row of a criterion, it ends with the documents to hand in.
+        """
         return "" if self.shared else self.texts[HOW]
 
 
@@ -378,7 +381,7 @@ def _by_unit_and_stage(bloc: Bloc) -> dict[tuple[str, str], Report]:
 
 @frozen
 class RuleColumn:
-    """Says on the rows of forms how they are scored."""
+    """Says on the rows of forms how they are scored, and which documents to hand in."""
 
     bloc: Bloc
     language: Language
@@ -409,7 +412,9 @@ class RuleColumn:
                 criterion = criteria[number]
                 texts = self._texts(criterion, covenant, registration)
                 quoted = [] if criterion.is_read_whole else quotations.of(criterion)
-                yield _with_rule(row, "\n".join(filter(None, [*quoted, texts.rest])))
+                # In full on every row, since the clerk gathers them there.
+                documents = documents_text(criterion.documents, self.language)
+                yield _with_rule(row, "\n".join(filter(None, [*quoted, texts.rest, documents])))
             elif row.kind in (Kind.MEASURE, Kind.REMARK) and criteria[number].items:
                 measure = row.key.removeprefix(f"{SAYS}{number}:").partition("@")[0]
                 if own_rule := texts.by_measure.get(measure):

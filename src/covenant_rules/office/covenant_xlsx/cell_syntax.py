@@ -45,6 +45,7 @@ OWN_WORDS = (
     "because",
     "authority",
     "wording",
+    "documents",
 )
 SHALLOW = ("with", "from")  # below their keys stand names that people gave
 _COUNT = (

@@ -284,7 +284,8 @@ def _scoring_texts(year: Year, common: Container[str]) -> dict[str, str]:
             wording = "\n".join(quotations.of(criterion))
         if wording and text:
             text = f"{say('rule_review.applied', language)}\n{text}"
-        texts[criterion.id] = "\n".join(filter(None, [wording, text, _sources(year, criterion)]))
+        parts = [wording, text, _sources(year, criterion), quotations.documents(criterion)]
+        texts[criterion.id] = "\n".join(filter(None, parts))
     return texts
 
 

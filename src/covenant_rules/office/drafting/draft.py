@@ -22,6 +22,7 @@ from covenant_rules.model.caps import Limits
 from covenant_rules.office.drafting.added_bands import question_added_bands
 from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
+from covenant_rules.office.drafting.documents import add_documents
 from covenant_rules.office.drafting.heading import document_title, lists_results, year_of
 from covenant_rules.office.drafting.items import unread_rules
 from covenant_rules.office.drafting.outside_text import (
@@ -252,6 +253,7 @@ def _draft(
     contents = builder.contents()
     is_scored = builder.asks_anything
     contents += builder.further_content([*_passages(candidate, builder, outside)])
+    add_documents(candidate, builder.drafted)
     builder.mark_criteria([*_column_doubts(candidate)])
     if builder.line_count > MOST_LINES:
         raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MOST_LINES))

@@ -279,9 +279,7 @@ def _holds_rules(row: PrintedRow, column: int) -> bool:
 def _words_about_points(row: PrintedRow) -> Iterator[tuple[int, str]]:
     """Yield the notes of a row, and what any other column of words says about its points, by column."""
     table = row.table
-    columns = table.columns
-    read = {columns.points, columns.detail, columns.method, columns.bonus, columns.penalty}
-    read |= {columns.text, *columns.groups, *columns.numbers}
+    read = table.columns.read
     for column in table.body.get(row.number, {}):
         text = row.cell(column)[:MAX_RULE_TEXT]
         if column in read or not is_wording(text):

@@ -29,7 +29,7 @@ from covenant_rules.office.scoring_tables.rows import PrintedRow
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.language import unmarked
 
-_AS_ABOVE = (
+AS_ABOVE = (
     r"^[-–( ]*(?:(?:(?:cách )?(?:chấm|tính)(?: điểm)? )?(?:tương tự như|giống như|như|giống|tương tự)"
     r"(?: (?:mục|tiêu chí|chỉ tiêu))? trên\b|(?:nt|n/t|tương tự|[\"”〃]|//)(?=[-–). ]*$))[-–).]*"
 )
@@ -72,8 +72,8 @@ def _units_of_measure(candidate: Candidate) -> dict[str, str]:
     above = ""
     for name, row in candidate.rows.items():
         column = columns[row.table]
-        cell = " ".join((row.cell(column) or _merged_from_above(row, column)).split())
-        if find(_AS_ABOVE, cell):
+        cell = " ".join((row.cell(column) or merged_from_above(row, column)).split())
+        if find(AS_ABOVE, cell):
             cell = above
         above = cell or above
         unit = re.sub(r"[()\[\]]", "", cell)
@@ -93,7 +93,8 @@ def _unit_column(table: ScoringTable) -> int:
     return 0
 
 
-def _merged_from_above(row: PrintedRow, column: int) -> str:
+def merged_from_above(row: PrintedRow, column: int) -> str:
+    """Return the text of a cell that is merged down into this row; "" if there is none."""
     grid = row.table.grid
     top, _ = grid.anchors.get((row.number, column), (row.number, column))
     return row.table.body.get(top, {}).get(column, "") if top < row.number else ""
@@ -110,8 +111,8 @@ def _carry_down(nodes: Sequence[Item], rows: Mapping[str, PrintedRow]) -> None:
         for column in (columns.method, columns.bonus, columns.penalty, *row.table.remark_columns):
             cell = row.cell(column)
             rule = above.get(column, "")
-            is_merged = bool(_merged_from_above(row, column))
-            if (ditto := find(_AS_ABOVE, cell)) and rule:
+            is_merged = bool(merged_from_above(row, column))
+            if (ditto := find(AS_ABOVE, cell)) and rule:
                 _remove_cell(node, cell)
                 _give(node, rule + cell[ditto.end() :], "above")
             elif (ditto or find(_AS_ELSEWHERE, cell)) and column == columns.method:

@@ -61,6 +61,12 @@ class Columns:
     bonus: int = 0
     penalty: int = 0
 
+    @property
+    def read(self) -> set[int]:
+        """The columns that give the outline, its points and its rules."""
+        figures = {self.points, self.detail, self.bonus, self.penalty}
+        return {*self.numbers, *self.groups, self.text, self.method, *figures}
+
 
 def is_wording(text: str) -> bool:
     """Say whether a cell holds words, as opposed to a label, a code or points."""

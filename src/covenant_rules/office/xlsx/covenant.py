@@ -82,7 +82,8 @@ WIDTHS = {
     MORE: 24, KIND: 18, "meaning": 56, VALUE: 46, KEY: 22, "points": 9, REMARK: 30, NOTE: 44, MERGED: 30, "because": 30,
     SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
     "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
-    "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, MEMBER_OF: 22,
+    "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, "documents": 40,
+    MEMBER_OF: 22,
     **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 90,
 }  # fmt: skip
 TARGET_KEY = "target_"  # before the number of a column of targets
@@ -102,6 +103,7 @@ _IN_WORDS = (
     "title.vi",
     "title.en",
     "wording",
+    "documents",
     slots.CRITERION,
     *COLUMNS,
 )

@@ -208,6 +208,8 @@ def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Docum
     if "owner" in criterion:  # no draw of its own, so that each seed keeps its year
         criterion["wording"] = "- Từ 90% trở lên: 2 điểm\n- Dưới 90%: 0"
         criterion["review"] = {"open": {"vi": "Dưới 90% thì sao?", "en": "And below 90 %?"}}
+        if whole % 2:
+            criterion["documents"] = "- Báo cáo ngày 15/11/2025\n=Biên bản <họp> & {{ ảnh }}"
     kind = tape.of(KINDS_OF_CRITERIA)
     if kind == "indicator" and drawing.uses("shorthand"):
         return criterion | draw_shared_indicator(drawing, name)

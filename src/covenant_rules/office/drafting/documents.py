@@ -1,0 +1,112 @@
+"""The documents that a table asks units to hand in, from its column `Tài liệu kiểm chứng` or `Minh chứng`."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.reviews import Drafted
+from covenant_rules.office.drafting.rule_text import MAX_WORDING
+from covenant_rules.office.drafting.selection import Candidate
+from covenant_rules.office.drafting.stated_once import AS_ABOVE, merged_from_above
+from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.scoring_tables.header import ABOUT_POINTS, Hint
+from covenant_rules.office.scoring_tables.printed import match_points
+from covenant_rules.office.scoring_tables.rows import PrintedRow
+from covenant_rules.office.scoring_tables.table import ScoringTable
+from covenant_rules.text.language import unmarked
+
+_HEADER = re.compile(r"(minh|kiem) chung|(tai lieu|ho so) chung minh|evidence|documents to hand in")
+_WORD = re.compile(r"[^\W\d_]\w")  # a dash, dots or an `x` name no document
+_TICKS = ("x", "X", "✓", "✔")
+
+
+def add_documents(candidate: Candidate, criteria: Sequence[Drafted]) -> None:
+    """Give each criterion the documents of the headings above it, of its own row and of the rows under it."""
+    concerned = _criteria_by_row(candidate, criteria)
+    filled_rows = _filled_rows(candidate, criteria, concerned)
+    texts: dict[Item, list[str]] = defaultdict(list)
+    for name, text in _requested_documents(candidate.rows, filled_rows):
+        for criterion in concerned[name]:
+            texts[criterion].append(text)
+    for drafted in criteria:
+        if drafted.item in texts:
+            drafted.body["documents"] = "\n".join(dict.fromkeys(texts[drafted.item]))[:MAX_WORDING]
+
+
+def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[str, list[Item]]:
+    """Return the criteria that each row speaks of: the one that it belongs to, or all under a heading."""
+    by_item: dict[Item, list[Item]] = defaultdict(list)
+    for drafted in criteria:
+        for item in {*drafted.item.ancestry(), *drafted.item.walk()}:
+            by_item[item].append(drafted.item)
+    by_row: dict[str, list[Item]] = {}
+    # A section in a column of its own shares the row of its first criterion, which comes later and wins.
+    for item in candidate.outline.root.walk():
+        if item in by_item and not (item.is_how and item.row in by_row):
+            by_row[item.row] = by_item[item]
+    previous: list[Item] = []
+    for name, row in candidate.rows.items():
+        # Any other row, such as one that holds only a further document, goes on with the row above.
+        previous = by_row.setdefault(name, [] if row.is_total else previous)
+    return by_row
+
+
+def _filled_rows(
+    candidate: Candidate, criteria: Sequence[Drafted], concerned: Mapping[str, Sequence[Item]]
+) -> set[str]:
+    """Return the rows that speak of a criterion which a unit has scored. They hold that unit's own evidence."""
+    own_rows = {item.row for drafted in criteria for item in drafted.item.walk()}
+    scored: set[Item] = set()
+    for name, row in candidate.rows.items():
+        scores = list(_scores(row))
+        if name not in own_rows:  # the subtotals of an empty form show 0
+            scores = [score for score in scores if re.search("[1-9]", score)]
+        if scores:
+            scored.update(concerned[name])
+    return {name for name in candidate.rows if not scored.isdisjoint(concerned[name])}
+
+
+def _scores(row: PrintedRow) -> Iterator[str]:
+    """Yield the cells of a row in which somebody gave points."""
+    table = row.table
+    for column, cell in table.body.get(row.number, {}).items():
+        is_score = column not in table.columns.read and table.hint(column) in (
+            Hint.SCORE,
+            Hint.POINTS,
+        )
+        if is_score and (match_points(cell) or cell in _TICKS):
+            yield cell
+
+
+def _requested_documents(
+    rows: Mapping[str, PrintedRow], filled_rows: set[str]
+) -> Iterator[tuple[str, str]]:
+    """Yield each row's name with its documents. A merged cell and `Như trên` (as above) repeat those above."""
+    columns = {table: _document_columns(table) for table in {row.table for row in rows.values()}}
+    above: dict[int, str] = {}
+    for name, row in rows.items():
+        for column in columns[row.table]:
+            text = row.cell(column)
+            if name in filled_rows:
+                above[column] = ""
+                continue
+            if (ditto := find(AS_ABOVE, text)) and column in above:
+                text = f"{above[column]}{text[ditto.end() :]}".strip()
+            elif not text and merged_from_above(row, column):
+                text = above.get(column, "")
+            if _WORD.search(text):
+                above[column] = text
+                yield name, text
+
+
+def _document_columns(table: ScoringTable) -> list[int]:
+    return [
+        column
+        for column, texts in table.headers.items()
+        if _HEADER.search(unmarked(" ".join(texts)))
+        and column not in table.columns.read
+        and table.hint(column) not in ABOUT_POINTS
+    ]
