@@ -281,7 +281,7 @@ def test_only_the_tabs_that_are_read_or_filled_are_offered(meeting):
         links = meeting.head.get(f"facts?section={section}").main.xpath(".//ul[@class='tabs']//a/@href")
         return {link.removeprefix("?section=") for link in links}
 
-    usual = {"violations", "registered", "withdrawn", "disqualified", "groups", "decided"}
+    usual = {"violations", "registered", "withdrawn", "disqualified", "groups", "decided", "earlier"}
     assert tabs() == usual
     assert all(tabs(section) == usual | {section} for section in TABLES)
     add_row(meeting.head, "staff", unit="xa-a", count="20")

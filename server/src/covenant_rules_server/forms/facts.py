@@ -36,6 +36,7 @@ TOTALS = {
 }
 BELOW = {"": "", MOVE_UP: _("Được đôn hạng"), "stay": _("Giữ nguyên hạng")}
 READERS = _("Sau khi công bố, ai được xem số liệu của cả khối cũng đọc được mọi điều ghi ở dòng này.")
+YEAR_OF_OFFICE = _("Năm được tặng hoặc được bầu. Với Trưởng khối, Phó trưởng khối đương nhiệm, ghi năm trước.")
 OF_UNITS_ONLY = ("reports", "staff", "people")  # sections whose column `unit` takes no person
 
 
@@ -286,7 +287,7 @@ def _fact_fields(rules: Rules, name: str) -> dict[str, forms.Field]:
         "title": ValueField(label=_("Họ và tên"), required=True),
         "because": ValueField(label=_("Lý do"), required=True, help_text=READERS),
         "authority": ValueField(label=_("Cấp quyết định"), required=True),
-        "year": ValueField(COUNT, label=_("Năm"), required=True),
+        "year": ValueField(COUNT, label=_("Năm"), required=True, help_text=YEAR_OF_OFFICE),
         "count": ValueField(COUNT, label=_("Số người"), required=True),
         "at_most": ValueField(COUNT, label=_("Số lượng tối đa")),
         "percent": ValueField(AMOUNT, label=_("Tỷ lệ phần trăm")),

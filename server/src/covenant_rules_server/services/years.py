@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from calendar import monthrange
 from collections.abc import Iterable
+from copy import deepcopy
 from datetime import date
 from typing import Any
 
@@ -18,6 +19,7 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.editions import Draft, seems_to_rate_persons, text_fields
 from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
+from covenant_rules_server.state.officers import elects_other_officers
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR, check_sources
@@ -94,8 +96,8 @@ def copy_to_next_year(actor: Actor, year: Year, warnings: list[cr.Diagnostic] | 
     with writing(year):
         if year.successors.exists():
             raise RefusedError(_("Năm sau của khối này đã được mở."))
-        kept = {name: getattr(year, name) for name in ("title", "peers", "rates_persons", "office")}
-        successor = open_year(actor, Draft(rules, []), previous=year, **kept)
+        kept = {name: getattr(year, name) for name in ("title", "peers", "rates_persons")}
+        successor = open_year(actor, Draft(rules, []), previous=year, office=_next_office(year, rules), **kept)
         held = {Round.Kind.TARGETS, *year.rounds.values_list("kind", flat=True)}
         from_folder = year.folder_digests is not None  # it began at its year-end, so it says nothing of other rounds
         add_rounds(successor, rules, [kind for kind in possible_rounds(rules) if from_folder or kind in held])
@@ -106,6 +108,21 @@ def copy_to_next_year(actor: Actor, year: Year, warnings: list[cr.Diagnostic] | 
             if not membership.unit or membership.unit in rules.titles:
                 accounts.grant(actor, membership.member, successor, membership.role, membership.unit)
     return successor
+
+
+def _next_office(year: Year, next_rules: Rules) -> dict[str, Any]:
+    """Return next year's heading and signers, without their names if *year* has elected other officers."""
+    office: dict[str, Any] = deepcopy(year.office)
+    signers = [office[signer] for signer in ("signer", "secretary") if "name" in office.get(signer, {})]
+    if not signers:
+        return office
+    standings = next_rules.bloc.sources.get(LAST_YEAR)
+    if standings is None:  # a year without dates is not linked
+        standings = results.standings(Snapshot.of(year.final_round()))
+    if elects_other_officers(standings):
+        for signer in signers:
+            del signer["name"]
+    return office
 
 
 def _next_rules(year: Year, warnings: list[cr.Diagnostic] | None) -> Rules:

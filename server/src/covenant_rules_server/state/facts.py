@@ -84,7 +84,7 @@ TABLES = {
     "withdrawn": FactTable(_("Xin rút"), ("unit", "because", "from", "source")),
     "disqualified": FactTable(_("Không được xét"), ("unit", "because", "from", "source")),
     "reports": FactTable(_("Ngày nhận báo cáo"), ("report", "unit", "day"), 2),
-    "earlier": FactTable(_("Khen thưởng các năm trước"), ("unit", "award", "year", "source")),
+    "earlier": FactTable(_("Chức danh, khen thưởng các năm trước"), ("unit", "award", "year", "source")),
     "groups": FactTable(_("Nhóm"), ("group", "unit"), 1, listed=True),
     "staff": FactTable(_("Số người"), ("unit", "count"), 1),
     "people": FactTable(_("Cá nhân được xét"), ("person", "title", "unit", "leader")),
@@ -127,10 +127,11 @@ def idle_sections(rules: Rules) -> set[str]:
         return set()
     quotas = [rule.quota for rule in policy.decisions if rule.quota]
     bases = {quota.of.kind for quota in quotas if quota.of}
+    has_election = any(award.elected for award in policy.awards)  # papers name last year's winners
     is_read = {
         "registered": bool(policy.awards),
         "reports": bool(policy.due),
-        "earlier": any(values_under("earlier", rules.policy())),
+        "earlier": has_election or any(values_under("earlier", rules.policy())),
         "staff": "staff" in bases,
         "people": "people" in bases or any(award.to_people for award in policy.awards),
         "proposed": bool(proposable(rules)),

@@ -134,6 +134,12 @@ def next_year(request: Request) -> HttpResponse:
     warnings: list[cr.Diagnostic] = []
     successor = year_services.copy_to_next_year(actor(request), request.round.year, warnings)
     messages.warning(request, explain(warnings))
+    if successor.office != request.round.year.office:
+        notice = _(
+            "Đã có kết quả bầu mới, nên họ tên người ký và thư ký được để trống. "
+            "Hãy ghi tên mới, và xem lại tên cơ quan, chức vụ người ký."
+        )
+        messages.warning(request, notice)
     linked = Snapshot.of(successor.final_round()).rules.sources
     if unlinked := Snapshot.of(request.round).rules.sources.keys() - {LAST_YEAR, *linked}:
         message = _("Khi có kết quả của năm mới, nối lại ở “Kết quả lấy từ nơi khác”: {}.")
