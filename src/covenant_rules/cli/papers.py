@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import cycle
@@ -29,7 +30,7 @@ from covenant_rules.scoring.score import score
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import ReportError, Span, SpecError, diagnostic, unknown
-from covenant_rules.text.language import Language
+from covenant_rules.text.language import Language, harmless, say
 from covenant_rules.text.progress import tracked
 from covenant_rules.text.stages import find_stage, is_half_year
 
@@ -210,10 +211,22 @@ def _stage_before(last_year: Bloc, stage: str) -> str:
 
 
 def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> None:
-    pending = sum(result.status is Status.PENDING for result in standings)
+    # Help does not wait for the wording.
+    from covenant_rules.output.wording.half_year import quoted_titles, year_end_criteria  # noqa: PLC0415
+    from covenant_rules.output.wording.tables import by_bloc  # noqa: PLC0415
+
     if not standings.bloc.reports and not standings.bloc.sources:
         show([diagnostic(NO_REPORTS, folder=folder)], language)
-    elif pending:
+        return
+    pending = 0
+    for name, bloc in by_bloc(standings).items():
+        # A review of progress needs no more figures, but a column may have been forgotten.
+        if criteria := year_end_criteria(bloc):
+            line = say("overview.review_only", language, name or folder, quoted_titles(criteria))
+            sys.stderr.write(harmless(line) + "\n")
+        else:
+            pending += sum(result.status is Status.PENDING for result in bloc)
+    if pending:
         show([diagnostic(MISSING_FIGURES, folder=folder, count=pending)], language)
 
 

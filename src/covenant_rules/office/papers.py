@@ -25,13 +25,14 @@ from covenant_rules.office.docx.template_builder import TEMPLATES
 from covenant_rules.office.docx.year import Year
 from covenant_rules.office.xlsx.standings import workbook
 from covenant_rules.output.file_names import file_stems
+from covenant_rules.output.wording.last_year import linked_year_before, same_months_of
 from covenant_rules.output.wording.tables import by_bloc
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, told, unknown
 from covenant_rules.text.language import Language, environment_language
-from covenant_rules.text.stages import find_stage, is_half_year
+from covenant_rules.text.stages import is_half_year
 
 SHOWING_AWARDS = ("bao-cao-tong-ket", "bien-ban", "to-trinh", "xep-hang")
 UNKNOWN_TEMPLATE = "E564"
@@ -194,21 +195,12 @@ def _compared(year: Year, earlier: YearsBefore) -> Year:
     previous = earlier.get(id(standings.bloc))
     if previous is not None:
         previous = _comparable(previous, standings.stage)
-    return evolve(year, previous=previous or _linked_year_before(standings))
-
-
-def _same_months(previous: Standings, stage: str) -> Standings | None:
-    """Return a year's results for the months that *stage* covers, if it has them."""
-    if is_half_year(previous.stage) == is_half_year(stage):
-        return previous
-    if find_stage(stage, previous.bloc.stages):
-        return score(previous.bloc, stage=stage)
-    return None
+    return evolve(year, previous=previous or linked_year_before(standings))
 
 
 def _comparable(previous: Standings, stage: str) -> Standings | None:
-    """Return `_same_months` of the results that a caller gave, and tell the caller if there are none."""
-    comparable = _same_months(previous, stage)
+    """Return `same_months_of` of the results that a caller gave, and tell the caller if there are none."""
+    comparable = same_months_of(previous, stage)
     if comparable is None:
         _log_warnings([diagnostic(PREVIOUS_OF_OTHER_MONTHS, found=previous.stage, stage=stage)])
     return comparable
@@ -249,22 +241,6 @@ def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
     if not templates:
         raise ReportError(diagnostic(NO_TEMPLATES, folder=folder))
     return templates
-
-
-def _linked_year_before(standings: Standings) -> Standings | None:
-    """Return the source that is last year's edition of the same covenant, for the same months."""
-    covenant = standings.covenant
-    if covenant.year.last is None or any(not period.weight for period in covenant.periods):
-        return None
-    source: Standings
-    for source in standings.bloc.sources.values():
-        end = source.covenant.year.last
-        is_year_before = end is not None and end.year == covenant.year.last.year - 1
-        if is_year_before and source.covenant.id == covenant.id:
-            same_months = _same_months(source, standings.stage)
-            if same_months is not None:
-                return same_months
-    return None
 
 
 def _blocs(year: Year) -> list[Year]:
@@ -316,7 +292,7 @@ def _write_summary(
             covenants.append(year)
         elif is_half_year(stage) and not all(is_half_year(bloc.stage) for bloc in members.values()):
             # Its links take the year's end, so its own awards are not of these months.
-            members = {name: _same_months(bloc, stage) or bloc for name, bloc in members.items()}
+            members = {name: same_months_of(bloc, stage) or bloc for name, bloc in members.items()}
         else:
             provinces.append(year)
         for name, member in members.items():
@@ -369,7 +345,7 @@ def _write_earlier_report(stage: str, year: Year) -> bytes:
     standings = by_bloc(score(year.standings.bloc, stage=stage))[year.bloc]
     previous = None
     if year.previous is not None:
-        previous = _same_months(year.previous, stage)
+        previous = same_months_of(year.previous, stage)
     return write_report(evolve(year, standings=standings, previous=previous, whole=None))
 
 

@@ -7,9 +7,12 @@ from fractions import Fraction
 
 from covenant_rules.compiled.printed_numbers import format_share
 from covenant_rules.files.office import BLANK_OFFICE, Body, Office
+from covenant_rules.model.policy import Count
 from covenant_rules.office.docx.ranking import ranking_values
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.joint_results import joint_results
+from covenant_rules.output.wording.overview import Overview
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, word
 
@@ -35,6 +38,7 @@ def write_minutes(year: Year) -> bytes:
         ),
         council=year.body is Body.COUNCIL and not year.office.members,
         ballots=[*_ballots(year), *year.decisions("election")],
+        progress=_progress(year),
         classes=year.decisions("class"),
         awards=year.decisions("award"),
         **year.signatures(MAX_UNDER_TEXT),
@@ -42,25 +46,48 @@ def write_minutes(year: Year) -> bytes:
     )
 
 
+def _progress(year: Year) -> list[str]:
+    """Return how far the bloc has come with each target that its units share; the report has the rest."""
+    if not year.is_review:
+        return []
+    overview = Overview(year.standings, year.language, year.previous)
+    keys = {result.unit: result.unit for result in year.standings}
+    return [
+        result.sentence
+        for result in joint_results([(overview, keys)])
+        if result.has_target and result.total is not None and len(result.units) > 1
+    ]
+
+
 def _ballots(year: Year) -> Iterator[str]:
     policy = year.standings.bloc.awards
     if policy is None:
         return
-    for name, count in policy.year.ballots.items():
-        ballot = policy.ballot[name]
+    # The counts may be stored in any order: PostgreSQL sorts their keys by length.
+    for ballot in policy.ballots:
+        count = policy.year.ballots.get(ballot.id)
+        if count is None:
+            continue
         whole = ballot.whole(count)
         results = [year.say("passed", year.names[who]) for who in count.stated if who in year.names]
-        for who, votes in (count.votes or {}).items():
-            if who in year.names:
-                share = (
-                    format_share(Fraction(votes), Fraction(whole), year.language) if whole else "—"
-                )
-                results.append(year.say("voted", year.names[who], votes, whole, share))
+        for who, votes in _most_votes_first(count, year):
+            share = format_share(Fraction(votes), Fraction(whole), year.language) if whole else "—"
+            results.append(year.say("voted", year.names[who], votes, whole, share))
         if year.bloc and not results:
             continue  # a ballot of another bloc
         papers = {"written": count.written, "spoilt": count.spoilt}
         counts = [year.say(key, number) for key, number in papers.items() if number]
         if count.votes:
             counts.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), whole))
+        # Beside a result without counts, the source only cites where it was read.
+        if count.votes and count.source.strip():
+            results.append(year.say("count_note", count.source.strip().rstrip(".")))
         present = "……" if count.present is None else count.present
-        yield "; ".join([year.say("ballot", policy.title(name), present), *counts, *results])
+        yield "; ".join([year.say("ballot", policy.title(ballot.id), present), *counts, *results])
+
+
+def _most_votes_first(count: Count, year: Year) -> list[tuple[str, int]]:
+    """Return the votes of this bloc's candidates; equal ones stand as their units are ranked."""
+    votes = count.votes or {}
+    candidates = [(who, votes[who]) for who in year.names if who in votes]
+    return sorted(candidates, key=lambda candidate: -candidate[1])

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
-from covenant_rules.compiled.covenant import Content
+from attrs import evolve
+
+from covenant_rules.compiled.covenant import Content, Heading
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import content_number, numbered, printed_number
 from covenant_rules.office.docx.ranking import chart, ranking_values
@@ -17,6 +19,7 @@ from covenant_rules.output.wording.overview import MAX_LISTED, Overview
 from covenant_rules.output.wording.predecessors import former_ids
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import Language
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -66,7 +69,7 @@ def _registered(year: Year) -> Iterator[str]:
     units = {year.names[result.unit] for result in year.standings}
     for award, names in year.registered_awards():
         if units.issuperset(names):  # else it is an award for people
-            yield year.say("registered", len(names), len(year.standings), award)
+            yield year.say("registered", len(names), len(year.standings), award, "; ".join(names))
 
 
 def _content(
@@ -93,7 +96,8 @@ def _content(
     totals = overview.sums(slots)
     year.notices.note_means(totals)
     sums = [overview.sum_words(total).of_units() for total in totals]
-    criteria = []
+    blank = {criterion.id for criterion in overview.without_figures(content)}
+    criteria: list[dict[str, Any]] = []
     for headings, criterion in outline:
         texts = overview.of_criterion(content, criterion)
         year.notices.note_means(texts.totals)
@@ -106,9 +110,7 @@ def _content(
             )
         criteria.append(
             {
-                "headings": [
-                    numbered(heading.id, heading.title).in_(language) for heading in headings
-                ],
+                "headings": _titles(headings, language),
                 "id": criterion.id,
                 "number": printed_number(criterion.id),
                 "title": criterion.title.in_(language).rstrip(".:"),
@@ -118,18 +120,30 @@ def _content(
                 "results": [*texts.sums, *texts.results],
             }
         )
+    # The criteria without figures are named in the summary. A heading goes to the first one left under it.
+    left = evolve(content, criteria=tuple(one for one in content.criteria if one.id not in blank))
+    opening = {criterion.id: _titles(headings, language) for headings, criterion in left.outline()}
+    common = [
+        one | {"headings": opening[one["id"]]}
+        for one in criteria
+        if one["id"] not in slot_ids | blank
+    ]
     bonus = content.limits.bonus
     return {
         "id": content_number(year.standings.covenant, content.id),
         "title": content.title.in_(language),
         "points": format_points(content.points, language),
         "bonus": format_points(bonus, language) if bonus else "",
-        "summary": " ".join([overview.of_content(content), *sums]),
+        "summary": " ".join([overview.of_content(content), *sums]).strip(),
         "criteria": criteria,
-        "common_criteria": [one for one in criteria if one["id"] not in slot_ids],
+        "common_criteria": common,
         "targets": targets,
         "tables": tables,
     }
+
+
+def _titles(headings: Sequence[Heading], language: Language) -> list[str]:
+    return [numbered(heading.id, heading.title).in_(language) for heading in headings]
 
 
 def _comparison(year: Year, previous: Standings) -> Markup:

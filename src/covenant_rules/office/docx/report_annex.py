@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from covenant_rules.account.phrases import Phrases, figure_title, printed_result
+from covenant_rules.account.phrases import figure_title, printed_result
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.titles import bare_title, numbered, upper_first
@@ -91,7 +91,7 @@ def _figures(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[
     if card.filled.periods or criterion.slot is not None:
         return {}
     language = overview.language
-    phrases = Phrases(overview.evidence(card.unit), None, language)
+    phrases = overview.phrases(card)
     outcomes = overview.outcomes(card, criterion)
     cells: dict[Column, list[str]] = {}
     for outcome in outcomes:

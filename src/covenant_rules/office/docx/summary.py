@@ -16,10 +16,12 @@ from covenant_rules.office.docx.shares import share_lines
 from covenant_rules.office.docx.summary_results import results_of, seats_of
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.half_year import is_half_year_of_bloc
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.text.language import key_for_count, say
 
 TEMPLATE = "tong-hop"
+NUMERALS = ("I", "II", "III", "IV", "V", "VI", "VII")
 MAX_WORDS = 2000  # outside tables
 TEMPLATE_WORDS = 300  # allowed for what the template itself says
 SECTION_WORDS = 40  # and for what it says of each bloc or movement
@@ -52,11 +54,26 @@ def write_summary(
     of_movements = {movement: results_of(council, seats_of([movement])) for movement in sections}
     for movement, section in sections.items():
         section["sum_notes"] = list(of_movements[movement].notes)
+    details = [_details(bloc) for bloc in blocs]
+    awards = [line for province in provinces for line in _own_awards(province)]
+    is_ranked = not all(bloc.is_review for bloc in blocs)
+    has_awards = bool(awards) or any(bloc["awards"] for bloc in details)
     values = {
+        "ranked": is_ranked,
+        "half_year": bool(blocs) and all(is_half_year_of_bloc(bloc.standings) for bloc in blocs),
+        "parts": _part_numbers(
+            results=bool(blocs),
+            leaders=is_ranked,
+            awards=is_ranked or has_awards,
+            blocs=is_ranked or has_awards,
+            movements=bool(sections),
+            assessment=True,
+            tasks=True,
+        ),
         "leaders": _leaders(council, blocs, len({seat.key for seat in seats})),
-        "blocs": [_details(bloc) for bloc in blocs],
+        "blocs": details,
         "movements": list(sections.values()),
-        "awards": [line for province in provinces for line in _own_awards(province)],
+        "awards": awards,
         "interim": all(bloc.is_interim for bloc in blocs or movements),
         "sum_notes": notes,
         **council.provenance([*blocs, *movements]),
@@ -76,6 +93,12 @@ def write_summary(
         tables = [values[kind], *(section.pop(kind) for section in sections.values())]
         values[kind] = Markup("<w:p/>").join(one for one in tables if isinstance(one, Markup))
     return council.write(TEMPLATE, **values)
+
+
+def _part_numbers(**is_printed: bool) -> dict[str, str]:
+    """Return the number of each part of the summary, or "" for one that is left out."""
+    numerals = iter(NUMERALS)
+    return {part: next(numerals) if printed else "" for part, printed in is_printed.items()}
 
 
 def _words(value: object) -> int:
@@ -137,7 +160,8 @@ def _leaders(council: Year, blocs: Sequence[Year], units: int) -> Markup:
         covenant = bloc.standings.covenant
         name = bloc.bloc_name
         first = [result for result in bloc.standings if result.rank == 1]
-        names = "; ".join(bloc.names[result.unit] for result in first) or bloc.say("undecided")
+        nobody = bloc.say("not_ranked" if bloc.is_review else "undecided")
+        names = "; ".join(bloc.names[result.unit] for result in first) or nobody
         total = total_text(first[0].card, covenant.rounding, bloc.language) if first else "—"
         if first and (covenant.scale or covenant.combine is Combine.SUM):
             scale = covenant.scale or sum(
@@ -154,7 +178,13 @@ def _details(bloc: Year) -> dict[str, object]:
     awards = list(bloc.awards_in_brief())
     if not bloc.bloc:  # else the share is not of this bloc alone
         awards += bloc.missed_shares()
-    return {"name": bloc.bloc_name, "stage": bloc.stage, "awards": awards, **ranking_values(bloc)}
+    return {
+        "name": bloc.bloc_name,
+        "stage": bloc.stage,
+        "awards": awards,
+        "ranked": not bloc.is_review,
+        **ranking_values(bloc),
+    }
 
 
 def _own_awards(province: Year) -> list[str]:
@@ -172,7 +202,7 @@ def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
         if policy is None:
             continue
         staff = {person.person for person in policy.year.people if not person.leader}
-        for rule in (rule for rule in policy.awards if not rule.elected):
+        for rule in (rule for rule in policy.awards if not rule.elected and bloc.has_line(rule)):
             given, undecided = bloc.receivers(rule)
             counts = people if rule.to_people else units
             counts[rule.title.in_(council.language)] += len(given)

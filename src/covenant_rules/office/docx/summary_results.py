@@ -12,12 +12,13 @@ from covenant_rules.compiled.titles import upper_first
 from covenant_rules.files.office import Body
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
+from covenant_rules.output.wording.half_year import unreported
 from covenant_rules.output.wording.joint_results import JointResult, KeyedBloc, joint_results
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.output.wording.predecessors import predecessors_of
 from covenant_rules.output.wording.read_reports import lacking_figures
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.text.language import say
+from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import FINAL, HALF_YEAR, is_half_year, stage_name
 
 
@@ -102,6 +103,8 @@ def results_of(council: Year, seats: Sequence[Seat]) -> Results:
                 sentence = council.say("at_time", time, result.sentence)
                 results.append(evolve(result, sentence=sentence, title=f"{result.title}, {time}"))
     names = {seat.key: seat.bloc.names[seat.unit] for seat in seats}
+    blank = dict.fromkeys(f"“{result.title}”" for result in results if result.is_blank)
+    results = [result for result in results if not result.is_blank]
     single: dict[str, list[Row]] = {key: [] for key in names}
     for result in results:
         if len(result.units) == 1:
@@ -110,10 +113,22 @@ def results_of(council: Year, seats: Sequence[Seat]) -> Results:
     totals = [result.total for result in results if result.total is not None]
     council.notices.note_means(totals)
     notes = [council.say("about_means")] if any(total.is_mean for total in totals) else []
-    notes += lacking_figures((seat.bloc.standings[seat.unit] for seat in seats), language)
+    if blank:
+        notes.append(say("overview.without_figures", language, "; ".join(blank)))
+    notes += _gaps(seats, language)
     notes += _namesakes(council, seats)
     in_common = [result for result in results if len(result.units) > 1]
     return Results(council, in_common, [row for rows in single.values() for row in rows], notes)
+
+
+def _gaps(seats: Sequence[Seat], language: Language) -> Iterator[str]:
+    """Yield who lacks figures. In a review of progress most do, so it names only those that sent nothing."""
+    ranked = (seat.bloc.standings[seat.unit] for seat in seats if not seat.bloc.is_review)
+    yield from lacking_figures(ranked, language)
+    reviews = dict.fromkeys(seat.bloc for seat in seats if seat.bloc.is_review)
+    silent = [name for bloc in reviews for name in unreported(bloc.standings)]
+    if silent:
+        yield say("overview.unreported", language, Text.joined("; ", silent))
 
 
 def _keyed_blocs(seats: Sequence[Seat]) -> list[KeyedBloc]:

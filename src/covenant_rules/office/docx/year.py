@@ -23,13 +23,15 @@ from covenant_rules.office.docx.notices import Notices
 from covenant_rules.office.docx.tables import MAX_KEPT_TOGETHER, Row, signature_grid, table
 from covenant_rules.office.docx.template_builder import default_template
 from covenant_rules.office.docx.template_renderer import fill_template, uses_field
-from covenant_rules.output.wording.awards import (
-    Explanations,
-    is_illustrative,
-    receivers,
-    share_remark,
-)
+from covenant_rules.output.wording.awards import Explanations, is_illustrative, share_remark
 from covenant_rules.output.wording.grounds import Grounds
+from covenant_rules.output.wording.half_year import (
+    is_half_year_of_bloc,
+    is_left_to_year_end,
+    is_progress_review,
+    printed_receivers,
+    unreported,
+)
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
 from covenant_rules.output.wording.passed_over import PassedOver
 from covenant_rules.output.wording.standings import check_code, total_text
@@ -186,6 +188,11 @@ class Year:
         """Whether the year or the movement is not over."""
         return self.is_partial or is_half_year(self.standings.stage) or self.is_running
 
+    @cached_property
+    def is_review(self) -> bool:
+        """Whether the papers only tell the progress of six months, and rank nobody."""
+        return all(map(is_progress_review, by_bloc(self.standings).values()))
+
     @property
     def is_illustrative(self) -> bool:
         """Whether figures, facts or ballots are made up."""
@@ -238,10 +245,15 @@ class Year:
     def receivers(self, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
         """Return who of this bloc gets a class or an award, and of whom it is not decided."""
         assert self.conclusions is not None
-        given, undecided = receivers(self.conclusions, rule)
+        reviewed = self.names if self.is_review else {}
+        given, undecided = printed_receivers(self.conclusions, rule, reviewed)
         return [who for who in given if who in self.names], [
             who for who in undecided if who in self.names
         ]
+
+    def has_line(self, rule: ClassRule | AwardRule) -> bool:
+        """Say whether the papers mention a decision; those of a half-year leave some to the year's end."""
+        return not is_left_to_year_end(self.standings, rule, *self.receivers(rule))
 
     def decision_title(self, rule: ClassRule | AwardRule) -> str:
         """Return the title of a decision. At mid-year it is marked, so an office's own template says so too."""
@@ -259,7 +271,7 @@ class Year:
         lines: list[str] = []
         for rule in self.conclusions.policy.decisions if self.conclusions else ():
             is_election = isinstance(rule, AwardRule) and rule.elected
-            if kind == ("election" if is_election else rule.sort):
+            if kind == ("election" if is_election else rule.sort) and self.has_line(rule):
                 lines += self._decision(rule, self._passed_over)
         if kind == "class":
             lines += self._class_remarks()
@@ -273,7 +285,7 @@ class Year:
             return
         passed_over = self._sentences_of(PassedOver(self.grounds, is_brief=True))
         for rule in self.conclusions.policy.awards:
-            if rule.elected:
+            if rule.elected or not self.has_line(rule):
                 continue
             if not rule.to_people:
                 yield from self._decision(rule, passed_over)
@@ -303,7 +315,7 @@ class Year:
             yield from self._choices(rule)
         if is_award and len(self.standings) <= MAX_ACCOUNTS:
             yield from self._grounds_of_people(rule)
-        if is_award:
+        if is_award and not self.is_review:  # in a review, nobody is passed over yet
             yield from (text.in_(self.language) for text in passed_over[rule.id])
 
     def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
@@ -345,7 +357,7 @@ class Year:
 
     def _class_remarks(self) -> Iterator[str]:
         """Yield the reasons of unexpected classes, each once after all units that it is about."""
-        if self.conclusions is None:
+        if self.conclusions is None or self.is_review:
             return
         decided = {entry.unit for entry in self.conclusions.policy.year.decided}
         sharing = defaultdict[str, list[str]](list)
@@ -359,7 +371,7 @@ class Year:
 
     def missed_shares(self) -> Iterator[str]:
         """Yield the shares that the awards do not meet; a share is about all blocs of a covenant."""
-        if not self.conclusions:
+        if not self.conclusions or self.is_review:
             return
         for share in self.conclusions.shares:
             if share.state is not State.REFUSED:
@@ -451,6 +463,9 @@ class Year:
             "year": self.years or "………",
             "stage": self.stage,
             "interim": self.is_interim,
+            "half_year": is_half_year_of_bloc(standings),
+            "ranked": not self.is_review,
+            "unreported": Text.joined("; ", unreported(standings)).in_(self.language),
             "themed": self.is_movement,
             "staff": self.body is Body.STAFF,
             **self.provenance([self]),

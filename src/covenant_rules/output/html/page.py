@@ -7,7 +7,7 @@ result gives the same bytes.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from fractions import Fraction
 from io import BytesIO
 from math import ceil, floor
@@ -21,12 +21,14 @@ from covenant_rules.account.rows import StatementRow, requirements_in, statement
 from covenant_rules.analysis.gains import gains
 from covenant_rules.analysis.reasons import Peers
 from covenant_rules.analysis.review import Review, review_behind
-from covenant_rules.awards.conclude import conclude
+from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.compiled.printed_numbers import printed_points
 from covenant_rules.compiled.titles import line_titles
+from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.html.markup import environment
+from covenant_rules.output.html.progress import bloc_progress
 from covenant_rules.output.wording import awards
 from covenant_rules.output.wording.advice import (
     Section,
@@ -35,6 +37,12 @@ from covenant_rules.output.wording.advice import (
     reasons_sections,
 )
 from covenant_rules.output.wording.grounds import Grounds, names_of
+from covenant_rules.output.wording.half_year import (
+    is_left_to_year_end,
+    is_progress_review,
+    printed_receivers,
+    units_and_people,
+)
 from covenant_rules.output.wording.missing import missing
 from covenant_rules.output.wording.review import Speaker
 from covenant_rules.output.wording.standings import node_names, notes
@@ -78,8 +86,12 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     speaker = Speaker(review_behind(bloc, standings.stage)) if len(bloc.stages) > 1 else None
     with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
     reviews = {review.unit: review for review in speaker.found.units} if speaker else {}
+    blocs = by_bloc(standings)
+    unranked = {name: part for name, part in blocs.items() if is_progress_review(part)}
+    reviewed = {who for part in unranked.values() for who in units_and_people(part)}
+    verdicts = _printed_verdicts(found, reviewed) if found else []
     decided = defaultdict[str, list[Verdict]](list)
-    for one in sorted(found.verdicts if found else (), key=lambda one: ORDER.index(one.state)):
+    for one in sorted(verdicts, key=lambda one: ORDER.index(one.state)):
         decided[one.who].append(one)
     reports, peers = bloc.at(standings.stage), Peers(result.card for result in standings)
     accounts = Accounts(bloc, standings.stage)
@@ -91,7 +103,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         told = advice(bloc if with_gains else None, peers, card)
         return {
             "card": card,
-            "position": result.position,
+            "position": None if card.unit in reviewed else result.position,
             "remarks": list(remarks(card, standings.covenant)),
             "missing": list(missing(card, reports)),
             "advice": [*told, *(goal_section(goal, bloc, card) for goal in scope.sought)],
@@ -102,8 +114,10 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             "rows": _account_rows(ledger, scope.node),
         }
 
-    blocs = {} if scope.unit else by_bloc(standings)
-    tables = [(name, part, ranking_table(part)) for name, part in blocs.items()]
+    shown = {} if scope.unit else blocs
+    tables = [
+        (name, part, ranking_table(part)) for name, part in shown.items() if name not in unranked
+    ]
     legend = dict.fromkeys(note for _, _, table in tables for note in table.legend())
     warnings = (*bloc.warnings, *(found.warnings if found and not scope.unit else ()))
     template = environment(standings).get_template("page.html.jinja")
@@ -122,6 +136,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
         mid_year=mid_year_notice(standings.stage, themed=standings.covenant.themed),
         tables=tables,
+        progress=[bloc_progress(name, part) for name, part in shown.items() if name in unranked],
         notes=[
             note
             for note in (*legend, *notes(standings, with_advice=True))
@@ -129,10 +144,12 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         ],
         # Advice on drafting is for `check`; readers need only know what may have changed a result.
         warnings=[warning for warning in warnings if warning.affects_results],
-        spread=spread(standings),
+        spread=None if unranked else spread(standings),
         stages=speaker,
         lines=lines(speaker.found) if speaker else {},
         found=found,
+        verdicts=verdicts,
+        award_rows=_award_rows(found, reviewed) if found else [],
         names={} if found is None else names_of(found),
         awards=awards,
         grounds=None if found is None else Grounds(found),
@@ -140,6 +157,31 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     written = BytesIO()
     written.writelines(map(str.encode, parts))
     return written.getvalue()
+
+
+def _printed_verdicts(conclusions: Conclusions, reviewed: Container[str]) -> list[Verdict]:
+    """Return the verdicts; those whose progress is only *reviewed* are told of nothing but a sure award."""
+    return [
+        verdict
+        for verdict in conclusions.verdicts
+        if verdict.who not in reviewed or (verdict.sort == "award" and verdict.state is State.GIVEN)
+    ]
+
+
+def _award_rows(
+    conclusions: Conclusions, reviewed: Container[str]
+) -> list[tuple[ClassRule | AwardRule, list[str], list[str]]]:
+    """Return each decision that has a row, with who gets it and of whom it is not decided."""
+    standings = conclusions.standings
+    has_classes = any(result.unit not in reviewed for result in standings)
+    rows = []
+    for rule in conclusions.policy.decisions:
+        if isinstance(rule, ClassRule) and reviewed and not has_classes:
+            continue
+        given, undecided = printed_receivers(conclusions, rule, reviewed)
+        if not is_left_to_year_end(standings, rule, given, undecided):
+            rows.append((rule, given, undecided))
+    return rows
 
 
 def _account_rows(ledger: Ledger, named: str | None) -> list[tuple[StatementRow, StatementRow]]:

@@ -25,7 +25,10 @@ Position = tuple[int, int]  # of a bloc among those of the paper, and of a crite
 
 @frozen(eq=False)
 class JointResult:
-    """A result of *units*: as a *sentence*, and as the *title* and the *cell* of a table's row."""
+    """A result of *units*: as a *sentence*, and as the *title* and the *cell* of a table's row.
+
+    It *is_blank* if it is of a review of progress, and no unit has a figure for it.
+    """
 
     units: Sequence[str]
     sentence: str
@@ -34,6 +37,7 @@ class JointResult:
     has_target: bool
     position: Position
     total: Sum | None = None
+    is_blank: bool = False
 
 
 @frozen(eq=False)
@@ -66,6 +70,10 @@ class _Entry:
     @property
     def has_goal(self) -> bool:
         return self.outcomes[0].has_goal
+
+    @property
+    def is_blank(self) -> bool:
+        return self.overview.is_review and not self.overview.has_figures(self.card, self.criterion)
 
     @property
     def subjects(self) -> list[Subject]:
@@ -222,6 +230,7 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
         cell=cell,
         has_target=first.has_goal,
         position=first.position,
+        is_blank=all(entry.is_blank for entry in entries),
     )
 
 

@@ -23,9 +23,10 @@ from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_
 from covenant_rules.output.wording.predecessors import Member, Predecessors
 from covenant_rules.output.wording.typed_targets import measure_of, reported_as
 from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language
-from covenant_rules.text.stages import is_half_year
+from covenant_rules.text.stages import find_stage, is_half_year
 from covenant_rules.wording.conditions import HUNDRED, PERCENT
 from covenant_rules.wording.indicators import PLAN_NAMES, Basis, Indicator
 
@@ -265,3 +266,28 @@ def _against(
     now = outcome.figures[figure]
     indicator = Indicator(figure, figure.quantity, Basis.BEFORE, baseline)
     return Outcome(outcome.line, indicator, now, before, {figure: now}, ())
+
+
+def same_months_of(previous: Standings, stage: str) -> Standings | None:
+    """Return a year's results for the months that *stage* covers, if it has them."""
+    if is_half_year(previous.stage) == is_half_year(stage):
+        return previous
+    if find_stage(stage, previous.bloc.stages):
+        return score(previous.bloc, stage=stage)
+    return None
+
+
+def linked_year_before(standings: Standings) -> Standings | None:
+    """Return the source that is last year's edition of the same covenant, for the same months."""
+    covenant = standings.covenant
+    if covenant.year.last is None or any(not period.weight for period in covenant.periods):
+        return None
+    source: Standings
+    for source in standings.bloc.sources.values():
+        end = source.covenant.year.last
+        is_year_before = end is not None and end.year == covenant.year.last.year - 1
+        if is_year_before and source.covenant.id == covenant.id:
+            same_months = same_months_of(source, standings.stage)
+            if same_months is not None:
+                return same_months
+    return None

@@ -23,6 +23,12 @@ from covenant_rules.compiled.titles import (
 )
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.wording.bloc_sums import Addend, Sum, UnitFigures, add_up
+from covenant_rules.output.wording.half_year import (
+    is_half_year_of_bloc,
+    is_open,
+    is_progress_review,
+    quoted_titles,
+)
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
 from covenant_rules.output.wording.sum_words import SumWords
@@ -73,6 +79,11 @@ class Overview:
         return self.is_running or is_half_year(self.standings.stage)
 
     @cached_property
+    def is_review(self) -> bool:
+        """Whether these are six months of which only the progress is told."""
+        return is_progress_review(self.standings)
+
+    @cached_property
     def last_year(self) -> LastYear:
         """The figures with which this year's are compared."""
         predecessors = self.predecessors
@@ -104,7 +115,26 @@ class Overview:
         if len(cards) > MAX_LISTED:  # else the points of each follow
             sentences += self._distribution(content, cards)
         sentences += self._points_of_units(cards, content)
+        if blank := self.without_figures(content):
+            sentences.append(self._say("without_figures", quoted_titles(blank)))
         return " ".join(sentences)
+
+    def without_figures(self, content: Content) -> list[Criterion]:
+        """Return the criteria of which a review of progress has nothing to tell, so that they share a sentence."""
+        if not self.is_review:
+            return []
+        blank = []
+        for criterion in content.criteria:
+            cards = self.scored_in(content, criterion)
+            if cards and not any(self.has_figures(card, criterion) for card in cards):
+                blank.append(criterion)
+        return blank
+
+    def has_figures(self, card: Scorecard, criterion: Criterion) -> bool:
+        """Say whether the points of a unit in a criterion are known, or any of its results."""
+        if not is_open(card, criterion):
+            return True
+        return any(outcome.result is not None for outcome in self.outcomes(card, criterion))
 
     def of_criterion(self, content: Content, criterion: Criterion) -> CriterionTexts:
         """Return what holds of the bloc in a criterion, and the results of its units."""
@@ -308,6 +338,11 @@ class Overview:
             for outcome in outcomes_of(signed, evidence, period)
         ]
 
+    def phrases(self, card: Scorecard, period: str | None = None) -> Phrases:
+        """Return what words the outcomes of a unit."""
+        is_mid_year = is_half_year_of_bloc(self.standings)
+        return Phrases(self.evidence(card.unit), period, self.language, is_mid_year)
+
     def result(self, card: Scorecard, criterion: Criterion) -> str:
         """Return the results of a unit in a criterion in words."""
         periods = self._periods(card, criterion)
@@ -315,9 +350,8 @@ class Overview:
             return self._say(
                 "mean_points", format_points(self.points(card, criterion), self.language)
             )
-        evidence = self.evidence(card.unit)
         results = {
-            period: _named_result(Phrases(evidence, period, self.language), signed)
+            period: _named_result(self.phrases(card, period), signed)
             for period, signed in periods.items()
         }
         if None in results:
@@ -364,6 +398,8 @@ class Overview:
             reached = sum(self.reaches(card, node) for card in cards)
             missed = sum(self.misses(card, node) for card in cards)
             undecided = len(cards) - reached - missed
+            if not reached and isinstance(node, Content) and self.is_review:
+                return  # nobody is expected to have a year's points yet
             sentence = self._say(
                 "at_standard" if reached else "none_at_standard",
                 reached,

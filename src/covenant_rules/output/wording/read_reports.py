@@ -40,7 +40,7 @@ def describe_reports(standings: Standings, *, language: Language = "vi") -> str:
 def _lines(standings: Standings, language: Language) -> Iterator[str]:
     every = evidence_of(standings.bloc, standings.stage)
     units = [every.of(result.unit) for result in standings]
-    counts = (sum(map(_has_reported, units)), len(units))
+    counts = (sum(map(has_reported, units)), len(units))
     numbers = [format_number(Fraction(count), language) for count in counts]
     if standings.stage == FINAL:
         yield say("targets.units_read", language, *numbers)
@@ -55,7 +55,8 @@ def _lines(standings: Standings, language: Language) -> Iterator[str]:
         yield _gap_text(gap, language)
 
 
-def _has_reported(evidence: UnitEvidence) -> bool:
+def has_reported(evidence: UnitEvidence) -> bool:
+    """Say whether a unit has sent any figure or points."""
     return bool(evidence.report.values or evidence.report.stated or evidence.merged_figures)
 
 

@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from attrs import evolve, frozen
 
-from covenant_rules.account.phrases import format_change, format_plan
+from covenant_rules.account.phrases import format_change, format_plan, format_progress
 from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
@@ -151,10 +151,7 @@ class SumWords:
         if subject.against is Against.GOAL:
             return say("overview.with_target", language, "", reference)
         if self.is_mid_year and subject.pace == 1:
-            # After six months, the rest of a year's plan is no shortfall either.
-            done = rounded_beside(100 * total.value / total.reference, Fraction(100))
-            text = say("sentences.of_plan", language, format_number(done, language))
-            return f", {text} ({reference})"
+            return f", {format_progress(total.value, total.reference, language)} ({reference})"
         plan = format_plan(total.value, total.reference, subject.pace, language, amount=self.amount)
         return f", {plan}"
 

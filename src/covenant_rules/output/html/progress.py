@@ -1,0 +1,68 @@
+"""What the page of a review of progress shows in place of a ranking."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import Content
+from covenant_rules.compiled.titles import numbered
+from covenant_rules.output.wording.half_year import quoted_titles, unreported
+from covenant_rules.output.wording.last_year import linked_year_before
+from covenant_rules.output.wording.overview import Overview
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import Text, word
+
+
+@frozen
+class CriterionProgress:
+    """The *summary* of a criterion for the bloc, and the *results* of its units."""
+
+    title: Text
+    summary: Text
+    results: Sequence[Text]
+
+
+@frozen
+class BlocProgress:
+    """The criteria that have figures, and *notes* on those that have none and on missing reports."""
+
+    name: str
+    notes: Sequence[Text]
+    criteria: Sequence[CriterionProgress]
+
+
+def bloc_progress(name: str, standings: Standings) -> BlocProgress:
+    """Return how far the units of one bloc have come, in the words of its report."""
+    previous = linked_year_before(standings)
+    vietnamese = Overview(standings, "vi", previous)
+    english = Overview(standings, "en", previous)
+    contents = standings.covenant.contents
+    notes = []
+    if silent := unreported(standings):
+        notes.append(word("overview.unreported").filled(Text.joined("; ", silent)))
+    if blank := [one for content in contents for one in vietnamese.without_figures(content)]:
+        notes.append(word("overview.without_figures").filled(quoted_titles(blank)))
+    criteria = [one for content in contents for one in _criteria(vietnamese, english, content)]
+    return BlocProgress(name, notes, criteria)
+
+
+def _criteria(
+    vietnamese: Overview, english: Overview, content: Content
+) -> Iterator[CriterionProgress]:
+    blank = {criterion.id for criterion in vietnamese.without_figures(content)}
+    for declared in content.criteria:
+        if declared.id in blank:
+            continue
+        criterion = vietnamese.as_common(content, declared)
+        vi = vietnamese.of_criterion(content, criterion)
+        en = english.of_criterion(content, criterion)
+        # Units with the same words share a line, so one language may have fewer lines.
+        lines = zip_longest([*vi.sums, *vi.results], [*en.sums, *en.results], fillvalue="")
+        yield CriterionProgress(
+            numbered(criterion.id, criterion.title),
+            Text(vi.summary, en.summary),
+            [Text(*line) for line in lines],
+        )

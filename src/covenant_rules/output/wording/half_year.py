@@ -1,0 +1,109 @@
+"""Whether a half-year ranks its units or only reviews their progress, and which decisions it prints.
+
+A half-year of a bloc is a *review of progress* if some criterion is open for more than half of the units that have
+reported, as the Party's grade is in June. Totals are not looked at, or one figure would change the shape of the papers.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Sequence
+
+from covenant_rules.awards.conclude import Conclusions
+from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.compiled.titles import numbered
+from covenant_rules.model.policy import AwardRule, ClassRule
+from covenant_rules.output.wording.awards import receivers
+from covenant_rules.output.wording.read_reports import has_reported
+from covenant_rules.scoring.evidence import evidence_of
+from covenant_rules.scoring.scorecard import Scorecard, Status
+from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.language import Text
+from covenant_rules.text.stages import is_half_year
+
+
+def is_half_year_of_bloc(standings: Standings) -> bool:
+    """Say whether six months of a year are scored; a themed movement has its own calendar."""
+    return is_half_year(standings.stage) and not standings.covenant.themed
+
+
+def is_progress_review(standings: Standings) -> bool:
+    """Say whether the standings of one bloc are a review of progress, which ranks nobody."""
+    return bool(year_end_criteria(standings))
+
+
+def year_end_criteria(standings: Standings) -> list[Criterion]:
+    """Return the criteria that make a half-year a review of progress."""
+    if not is_half_year_of_bloc(standings):
+        return []
+    reported = reporting_cards(standings)
+    # A final total waits for nothing, though a cap may hide an open criterion in it.
+    waiting = [card for card in reported if card.status is not Status.FINAL]
+    return [
+        criterion
+        for criterion in standings.covenant.criteria
+        if 2 * sum(is_open(card, criterion) for card in waiting) > len(reported)
+    ]
+
+
+def is_open(card: Scorecard, criterion: Criterion) -> bool:
+    """Say whether the points of a unit in a criterion still wait for figures."""
+    earned = card.criteria.get(criterion.id)
+    return earned is not None and earned.applies and earned.points.exact is None
+
+
+def reporting_cards(standings: Standings) -> list[Scorecard]:
+    """Return the units that have reported."""
+    cards = [result.card for result in standings]
+    if standings.bloc.links.member_blocs:  # the units of a province report to their blocs
+        return cards
+    evidence = evidence_of(standings.bloc, standings.stage)
+    return [card for card in cards if has_reported(evidence.of(card.unit))]
+
+
+def unreported(standings: Standings) -> list[Text]:
+    """Return the names of the units whose report is awaited."""
+    reported = {card.unit for card in reporting_cards(standings)}
+    silent = (result.card for result in standings if result.unit not in reported)
+    return [card.title for card in silent if card.missing]
+
+
+def quoted_titles(criteria: Sequence[Criterion]) -> Text:
+    """Return the numbers and titles of *criteria* as a list inside a sentence."""
+    titles = (numbered(criterion.id, criterion.title) for criterion in criteria)
+    return Text.joined("; ", (Text(f"“{title.vi}”", f"“{title.en}”") for title in titles))
+
+
+def units_and_people(standings: Standings) -> set[str]:
+    """Return the ids of all in a bloc who may get an award."""
+    policy = standings.bloc.awards
+    people = policy.year.people if policy else ()
+    return {result.unit for result in standings} | {
+        person.person for person in people if person.unit in standings
+    }
+
+
+def printed_receivers(
+    conclusions: Conclusions, rule: ClassRule | AwardRule, reviewed: Container[str]
+) -> tuple[list[str], list[str]]:
+    """Return who gets a class or an award, and of whom it is not decided.
+
+    Those whose progress is only *reviewed* get no class, and no award but a sure one.
+    """
+    given, undecided = receivers(conclusions, rule)
+    if isinstance(rule, ClassRule):
+        given = [who for who in given if who not in reviewed]
+    elif rule.elected:
+        return given, undecided
+    return given, [who for who in undecided if who not in reviewed]
+
+
+def is_left_to_year_end(
+    standings: Standings,
+    rule: ClassRule | AwardRule,
+    given: Sequence[str],
+    undecided: Sequence[str],
+) -> bool:
+    """Say whether a half-year gives no line to an award that nobody gets, or to an undecided election."""
+    if given or isinstance(rule, ClassRule) or not is_half_year_of_bloc(standings):
+        return False
+    return bool(undecided) if rule.elected else not undecided
