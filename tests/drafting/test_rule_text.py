@@ -248,6 +248,12 @@ def test_what_a_rule_leaves_open_is_asked(text, points_by_answers, question):
     assert question in questions_of(result)
 
 
+def test_no_points_for_each_case_are_left_to_a_person():
+    result = imported("3", "không gửi: 0 điểm, tối đa 1 điểm\n- mỗi mô hình cộng 1 điểm")
+
+    assert [row.rule for row in result.rows if row.questions] == ["left"]
+
+
 @pytest.mark.parametrize("cap", ["", ", tối đa 10 điểm"])
 def test_steps_that_could_make_up_the_standard_are_left_to_a_person(cap):
     result = imported("10", f"Vượt 1% kế hoạch cộng 0,5 điểm{cap}")

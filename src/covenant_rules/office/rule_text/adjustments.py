@@ -179,6 +179,8 @@ def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
         is_own_words and clause.threshold and clause.threshold.band != ONE_CASE
     ):
         writer.note(clause.origin, "counted_beyond", clause.condition)
+    if not clause.points:  # "không gửi: 0 điểm, tối đa 1 điểm" (not sent: 0 points, at most 1)
+        raise NotUnderstoodError(clause.origin, "clause", clause.text)
     needed = (clause.at_most or Fraction()) / clause.points
     source = {"count": writer.count(name, count_title(clause, writer.title), needed)}
     most = {"at_most": clause.at_most} if clause.at_most else {}
