@@ -1,6 +1,7 @@
 """What the text of a proof says was proved, and how it understood the covenant."""
 
 import re
+from typing import Annotated
 
 import pytest
 from tests.support.small_covenants import (
@@ -16,6 +17,7 @@ from tests.support.small_covenants import (
 )
 
 import covenant_rules as cr
+from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 FULL = {"award": "core.full"}
 BONUS = per_case("bonus", "n", 1)
@@ -219,3 +221,21 @@ def test_the_opening_shows_the_warning_of_a_table_in_short_numbers():
     assert verdict == "Proved, but not for every figure of “Covenant”."
     assert warning.startswith("Warning W331")
     assert warning.endswith("10 at 100, 0 at 100.01.")
+
+
+def test_a_loss_beside_the_stated_result_is_said():
+    rate = Annotated[Number, Quantity("percent", low=0, high=100)]
+
+    @Sector("office", vi="Văn phòng", en="Office").rule(vi="Hai mức", en="Two bands", better="higher")
+    def exchanged(on_time: rate, pleased: rate, /, *, points: Points) -> Points:
+        if on_time < 80 or pleased < 70:
+            return 0
+        if pleased >= 95:
+            return points
+        return points / 2 if pleased >= 85 else points * 7 / 10
+
+    proof = cr.prove(cr.covenant_of("Covenant", [cr.Criterion("1", "Result", 10, rule=exchanged)]))
+
+    assert proof.undirected == ("1_pleased",)
+    assert "a better value can lose points in 1, " in proof.text("en")
+    assert "not examined whether" not in proof.text("en")
