@@ -154,7 +154,7 @@ def setting_without_annotation(a: Value, /, *, target, points: Points) -> Points
 # Proofs
 
 
-def divides_by_zero(actual: Value, /, *, target: Value, points: Points) -> Points:
+def divides_by_zero(actual: Value, target: Value, /, *, points: Points) -> Points:
     return points * clamp((2 * target - actual) / target, 0, 1)
 
 
@@ -162,7 +162,7 @@ def divides_by_a_difference(a: Value, /, *, points: Points) -> Points:
     return points * clamp(1 / (a - 15), 0, 1)
 
 
-def steps_of_zero(a: Value, /, *, step: Value, points: Points) -> Points:
+def steps_of_zero(a: Value, step: Value, /, *, points: Points) -> Points:
     return clamp(steps(a, 0, step), 0, points)
 
 
@@ -175,7 +175,7 @@ def more_than_the_standard(a: Value, /, *, points: Points) -> Points:
 
 
 def may_be_negative(a: Value, /, *, target: Goal, points: Points) -> Points:
-    return points - ratio(a, target, if_zero=0)
+    return points * (1 - ratio(a, target, if_zero=0))
 
 
 # Healthy rules, for the shape of what is read

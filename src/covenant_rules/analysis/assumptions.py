@@ -31,7 +31,7 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
-from covenant_rules.rules.rule import POINTS_SETTING, keeps
+from covenant_rules.rules.rule import POINTS_SETTING, keeps, needs_enough_points
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -223,7 +223,7 @@ def factors(covenant: Covenant, given: Named) -> dict[str, Node]:
     return {node: symbol for node, symbol in weights.items() if node not in known}
 
 
-def _line(line: Line, given: Named, standard_points: Symbol | None = None) -> Line:
+def _line(line: Line, given: Named, standard_points: Node | None = None) -> Line:
     """Return a line with its symbols; its formula is bound anew, as it was when the covenant was read."""
     own = {one: symbol for one, symbol in given.items() if one.where == line.id}
     if not own and standard_points is None:
@@ -287,9 +287,12 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
             yield number, "of", diagnostic("E842", title=one.title)
         else:
             covenants = list(distinct.values()) if one.unit is None else [signed[one.unit]]
-            for name, told in islice(
-                chain(_faults(one, covenants), _threshold_faults(one, covenants, assumptions)), 1
-            ):
+            problems = chain(
+                _faults(one, covenants),
+                _threshold_faults(one, covenants, assumptions),
+                _standard_faults(one, covenants, assumptions),
+            )
+            for name, told in islice(problems, 1):
                 yield number, name, told
         seen.add(evolve(one, values=()))
 
@@ -402,6 +405,38 @@ def _line_faults(one: Assumption, line: Line) -> Iterator[tuple[str, Diagnostic]
     kept = keeps(line.rule.reading.promise, found, line.points)
     if not kept or (line.effect is not Effect.AWARD and (found.low or 0) < 0):
         yield "values", diagnostic("E835", id=line.id, range=one.range, points=found)
+
+
+def _standard_faults(
+    assumption: Assumption, covenants: Sequence[Covenant], assumptions: Sequence[Assumption]
+) -> Iterator[tuple[str, Diagnostic]]:
+    """Prove each line with fixed points again, for both ends of its criterion's assumed standard."""
+    if assumption.kind is not Assumed.STANDARD:
+        return
+    settings = [other for other in assumptions if other.kind is Assumed.SETTING and other.values]
+    for covenant in covenants:
+        for line in _lines_with_fixed_points(assumption.where, covenant):
+            own = [evolve(s, where=line.id) for s in settings if line in _lines_meant(s, covenant)]
+            for standard in (min(assumption.values), max(assumption.values)):
+                try:
+                    found = range_of(_line(line, named(own), Constant(standard)).formula)
+                except CovenantError:
+                    yield "values", diagnostic("E834", id=line.id, range=assumption.range)
+                    return
+                if not keeps(line.rule.reading.promise, found, standard):
+                    problem = diagnostic("E835", id=line.id, range=assumption.range, points=found)
+                    yield "values", problem
+
+
+def _lines_with_fixed_points(criterion_id: str, covenant: Covenant) -> list[Line]:
+    """Return the lines that share the standard of their criterion, and whose rules do not fit every standard."""
+    return [
+        line
+        for criterion in covenant.criteria
+        if criterion.id == criterion_id
+        for line in criterion.lines
+        if line.points == criterion.points and needs_enough_points(line.rule)
+    ]
 
 
 def _threshold_faults(

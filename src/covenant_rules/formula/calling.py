@@ -24,7 +24,9 @@ from covenant_rules.formula.reading import (
     Reader,
     literal_reading,
     read,
+    settings_with_zero,
     signature_of,
+    with_positive_settings,
 )
 from covenant_rules.formula.written import Written, as_written
 from covenant_rules.text.diagnostics import CovenantError, FormulaError
@@ -103,8 +105,7 @@ class _Caller:
             # The first proof may end the trace of a sound rule before it has met all its levels.
             reader = Reader(self._function, parameters, words, result, second_proof=True)
             if any(parameter.quantity.names for parameter in parameters):
-                with suppress(CovenantError):  # loading the rule says what is wrong
-                    reader.trace(parameters)
+                _learn_spellings(reader, parameters)
             self._readers[key] = reader
         return self._readers[key]
 
@@ -123,6 +124,16 @@ class _Caller:
         except CovenantError as refusal:
             return literal_reading(self._function, refusal) is not None
         return False
+
+
+def _learn_spellings(reader: Reader, parameters: tuple[Parameter, ...]) -> None:
+    """Trace the rule, so that *reader* learns how it spells its levels. Loading the rule says what is wrong."""
+    try:
+        reader.trace(parameters)
+    except CovenantError:
+        # A setting that divides may have ended the trace before it met the levels.
+        with suppress(CovenantError):
+            reader.trace(with_positive_settings(parameters, settings_with_zero(parameters)))
 
 
 def _argument(value: object, parameter: Parameter | None, reader: Reader) -> object:
