@@ -33,6 +33,7 @@ from covenant_rules.output.wording.half_year import (
     unreported,
 )
 from covenant_rules.output.wording.letterhead import body_of, letterhead, text_or
+from covenant_rules.output.wording.officers import officers_text
 from covenant_rules.output.wording.passed_over import PassedOver
 from covenant_rules.output.wording.standings import check_code, total_text
 from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bloc
@@ -458,6 +459,7 @@ class Year:
         ]
         return {
             "office": letterhead(self.office, self.body, self.language, self.bloc),
+            "officers": officers_text(standings.bloc, self.names, self.language),
             "title": covenant.title.in_(self.language),
             "title_with_year": self.title,
             "year": self.years or "………",
