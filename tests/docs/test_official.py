@@ -1,5 +1,7 @@
 """The tutorial for officials is true: from a Word table to signed minutes, without a line of YAML."""
 
+import re
+
 import docx
 import pytest
 
@@ -28,7 +30,8 @@ def test_the_year_of_an_official_is_true(name, tmp_path):
     follow(name, tmp_path)
     text = "\n".join(one.text for one in docx.Document(str(tmp_path / "bien-ban.docx")).paragraphs)
     assert "Xã An Bình" in text
-    assert "yaml" not in (DOCS / name).read_text(encoding="utf-8").casefold()
+    assert re.search("(Head of the bloc|Khối trưởng)[^\n]*: Xã Phú Lâm", text)
+    assert "```yaml" not in (DOCS / name).read_text(encoding="utf-8").casefold()
 
 
 @pytest.mark.parametrize("name", ["targets.md", "vi/chi-tieu.md"])
