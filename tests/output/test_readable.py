@@ -270,3 +270,11 @@ def test_papers_name_a_shared_rank_and_a_missing_figure():
     assert "An, Bình: the total is a range, for lack of “Due”" in paper(
         small_year([AGAINST_PLAN], [{"n_done": 1}] * 2)
     )
+
+
+@pytest.mark.parametrize("arithmetic", [False, True])
+def test_an_account_prints_no_id_that_the_import_made_up(arithmetic):
+    (result,) = cr.score(small_year([FULL, per_case("n_late", 1)], [{"n_late": 1}]))
+    lines = [line.strip() for line in result.ledger.text("en", arithmetic=arithmetic).splitlines()]
+    assert "All: 99 of 100 points" in lines
+    assert "cong-viec Work: 99 of 100 points" in lines

@@ -14,6 +14,7 @@ from covenant_rules.account.mid_year import provisional
 from covenant_rules.account.notes import FigureNote, figure_notes
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import points_number, points_text
+from covenant_rules.compiled.titles import is_made_up
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import Language, exact_text, say
@@ -40,7 +41,7 @@ def _rows(
         amount = row.amount(language)
         if row.standard and row.points is not None:
             amount = say("ledger.of", language, amount, points_number(row.standard, language))
-        title = f"{row.id} {row.title}".lstrip()
+        title = _with_id(row.id, row.title)
         if row.kind is RowKind.TOTAL:  # it is always the last line
             yield from (AccountRow((sentence, "")) for sentence in row.sentences)
             yield AccountRow((f"{title}: {amount}", ""), heading=True)
@@ -50,6 +51,11 @@ def _rows(
         )
         for sentence in _sentences(row, noted, language):
             yield AccountRow((sentence, ""), row.depth + 1)
+
+
+def _with_id(node: str, title: str) -> str:
+    """Return a title after the id by which its author knows it."""
+    return title if is_made_up(node) else f"{node} {title}".lstrip()
 
 
 def _sentences(row: StatementRow, notes: Sequence[FigureNote], language: Language) -> Iterator[str]:
@@ -114,7 +120,8 @@ def _heading(
     points = points_text(node.points, language)
     standard = reduced.get(node.id, node.standard)
     of = say("ledger.of", language, points, points_number(standard, language))
-    yield AccountRow((f"{node.id} {node.title.in_(language)}: {of}", ""), node.depth, heading=True)
+    title = _with_id(node.id, node.title.in_(language))
+    yield AccountRow((f"{title}: {of}", ""), node.depth, heading=True)
     if node.source is not None:
         yield AccountRow((say("ledger.rests_on", language, node.source), ""), node.depth + 1)
 

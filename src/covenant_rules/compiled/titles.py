@@ -27,6 +27,11 @@ def printed_number(node: str) -> str:
     return ".".join(_LETTERS.get(part, part) for part in node.split("."))
 
 
+def is_made_up(node: str) -> bool:
+    """Say whether `import` invented the id of a content, because its table printed no number."""
+    return node.startswith("muc-")
+
+
 def content_number(covenant: Covenant, content: str) -> str:
     """Return the number of a content: its own, or else its position, unless another content has that."""
     ids: list[str] = [other.id for other in covenant.contents]
