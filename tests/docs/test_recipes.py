@@ -4,11 +4,13 @@ import re
 from ast import literal_eval
 from datetime import date
 from fractions import Fraction
+from typing import Annotated
 
 import pytest
 
 import covenant_rules as cr
 from covenant_rules import model as m
+from covenant_rules.plugin import Number, Points, Quantity, Sector
 
 from .pages import DOCS
 
@@ -35,6 +37,40 @@ def test_each_rule_of_the_table_gives_its_points(row):
     earned = cr.evaluate(cr.covenant_of("Table", [criterion]), {"1": value_of(figure)}).points
 
     assert earned == Fraction(points.strip())
+
+
+Count = Annotated[Number, Quantity("count", low=0, high=10_000)]
+
+
+def ratio_of_points(done: Count, /, *, target: Count, points: Points) -> Points:
+    return points if done >= target else points * done / target
+
+
+def guarded_difference(done: Count, /, *, worst: Count, best: Count, points: Points) -> Points:
+    if best <= worst:
+        return 0
+    return points * min(max((done - worst) / (best - worst), 0), 1)
+
+
+def held_shares(on_time: Count, late: Count, /, *, points: Points) -> Points:
+    assigned = on_time + late
+    result = 1.5 * on_time / assigned + late / assigned if assigned > 0 else 0
+    return min(max(result, 0), points)
+
+
+@pytest.mark.parametrize(
+    ("function", "settings", "figures", "points"),
+    [
+        (ratio_of_points, {"target": 4}, {"1": 3}, 6),
+        (guarded_difference, {"worst": 2, "best": 6}, {"1": 3}, 2),
+        (held_shares, {}, {"1_on_time": 1, "1_late": 1}, 1.25),
+    ],
+)
+def test_each_refused_shape_loads_as_the_table_advises(function, settings, figures, points):
+    rule = Sector("office", vi="Văn phòng", en="Office").rule(vi="Quy tắc", en="Rule")(function)
+    covenant = cr.covenant_of("Table", [m.Criterion("1", "Tried", 8, rule=rule, with_=settings)])
+
+    assert cr.evaluate(covenant, figures).points == points
 
 
 # A figure for each line, and what a criterion of 10 points then earns.
