@@ -14,6 +14,7 @@ from covenant_rules.compiled.titles import bare_title, upper_first
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.output.wording.bloc_sums import Subject, Sum, UnitFigures, add_up
 from covenant_rules.output.wording.overview import Overview, goals_of, verdict_of
+from covenant_rules.output.wording.read_reports import has_reported
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import say
@@ -74,6 +75,11 @@ class _Entry:
     @property
     def is_blank(self) -> bool:
         return self.overview.is_review and not self.overview.has_figures(self.card, self.criterion)
+
+    @property
+    def is_named_as_late(self) -> bool:
+        """Whether the unit sent nothing to a review of progress, which says that once for all targets."""
+        return self.overview.is_review and not has_reported(self.overview.evidence(self.card.unit))
 
     @property
     def subjects(self) -> list[Subject]:
@@ -243,7 +249,7 @@ def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
         yield from overview.how_many_met([entry.outcomes for entry in entries])
     elif undecided < len(entries):
         yield say("overview.at_any_standard", overview.language, verdicts.count(0), len(entries))
-    if undecided:
+    if any(entry.verdict is None and not entry.is_named_as_late for entry in entries):
         yield say("overview.undecided", overview.language, undecided, len(entries))
 
 
