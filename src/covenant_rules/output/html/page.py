@@ -13,7 +13,7 @@ from io import BytesIO
 from math import ceil, floor
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.account.ledger import Accounts, Ledger
 from covenant_rules.account.mid_year import mid_year_notice
@@ -118,6 +118,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     tables = [
         (name, part, ranking_table(part)) for name, part in shown.items() if name not in unranked
     ]
+    ranked = evolve(standings, results=tuple(one for one in standings if one.unit not in reviewed))
     legend = dict.fromkeys(note for _, _, table in tables for note in table.legend())
     warnings = (*bloc.warnings, *(found.warnings if found and not scope.unit else ()))
     template = environment(standings).get_template("page.html.jinja")
@@ -139,7 +140,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         progress=[bloc_progress(name, part) for name, part in shown.items() if name in unranked],
         notes=[
             note
-            for note in (*legend, *notes(standings, with_advice=True))
+            for note in (*legend, *notes(ranked, with_advice=True))
             if note != word("standings.illustrative")
         ],
         # Advice on drafting is for `check`; readers need only know what may have changed a result.
