@@ -90,7 +90,7 @@ TABLES = {
         [None, None, None, "Ảnh"],
     ),
     "so do the rows above and under a score": (
-        "I|Chuyên môn|10||Báo cáo số 7\n1|Kế hoạch|4||Số 15\n|Đúng hạn|4|x|\n|Trễ hạn|2||\n2|Dự họp|6|5,5|\n||||Số 16",
+        "I|Chuyên môn|10||Báo cáo số 7\n1|Kế hoạch|4||Số 15\n|Đúng hạn|4|x|\n|Trễ hạn|2||\n2|Dự họp|6|5,5¶thiếu một buổi|\n||||Số 16",
         [None, None],
     ),
     "the sum of an empty form is no score": (

@@ -1,4 +1,4 @@
-"""The office's own words for its rules, and for the documents that it asks for. A paragraph that rows share is quoted once."""
+"""The office's own words for its rules and documents. A paragraph that rows share is quoted once."""
 
 from __future__ import annotations
 

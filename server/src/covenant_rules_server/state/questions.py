@@ -503,10 +503,10 @@ def _slot_questions(
     if not has_rule:
         return
     yield Question(keys["merge"], "measure", str(targets.ADDS_UP), choices=_options(labels("merge", "sum", "mean")))
-    for name, label in targets.RULE_LABELS.items():
+    for name, title in targets.RULE_LABELS.items():
         choices = _options(targets.RULE_CHOICES.get(name, {}))
         quantity = None if choices else targets.AMOUNT
-        yield Question(keys[name], "measure", str(label), quantity=quantity, choices=choices, spare=name not in asked)
+        yield Question(keys[name], "measure", str(title), quantity=quantity, choices=choices, spare=name not in asked)
 
 
 def _options(labels: dict[str, Any]) -> tuple[tuple[str, str], ...]:

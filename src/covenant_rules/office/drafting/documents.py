@@ -70,15 +70,14 @@ def _filled_rows(
 
 
 def _scores(row: PrintedRow) -> Iterator[str]:
-    """Yield the cells of a row in which somebody gave points."""
+    """Yield the points that somebody gave in a row."""
     table = row.table
     for column, cell in table.body.get(row.number, {}).items():
-        is_score = column not in table.columns.read and table.hint(column) in (
-            Hint.SCORE,
-            Hint.POINTS,
-        )
-        if is_score and (match_points(cell) or cell in _TICKS):
-            yield cell
+        if column in table.columns.read or table.hint(column) not in (Hint.SCORE, Hint.POINTS):
+            continue
+        score = cell.partition("\n")[0]  # a reason may follow it
+        if match_points(score) or score in _TICKS:
+            yield score
 
 
 def _requested_documents(
