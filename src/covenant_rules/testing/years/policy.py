@@ -92,6 +92,7 @@ class PolicyWriter:
             seats = tape.of((1, 2))
             election = self.named("chair", ballot="vote", seats=seats, ties=tape.of(TIES))
             self.policy["elections"] = [election | self.drawing.optional(when=[[self.condition()]])]
+            self.facts["earlier"].append({"unit": self.units[-1], "award": "chair", "year": 2025})
         self.facts["ballots"] = {"vote": draw_count(self.drawing, ballot, self.units, seats)}
         self.names["passed"] = ["vote"]
 
