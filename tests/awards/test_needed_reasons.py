@@ -158,7 +158,7 @@ def test_at_mid_year_nobody_has_lost_an_award():
     policy = "awards:\n" + award("Flag", "{rank: 1}, {reported: summary}") + award("Letter", "{rank: '>= 1'}")
     year = in_june(f"{policy}{REPORT}withdrawal: stay\nfacts: {{reports: {{summary: {{}}}}, withdrawn: [{{unit: a, because: merger}}]}}")
 
-    assert year.decisions("award") == ["Flag (half-year, provisional): nobody", "Letter (half-year, provisional): b"]
+    assert year.decisions("award") == ["Letter (half-year, provisional): b"]
     assert year.own_reasons("a") == []
     assert year.own_reasons("b") == ["Proposed for: Letter (half-year, provisional)"]
     assert "Summary" in year.conclusions.why("a", "flag", language="en")
