@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from enum import Enum
+from functools import cache
 from typing import Any
 from uuid import UUID
 
@@ -75,20 +76,30 @@ def _loaded_already(value: object) -> TypeError:
 
 def _written_fields(value: object) -> Mapping[str, object]:
     written = {}
-    for key, field in keys(type(value)).items():
-        if key in ("id", "like", "edition") and isinstance(getattr(value, field.name), float):
+    shape: type = type(value)
+    for key, name, default, is_free in _fields_of(shape):
+        given = getattr(value, name)
+        if key in ("id", "like", "edition") and isinstance(given, float):
             raise TypeError(
                 f"`{key}` is a float, which cannot tell 2.10 from 2.1; write it as a str"
             )
-        default: Any = field.default
-        if hasattr(default, "factory"):
-            default = default.factory()
-        if getattr(value, field.name) != default:
-            given = getattr(value, field.name)
-            written[key] = to_plain(given) if "Free" in str(field.type) else given
+        if given is not default and given != default:
+            written[key] = to_plain(given) if is_free else given
     if isinstance(value, policy.AwardRule) and value.quota is None:
         written["quota"] = {"at_most": policy.NONE}
     return written
+
+
+@cache
+def _fields_of(shape: type) -> list[tuple[str, str, object, bool]]:
+    """Return of each field its key in a file, its name, its default, and whether only a rule can read it."""
+    described = []
+    for key, field in keys(shape).items():
+        default: Any = field.default
+        if hasattr(default, "factory"):
+            default = default.factory()
+        described.append((key, field.name, default, "Free" in str(field.type)))
+    return described
 
 
 def _condition(condition: conditions.Condition) -> Mapping[str, object]:

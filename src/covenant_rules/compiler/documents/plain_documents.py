@@ -7,12 +7,17 @@ those two, which also tell what is wrong with them.
 from __future__ import annotations
 
 import re
+from datetime import date
+from fractions import Fraction
 from typing import Any
 
-from covenant_rules.compiler.documents.in_memory import written
+from attrs import has
+
+from covenant_rules.compiler.documents.in_memory import Default, written
 from covenant_rules.compiler.documents.problems import LARGEST_FILE, Document, Mark, PathKey, Places
 from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MOST_VALUES
 from covenant_rules.model.values import Plain, Scalar, scalar_text
+from covenant_rules.text.frozen import FrozenDict, FrozenList
 from covenant_rules.text.memo import Remembered
 
 # YAML writes such a text without quotes: it has no sign of YAML at its start, and none that counts inside.
@@ -23,6 +28,7 @@ _MAX_KEY_BYTES = 100
 _LAST_PLAIN_CHARACTER = "\ud7ff"  # YAML escapes some of the later ones
 # A line holds one key and one value, and may begin a list and a mapping.
 _VALUES_IN_A_LINE = 4
+_PLAIN_TYPES = frozenset({dict, list, str, int, float, bool})
 
 
 class _UnusualError(Exception):
@@ -30,12 +36,19 @@ class _UnusualError(Exception):
 
 
 def plain_document(
-    values: object, shown: str, max_bytes: int = LARGEST_FILE, max_values: int = MOST_VALUES
+    values: object,
+    shown: str,
+    max_bytes: int = LARGEST_FILE,
+    max_values: int = MOST_VALUES,
+    default: Default = None,
 ) -> Document | None:
-    """Return *values* as a document; None unless they are dicts and lists of ordinary texts and numbers."""
+    """Return *values* as a document; None unless they are dicts and lists of ordinary texts and numbers.
+
+    *default* makes such values of the objects among them, as in `written`.
+    """
     if type(values) is not dict:
         return None
-    writer = _Writer(max_values // _VALUES_IN_A_LINE)
+    writer = _Writer(max_values // _VALUES_IN_A_LINE, default)
     try:
         value = writer.mapping(values, (), "")
     except (_UnusualError, UnicodeError):
@@ -75,13 +88,14 @@ class _Writer:
     Each method takes the *start* of the first line that it writes: blanks, and a dash for an item of a list.
     """
 
-    def __init__(self, max_lines: int) -> None:
+    def __init__(self, max_lines: int, default: Default) -> None:
+        self._default = default
         self._max_lines = max_lines
         self.lines: list[str] = []
         self.values: dict[PathKey, Mark] = {}
         self.keys: dict[PathKey, Mark] = {}
         # Each type has its own spellings, since 1 == 1.0.
-        kinds: tuple[type, ...] = (str, int, float, bool)
+        kinds: tuple[type, ...] = (str, int, float, bool, Fraction, date)
         self._spellings = {kind: Remembered(_spelling) for kind in kinds}
         self._key_spellings = Remembered(_key_spelling)
 
@@ -90,7 +104,8 @@ class _Writer:
         self._check_size(values, path)
         indent = " " * len(start)
         read: dict[str, Plain] = {}
-        for key, value in values.items():
+        for key, given in values.items():
+            value = given if type(given) in _PLAIN_TYPES else self._plain(given)
             if type(key) is not str:
                 raise _UnusualError
             spelt = self._key_spellings[key]
@@ -113,12 +128,22 @@ class _Writer:
         self._check_size(values, path)
         self.values[path] = (len(self.lines) + 1, len(start) + 1, 1)
         read = []
-        for number, value in enumerate(values):
+        for number, given in enumerate(values):
+            value = given if type(given) in _PLAIN_TYPES else self._plain(given)
             if type(value) is dict:
                 read.append(self.mapping(value, (*path, number), f"{start}- "))
             else:
                 read.append(self._single(value, (*path, number), f"{start}- "))
         return read
+
+    def _plain(self, value: Any) -> Any:
+        """Return an object of the model, or one of its frozen mappings and lists, as a plain value."""
+        is_object = has(type(value)) and not hasattr(value, "__iter__")
+        if is_object and self._default is not None:
+            value = self._default(value)
+        if type(value) is FrozenDict:
+            return dict(value)
+        return list(value) if type(value) in (tuple, FrozenList) else value
 
     def _single(self, value: object, path: PathKey, start: str) -> Scalar:
         spellings = self._spellings.get(type(value))

@@ -16,7 +16,7 @@ from hashlib import sha256
 from types import FunctionType, NoneType
 from typing import Any
 
-from attrs import astuple, field, frozen, has
+from attrs import field, fields, frozen, has
 
 from covenant_rules.compiler.documents.yaml_parser import MOST_VALUES
 from covenant_rules.formula.quantity import Measure
@@ -79,7 +79,7 @@ def _flattened(root: object) -> Hashable | None:
             key.append(_Same(value))
         elif has(kind) and kind.__module__.startswith("covenant_rules."):
             key.append(kind)
-            waiting += astuple(value, recurse=False)
+            waiting += [getattr(value, own.name) for own in fields(kind)]
         else:
             return None
         if len(key) > 2 * MOST_VALUES:  # a list may hold itself
