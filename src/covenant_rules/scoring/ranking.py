@@ -178,6 +178,7 @@ def _possible_positions(
         if ranking.listed_last:
             tie_breakers.append(-index)
         bounds.append(_key_bounds(total, tie_breakers))
+    bounds = _in_integers(bounds)
     ranks = zip(cards, _best_ranks(bounds, ranking), _worst_ranks(bounds, ranking), strict=True)
     return {
         card.unit: Position(card.unit, rank=None, best=best, worst=worst)
@@ -192,6 +193,20 @@ def _key_bounds(
     low = tuple(-inf if number is None else number for number in (total.low, *tie_breakers))
     high = tuple(inf if number is None else number for number in (total.high, *tie_breakers))
     return low, high
+
+
+def _in_integers(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[tuple[KeyBound, KeyBound]]:
+    """Return *bounds* with integers that are ordered as their fractions are; infinities stay."""
+    numbers = [number for pair in bounds for key in pair for number in key]
+    finite = [number.as_integer_ratio() for number in numbers if type(number) is not float]
+    if not finite:
+        return list(bounds)
+    integers = iter(_ordered_alike(finite))
+
+    def converted(key: KeyBound) -> KeyBound:
+        return tuple([number if type(number) is float else next(integers) for number in key])
+
+    return [(converted(low), converted(high)) for low, high in bounds]
 
 
 def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -> list[int]:
