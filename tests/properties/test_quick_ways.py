@@ -41,6 +41,8 @@ SHORTCUTS = {
     "usual_number",
     "LongTable.__init__",
     "_Builder._take_bundle",
+    "plain_figures",
+    "PlainUnits.numbers",
 }
 READY = [ready.id for ready in cr.Registry.discover().ready_criteria]
 
@@ -111,6 +113,8 @@ def shortcuts_that_run(folder):
         for seed in range(2):
             year = plain_year(seeded_tape(seed), 3, complete=seed > 0)
             by_every_entrance(year, year.write(folder / str(seed)))
+        by_rate = cr.covenant_of("Own", [cr.Criterion("rate", "Rate", 10, rule="core.percentage")])
+        assert cr.score(cr.load(by_rate, reports=[{"unit": "a", "rate": 90}]))["a"].total == 9
         slot = {"title": "Slot", "points": 10, "registered": {"unfilled": "pending"}}
         unit = {"unit": "a", "title": "A", "slots": {"c0": {"use": "desk.by_rate", "with": {"target": 80}}}}
         registrations = {"covenant": "own", "units": [unit]}

@@ -31,7 +31,7 @@ from covenant_rules.files.reports.builder import take_reports
 from covenant_rules.files.reports.consistency import NO_BLOC
 from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.files.tabular.cells import BLOC, UNIT, Bundle, Cell
+from covenant_rules.files.tabular.cells import BLOC, UNIT, Bundle, Cell, row_by_row
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.ends import MOST
@@ -63,7 +63,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     """
     problems: list[Diagnostic] = []
     signed = request.signed
-    cells = list(read_reports(source, signed, problems, {}))
+    cells = list(row_by_row(read_reports(source, signed, problems, {})))
     units = _units_named(signed, cells)
     members = _members(signed, units)
     words = request.roll.known.words

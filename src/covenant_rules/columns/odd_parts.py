@@ -16,7 +16,7 @@ from covenant_rules.columns.names import HEADS, NotPlainError
 from covenant_rules.columns.roll import ID, Roll
 from covenant_rules.columns.sources import PARTED_NUMBER, ROW, SKIPPED, Source, as_text
 from covenant_rules.columns.spellings import bare_names
-from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT, VALUE
+from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT, VALUE, row_by_row
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import NO_UNIT, PERSON, ROW_NUMBER, SIGNER, column_role
 from covenant_rules.files.tabular.row_facts import BLANK_STAGE
@@ -155,7 +155,8 @@ def _as_read(
     if not is_as_assumed or not all(_is_like_first(table, tables[0]) for table in tables):
         raise NotPlainError
     problems: list[Diagnostic] = []
-    names = {cell.unit for cell in file_cells([grid], grid.file, vocabulary, problems)}
+    cells = row_by_row(file_cells([grid], grid.file, vocabulary, problems))
+    names = {cell.unit for cell in cells}
     kept = {line - first_line for table in tables for line in table.rows}
     skipped = set(sample[ROW]) - kept
     rows = source.rows.filter(~pl.col(ROW).is_in(list(skipped))) if skipped else source.rows

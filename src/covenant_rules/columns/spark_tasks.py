@@ -13,7 +13,7 @@ from covenant_rules.columns.task_sums import sums_read_singly, task_sums
 from covenant_rules.columns.task_tables import TaskTable
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.reports.readers import frame_cells
-from covenant_rules.files.tabular.cells import BLOC, LONG, STAGE, UNIT, VALUE
+from covenant_rules.files.tabular.cells import BLOC, LONG, STAGE, UNIT, VALUE, row_by_row
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.rows import MISSING_COLUMN
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -80,7 +80,7 @@ def summed_tasks(bloc: Bloc, tasks: pa.Table) -> pa.Table:
         sums = task_sums({0: table}, vocabulary)
     except NotPlainError:
         problems: list[Diagnostic] = []
-        cells = list(frame_cells(tasks, "frame", bloc, problems))
+        cells = list(row_by_row(frame_cells(tasks, "frame", bloc, problems)))
         sums = sums_read_singly(cells, {"frame": -1}, vocabulary, problems)
     if sums.bad:
         errors = [cell.found for cells in sums.bad.values() for cell in cells]

@@ -12,11 +12,14 @@ Such a unit is pending; it is not classified only if the covenant says so of tha
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
+from covenant_rules.formula.open_ranges import point
 from covenant_rules.scoring._shortcuts import quick_totals
+from covenant_rules.scoring._shortcuts.generated_code import code_up_to
+from covenant_rules.scoring._shortcuts.plain_units import plain_units
 from covenant_rules.scoring.compiled import Totals, compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.gaps import required_gaps, slots_that_may_veto, why_unclassified
@@ -43,7 +46,12 @@ def unit_totals(evidence: UnitEvidence) -> Totals:
 def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     """Return the scorecard of every registered unit at *stage*, in the order of registration."""
     units = evidence_of(bloc, stage).registrations
-    return tuple(scorecard_of(bloc, unit, stage) for unit in tracked(units, "scores"))
+    cards = _cards_so_far(bloc, stage)
+    plain_card = _plain_card_maker(bloc, stage)
+    for unit in tracked(units, "scores"):
+        if unit not in cards:
+            cards[unit] = plain_card(unit) or scorecard_of(bloc, unit, stage)
+    return tuple(map(cards.__getitem__, units))
 
 
 def scorecard_of(bloc: Bloc, unit: str, stage: str, *, keep: bool = True) -> Scorecard:
@@ -91,6 +99,41 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         open_vetoes=open_vetoes + _open_slots(evidence),
         _required_gaps=gaps,
     )
+
+
+def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | None]:
+    """Return a shortcut to `_card` for units that differ only in their numbers; it gives None for any other."""
+    plain = plain_units(bloc, stage)
+    if plain is None or why_unclassified(plain.example) or _open_slots(plain.example):
+        return lambda _unit: None
+    every = plain.example.every
+    compiled = compile_covenant(plain.example.shared, frozenset())
+    code = code_up_to(plain.example.shared, compiled, "totals")
+
+    def plain_card(unit: str) -> Scorecard | None:
+        numbers = plain.numbers(code, unit) if unit in plain.ids else None
+        if numbers is None:
+            return None
+        registration = every.registrations[unit]
+        totals = compiled.totals(map(point, numbers))
+        vetoes, open_vetoes = _split_vetoes(totals.vetoes)
+        return lazy_card(
+            CardDetails((every, unit), totals),
+            unit=unit,
+            title=registration.title,
+            stage=stage,
+            bloc=every.bloc_of(registration),
+            status=Status.FINAL,
+            because=None,
+            total=totals.total,
+            unrounded=totals.unrounded,
+            ties=totals.tie_breakers,
+            vetoes=vetoes,
+            open_vetoes=open_vetoes,
+            _required_gaps=(),
+        )
+
+    return plain_card
 
 
 def _split_vetoes(values: Mapping[str, Interval]) -> tuple[tuple[str, ...], tuple[str, ...]]:

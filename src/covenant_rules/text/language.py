@@ -39,6 +39,10 @@ _STEERING = re.compile(
 )
 
 
+# Each of these is a combining mark, and Vietnamese has no others.
+_USUAL_MARKS = "[\u0300-\u0323]+"
+
+
 def harmless(text: str) -> str:
     """Return *text* with nothing that steers a screen."""
     return _STEERING.sub("\ufffd", text)
@@ -60,7 +64,10 @@ def unmarked(text: str) -> str:
     if text.isascii():
         return text.lower()
     parted = unicodedata.normalize("NFD", text.casefold().replace("đ", "d"))
-    return "".join(letter for letter in parted if not unicodedata.combining(letter))
+    bare = re.sub(_USUAL_MARKS, "", parted)
+    if bare.isascii():
+        return bare
+    return "".join(letter for letter in bare if not unicodedata.combining(letter))
 
 
 def id_of(name: str) -> str:

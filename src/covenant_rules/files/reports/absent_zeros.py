@@ -13,6 +13,7 @@ from covenant_rules.formula.quantity import IN_WORDS
 from covenant_rules.formula.tree import ZERO, Apply, Node, Op, Symbol, rewrite
 from covenant_rules.model.terms import Unknown
 from covenant_rules.rules.rule import Better
+from covenant_rules.scoring._shortcuts.plain_units import plain_units
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.gaps import live_lines
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
@@ -30,7 +31,10 @@ def check_absent_zeros(
     registered = roster_of(bloc).registrations
     named: set[tuple[str, str]] = set()
     for stage in reversed(bloc.stages):
+        plain = plain_units(bloc, stage)
         for unit in filter(registered.__contains__, {**bloc.at(stage), **registered}):
+            if plain is not None and unit in plain.ids:
+                continue  # it lacks no figure
             for key in absent_zeros(evidence_of(bloc, stage).of(unit)):
                 if (unit, key) not in named:
                     named.add((unit, key))

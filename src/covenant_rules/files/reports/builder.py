@@ -41,6 +41,7 @@ from covenant_rules.files.tabular.cells import (
     Bundle,
     Cell,
     Origin,
+    PlainRows,
     plain_text,
 )
 from covenant_rules.files.tabular.grid import CellNumber, cell_text
@@ -149,6 +150,8 @@ def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> 
     """Mark the points of a form that go beyond the evidence and say who decided; say whether any did."""
     changed = False
     for draft in drafts:
+        if not draft.stated:
+            continue
         cells = {
             name: draft.cells[f"{STATED}:{name}"]
             for name in draft.stated.keys() - draft.agreed.keys()
@@ -257,6 +260,9 @@ class _Builder:
         draft = None
         for cell in cells:
             unit, stage, key, value, note, origin, _, _, bloc = cell
+            if type(value) is PlainRows:
+                self.take_all(self.drafts.begin_rows(cell, value))
+                continue
             if draft is None or owner != (unit, stage, bloc):
                 owner = (unit, stage, bloc)
                 draft = self.drafts.of(cell)
@@ -460,6 +466,8 @@ class _Builder:
         marks = defaultdict(set)
         units_with_a_mark = set()
         for draft in self.drafts:
+            if not draft.may_hold_text:
+                continue
             for cell in draft.each_cell():
                 is_text = cell.measure in self.measures and isinstance(cell.value, str | InUnit)
                 if is_text and (mark := shown_mark(cell.measure, cell.value)):

@@ -11,11 +11,9 @@ from itertools import repeat
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.cells import Bundle, Cell, Origin, Placed, plain_text
-from covenant_rules.files.tabular.frame_reader import plain
-from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.text.diagnostics import NumberError, Span
+from covenant_rules.files.tabular.cells import Bundle, Cell, Origin, Placed
+from covenant_rules.files.tabular.vocabulary import Vocabulary, exact_figure
+from covenant_rules.text.diagnostics import Span
 
 FIGURES = "figures"
 
@@ -69,19 +67,3 @@ def _numbers(figures: Mapping[str, object], vocabulary: Vocabulary) -> dict[str,
             return None
         numbers[key] = number
     return numbers
-
-
-def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | None:
-    """Return the value of a figure; None if *key* is no id, or *value* is invalid or text that needs interpreting."""
-    parser = vocabulary.plain_parsers.get(key)
-    if parser is None:
-        return None
-    text = plain_text(value)
-    number = None if text is None else parser(text)
-    if number is not None or isinstance(value, str):
-        return number
-    measure = vocabulary.measures[key]
-    try:
-        return parse_value(plain(value), measure.quantity, title=measure.title.vi)
-    except NumberError:
-        return None

@@ -10,7 +10,7 @@ from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import at_period
 from covenant_rules.files.reports.computed_values import check_computed_values
-from covenant_rules.files.reports.failed_checks import may_fail
+from covenant_rules.files.reports.failed_checks import faultless_units, may_fail
 from covenant_rules.files.reports.far_results import check_far_results
 from covenant_rules.files.reports.locating import Locate, keys_of
 from covenant_rules.files.reports.mergers import check_merged_values, check_predecessors
@@ -44,11 +44,12 @@ def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> Non
 
 def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
     roster = roster_of(bloc)
+    faultless = {stage: faultless_units(bloc, stage) for stage in bloc.stages}
     reporting = {
         (unit, report.stage): None
         for report in bloc.reports
         for unit in (report.unit, *roster.successors.get(report.unit, ()))
-        if unit in roster.registrations
+        if unit in roster.registrations and unit not in faultless[report.stage]
     }
     units = [evidence_of(bloc, stage).of(unit) for unit, stage in reporting]
     merged = [problem for unit in units for problem in check_merged_values(unit, locate)]

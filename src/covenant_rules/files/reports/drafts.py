@@ -5,14 +5,25 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, KeysView, Mapping
 from fractions import Fraction
 from functools import lru_cache, partial
+from typing import Any, NamedTuple, cast
 
 from attrs import define, field
 
-from covenant_rules.compiled.bloc import Registration, Report, Waiver
+from covenant_rules.compiled.bloc import Registration, Report, Waiver, report_of_figures
 from covenant_rules.files.reports.consistency import TWO_BLOCS
-from covenant_rules.files.tabular.cells import MOST_STAGES, UNIT, Bundle, Cell, Locator, Placed
+from covenant_rules.files.tabular.cells import (
+    MOST_STAGES,
+    UNIT,
+    Bundle,
+    Cell,
+    Locator,
+    Origin,
+    Placed,
+    PlainRows,
+)
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.model.terms import ALWAYS
 from covenant_rules.text.added_fields import defer
 from covenant_rules.text.diagnostics import Diagnostic, Sheet, Span, diagnostic, unknown
 from covenant_rules.text.frozen import FrozenDict, frozen_dict
@@ -28,6 +39,14 @@ AMBIGUOUS_NAME = "E618"
 BLANK_UNIT = "E803"
 
 
+class _Rows(NamedTuple):
+    """Plain rows with their table, and as much of that as their reports may keep."""
+
+    plain: PlainRows
+    origin: Origin
+    locator: Locator
+
+
 @define(eq=False)
 class Draft:
     """The parts of one `Report`, and the cell of each key."""
@@ -35,8 +54,8 @@ class Draft:
     unit: str
     stage: str
     bloc: str = ""
-    _cells: dict[str, Cell] = field(factory=dict, init=False)
-    _bundles: list[tuple[Cell, Bundle]] = field(factory=list, init=False)
+    _cells: dict[str, Cell] = field(factory=dict)
+    _bundles: list[tuple[Cell, Bundle]] = field(factory=list)
     values: dict[str, Fraction] = field(factory=dict)
     invalid: dict[str, str] = field(factory=dict)
     stated: dict[str, Fraction] = field(factory=dict)
@@ -45,10 +64,42 @@ class Draft:
     notes: dict[str, str] = field(factory=dict)
     self_scores: dict[str, Fraction] = field(factory=dict)
     agreed: dict[str, str] = field(factory=dict)
+    # While it is only one of these rows, it shares that row's frozen figures and has no bundle yet.
+    _rows: _Rows | None = None
+    _index: int = 0
+
+    @classmethod
+    def of_row(cls, unit: str, stage: str, rows: _Rows, index: int) -> Draft:
+        """Return the frozen draft of one plain row. Empty parts of its own would keep the garbage collector busy."""
+        nothing: Any = frozen_dict({})
+        return cls(
+            unit,
+            stage,
+            cells=nothing,
+            bundles=nothing,
+            values=cast("dict[str, Fraction]", rows.plain.figures[index]),
+            invalid=nothing,
+            stated=nothing,
+            waivers=nothing,
+            not_applicable=nothing,
+            notes=nothing,
+            self_scores=nothing,
+            agreed=nothing,
+            rows=rows,
+            index=index,
+        )
+
+    def thaw(self) -> None:
+        """Make an ordinary draft of one that is only a plain row, so that more can be added to it."""
+        if self._rows is not None:
+            first = self._rows.plain.cell(self._index)
+            Draft.__init__(self, self.unit, self.stage, self.bloc)
+            self.add_bundle(first, cast("Bundle", first.value))
 
     @property
     def cells(self) -> dict[str, Cell]:
         """The cell of each key; bundles are taken apart when somebody first asks."""
+        self.thaw()
         if self._bundles:
             self._cells.update((cell.measure, cell) for cell in self._bundled_cells())
             self._bundles = []
@@ -56,6 +107,7 @@ class Draft:
 
     def each_cell(self) -> Iterator[Cell]:
         """Yield the cells without keeping those of bundles."""
+        self.thaw()
         yield from self._cells.values()
         yield from self._bundled_cells()
 
@@ -69,8 +121,25 @@ class Draft:
 
     def first_cells(self) -> Iterator[Cell]:
         """Yield the single cells and the first of each bundle, which is enough to tell where figures stand."""
+        self.thaw()
         yield from self._cells.values()
         yield from (first for first, _ in self._bundles)
+
+    @property
+    def mentions_points(self) -> bool:
+        """Whether one of its tables speaks of points where they could be taken for rates."""
+        if self._rows is not None:
+            return self._rows.origin.mentions_points
+        return any(cell.origin.mentions_points for cell in self.first_cells())
+
+    @property
+    def may_hold_text(self) -> bool:
+        """Whether a figure may have been given as text; a plain row of a frame often has only numbers."""
+        if self._rows is None:
+            return True
+        plain = self._rows.plain
+        cells = cast("Grid", self._rows.origin.grid).values[plain.rows[self._index]]
+        return any(type(cells[column - 1]) is str for column in plain.columns.values())
 
     def has_any(self, keys: KeysView[str]) -> bool:
         """Say whether one of *keys* was reported already."""
@@ -84,6 +153,11 @@ class Draft:
 
     def report(self) -> Report:
         """Return the finished report."""
+        if self._rows is not None:
+            plain, _, locator = self._rows
+            row = plain.rows[self._index]
+            find_places = partial(_places_in_row, locator, plain.columns, self.values, row)
+            return report_of_figures(self.unit, self.stage, self.values, find_places)
         places = {
             key: cell.origin.grid.noted(cell.row, cell.column) for key, cell in self._cells.items()
         }
@@ -128,6 +202,12 @@ def _places(
     return FrozenDict(places)
 
 
+def _places_in_row(
+    grid: Locator, columns: Mapping[str, int], keys: Iterable[str], row: int
+) -> Mapping[str, str]:
+    return FrozenDict({key: grid.noted(row, columns[key]) for key in keys})
+
+
 class Drafts:
     """Finds the draft of a cell, however its unit and stage are spelt."""
 
@@ -148,6 +228,8 @@ class Drafts:
     def of(self, cell: Cell) -> Draft | None:
         """Return the draft that *cell* belongs to, or None with the reason added to the problems."""
         draft = self._by_spelling.get(cell[:2]) or self._open(cell)
+        if draft is not None:
+            draft.thaw()
         if cell.bloc and draft and cell.bloc != draft.bloc and not undone("bloc-column-obeyed"):
             if draft.bloc and name_key(draft.bloc) != name_key(cell.bloc):
                 self.problems.append(
@@ -159,6 +241,23 @@ class Drafts:
             self._bloc_spellings.add(clean_name(cell.bloc))
         return draft
 
+    def begin_rows(self, cell: Cell, plain: PlainRows) -> Iterator[Cell]:
+        """Begin a draft for each of the *plain* rows in *cell*, and yield the bundles that need a closer look.
+
+        These are the first, which opens the stage, and those whose unit is unknown or has a draft already.
+        """
+        yield plain.cell(0)
+        rows = _Rows(plain, cell.origin, _unfilled(cell.origin.grid))
+        stage = stage_key(cell.stage)
+        spellings = self._stage_spellings
+        is_open = cell.stage in spellings.get(stage, ()) and len(spellings) <= MOST_STAGES
+        for index in range(1, len(plain.rows)):
+            unit = self._unit_named(plain.units[index]) if is_open else None
+            if unit is None or (unit, stage) in self._by_key:
+                yield plain.cell(index)
+            else:
+                self._by_key[unit, stage] = Draft.of_row(unit, cell.stage, rows, index)
+
     def beside(self, cell: Cell) -> list[Draft]:
         """Return the draft that *cell* would join, or else those of its unit at other stages. None is begun."""
         unit = self._new_units.get(name_key(cell.unit)) or self.vocabulary.unit(cell.unit) or ""
@@ -169,7 +268,11 @@ class Drafts:
 
     def new_registrations(self) -> tuple[Registration, ...]:
         """Return the units that the cells named, where none was registered."""
-        return tuple(Registration(name, Text.same(name)) for name in self._new_units.values())
+        nothing: Mapping[Any, Any] = frozen_dict({})  # thousands of units share it
+        return tuple(
+            Registration(name, Text.same(name), active=ALWAYS, posts=nothing, shares=nothing)
+            for name in self._new_units.values()
+        )
 
     def settle_names(self) -> None:
         """Give each stage and bloc one name, whatever the order of its spellings."""
@@ -195,10 +298,13 @@ class Drafts:
         self._by_spelling[cell.unit, cell.stage] = draft
         return draft
 
+    def _unit_named(self, name: str) -> str | None:
+        if not self.vocabulary.unit_titles and 0 < len(name) <= MAX_NAME_LENGTH:
+            return self._new_units.setdefault(name_key(name), clean_name(name))
+        return self.vocabulary.unit(name)
+
     def _unit(self, cell: Cell) -> str | None:
-        if not self.vocabulary.unit_titles and 0 < len(cell.unit) <= MAX_NAME_LENGTH:
-            return self._new_units.setdefault(name_key(cell.unit), clean_name(cell.unit))
-        unit = self.vocabulary.unit(cell.unit)
+        unit = self._unit_named(cell.unit)
         if unit is None and cell.who not in self._refused:  # once for a row of a wide table
             self._refused.add(cell.who)
             self.problems.append(self._wrong_unit(cell))

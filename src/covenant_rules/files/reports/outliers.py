@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from covenant_rules.compiled.bloc import Bloc, Report
@@ -26,6 +26,7 @@ def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
         return
     for stage in bloc.stages:
         reports = list(bloc.at(stage).values())
+        figures = [report.values for report in reports]
         for measure in bloc.covenant.measures.values():
             quantity = measure.quantity
             is_amount = quantity.unit in (Unit.MONEY, Unit.NUMBER) and quantity.decimals
@@ -33,12 +34,27 @@ def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
                 continue
             for period in bloc.covenant.period_ids:
                 name = at_period(measure.id, period)
+                if is_amount and not _has_large_and_small(distinct_figures(figures, name)):
+                    continue
                 for report, meant in _misscaled(reports, name, quantity):
                     at = locate(report.unit, stage, name)
                     value = report.values[name]
                     yield diagnostic(
                         OTHER_SCALE, at, measure=name, unit=report.unit, value=value, meant=meant
                     )
+
+
+def distinct_figures(figures: Iterable[Mapping[str, Fraction]], key: str) -> list[Fraction]:
+    """Return each object that some unit has under *key* once; readers give one object to all equal cells."""
+    column = [own.get(key) for own in figures]
+    by_identity = dict(zip(map(id, column), column, strict=True))
+    return [figure for figure in by_identity.values() if figure is not None]
+
+
+def _has_large_and_small(amounts: Sequence[Fraction]) -> bool:
+    """Say whether some amount is of the usual size and another is below it, without which none stands out."""
+    sizes = {amount.numerator >= USUAL_AMOUNT * amount.denominator for amount in amounts}
+    return len(sizes) > 1
 
 
 def _misscaled(

@@ -18,9 +18,9 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiled.switches import Role, role_of
 from covenant_rules.compiler.thresholds import held_as_fractions
-from covenant_rules.files.reports.by_id import FIGURES, exact_figure
+from covenant_rules.files.reports.by_id import FIGURES
 from covenant_rules.files.reports.failed_checks import failure_conditions
-from covenant_rules.files.tabular.vocabulary import Vocabulary
+from covenant_rules.files.tabular.vocabulary import Vocabulary, exact_figure
 from covenant_rules.formula import rationals, tree
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.rationals import Pair

@@ -132,9 +132,38 @@ class Bundle(NamedTuple):
     cells: Callable[[], Iterable[Cell]]
 
 
+class PlainRows(NamedTuple):
+    """Neighbouring rows whose figures are parsed already; as the value of one cell they stand for a bundle each.
+
+    Attributes:
+        units, figures, rows: of each row the name, the figures by key, and the number.
+        columns: the number of the column of each key.
+        bundled: makes the cell with the bundle of one row from those three.
+    """
+
+    units: Sequence[str]
+    figures: Sequence[Mapping[str, Fraction]]
+    rows: Sequence[int]
+    columns: Mapping[str, int]
+    bundled: Callable[[str, Mapping[str, Fraction], int], Cell]
+
+    def cell(self, index: int) -> Cell:
+        """Return the cell with the bundle of one row."""
+        return self.bundled(self.units[index], self.figures[index], self.rows[index])
+
+
+def row_by_row(cells: Iterable[Cell]) -> Iterator[Cell]:
+    """Yield *cells*, and in place of `PlainRows` a bundle for each row, so that every cell names its unit."""
+    for cell in cells:
+        if isinstance(cell.value, PlainRows):
+            yield from map(cell.value.cell, range(len(cell.value.rows)))
+        else:
+            yield cell
+
+
 def unbundled(cells: Iterable[Cell]) -> Iterator[Cell]:
     """Yield *cells*, and in place of each bundle those that it stands for."""
-    for cell in cells:
+    for cell in row_by_row(cells):
         if isinstance(cell.value, Bundle):
             yield from cell.value.cells()
         else:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import chain
+from itertools import chain, filterfalse
 
 from attrs import evolve
 
@@ -172,7 +172,7 @@ def _cells(
 def _warn_of_ditto(table: Table) -> Iterator[Diagnostic]:
     """Name the first unit that may be a ditto mark. It stays a unit, since `nt` may also be an id."""
     column = table.layout.roles[UNIT]
-    for row in table.rows:
+    for row in filterfalse(table.plainly_named.__contains__, table.rows):
         name = table.grid.value(row, column)
         if isinstance(name, str) and is_ditto(name):
             yield diagnostic(DITTO_AS_UNIT, table.grid.span(row, column), unit=clean_name(name))

@@ -20,14 +20,16 @@ from covenant_rules.files.tabular.labels import (
     is_column_numbering,
     is_signature,
     is_total,
+    may_be_no_unit,
 )
 from covenant_rules.files.tabular.layout import Figures, Layout, layout_of
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.semantics import undone
+from covenant_rules.text.semantics import is_replay, undone
 
 MAX_TITLE_ROWS = 40
+MANY_ROWS = 200  # from so many on, a frame is read by columns
 _DASHES = "-–—"
 _NO_CAPTION = Figures()
 _HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm|biểu|bảng|phụ lục) |.*: ")
@@ -48,6 +50,7 @@ class Table:
         is_continuation: whether its header stands in an earlier grid.
         unit_above: in a continuation, the last unit of the page before.
         doubtful_units: the place of each unit whose name could also label a total.
+        plainly_named: the rows of a long frame whose names are known to be no totals, signers or ditto marks.
     """
 
     grid: Grid
@@ -58,6 +61,14 @@ class Table:
     is_continuation: bool = False
     unit_above: str = ""
     doubtful_units: dict[str, Position] = field(factory=dict, init=False)
+    plainly_named: set[int] = field(factory=set, init=False)
+
+    @property
+    def is_long_frame(self) -> bool:
+        """Whether it is a program's table of many rows, each with nothing but a `unit` and figures."""
+        is_frame = 0 in self.grid.values and self.layout.header.uses_ids
+        is_bare = self.layout.roles.keys() == {UNIT} and self.caption == _NO_CAPTION
+        return len(self.grid.values) > MANY_ROWS and is_frame and is_bare and not is_replay()
 
     @property
     def header_end(self) -> int:
@@ -152,8 +163,13 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
     rows = list(grid.values)
     tables = [first]
     sorter = _RowSorter(first, vocabulary)
+    has_new_units = not vocabulary.unit_titles and first.is_long_frame
     for index, row in enumerate(rows):
         table = tables[-1]
+        if has_new_units and sorter.is_plainly_named_report(row):
+            table.plainly_named.add(row)
+            table.rows.append(row)
+            continue
         if row <= table.header_end:
             continue
         if sorter.has_known_name(row):
@@ -297,6 +313,16 @@ class _RowSorter:
             self.known_names.add(name)
         return True
 
+    def is_plainly_named_report(self, row: int) -> bool:
+        """Say at a glance that a row of a frame `holds_report`, of a new unit; if so, the name becomes known."""
+        if not self.table.rows or self.is_under_table:
+            return False
+        name = self.grid.text(row, self.column)
+        if may_be_no_unit(name) or not any(map(is_figure, self._each_value(row))):
+            return False
+        self.known_names.add(name)
+        return True
+
     def _full_name(self, name: str, row: int) -> str:
         column = self.table.layout.roles.get(UNIT_OF_MEASURE)
         if self.role != MEASURE or column is None:
@@ -304,9 +330,11 @@ class _RowSorter:
         return self.vocabulary.name_with_unit(name, self.grid.merged_text(row, column)) or name
 
     def may_be_header(self, row: int) -> bool:
+        if 0 in self.grid.values:  # a frame has no other header than that row
+            return False
         name = self.grid.text(row, self.column)
         is_label = column_role(name) or name in self.table.layout.header.labels.get(self.column, ())
-        return bool(is_label) and 0 not in self.grid.values
+        return bool(is_label)
 
     def begins_with_report(self) -> bool:
         """Say whether the first row that fills a column of figures is a report, and no header."""

@@ -13,10 +13,12 @@ from attrs import field, frozen
 from covenant_rules.compiled.bloc import FACTS, Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import at_period
-from covenant_rules.files.tabular.cells import MARKS
-from covenant_rules.files.tabular.values import plain_number_parser
+from covenant_rules.files.tabular.cells import MARKS, plain_text
+from covenant_rules.files.tabular.frame_reader import plain
+from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.units_of_measure import split_unit, with_unit
+from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value, stand_in
 from covenant_rules.text.names import NameIndex, clean_name
@@ -179,6 +181,22 @@ class Vocabulary:
     def _short_measure_index(self) -> NameIndex:
         measures = self.covenant.measures
         return NameIndex({name: _short_titles(measure) for name, measure in measures.items()})
+
+
+def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | None:
+    """Return the value of a figure; None if *key* is no id, or *value* is invalid or text that needs interpreting."""
+    parser = vocabulary.plain_parsers.get(key)
+    if parser is None:
+        return None
+    text = plain_text(value)
+    number = None if text is None else parser(text)
+    if number is not None or isinstance(value, str):
+        return number
+    measure = vocabulary.measures[key]
+    try:
+        return parse_value(plain(value), measure.quantity, title=measure.title.vi)
+    except NumberError:
+        return None
 
 
 @once_per_value

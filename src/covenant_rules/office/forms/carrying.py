@@ -21,7 +21,7 @@ from covenant_rules.files.reports.form_layout import (
     name_of,
 )
 from covenant_rules.files.reports.readers import files_in, read_reports
-from covenant_rules.files.tabular.cells import SELF_SCORE, Cell
+from covenant_rules.files.tabular.cells import SELF_SCORE, Cell, row_by_row
 from covenant_rules.files.tabular.formats import read_grids
 from covenant_rules.files.tabular.rows import skipped_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
@@ -98,7 +98,7 @@ def _read_files(
             carriers.append(carrier)
             problems += form.problems
         else:
-            cells += read_reports(file, bloc, problems, {})
+            cells += row_by_row(read_reports(file, bloc, problems, {}))
     return cells, carriers
 
 

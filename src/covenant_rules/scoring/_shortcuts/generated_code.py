@@ -45,6 +45,13 @@ class GeneratedCode:
         compiled = self._compiled.get(evidence.participation)
         return None if compiled is None else compiled.numbers(evidence)
 
+    def compiled_for(self, example: UnitEvidence) -> StraightLine | None:
+        """Return the function for units like *example*, at once: the caller knows that they are many."""
+        participation = example.participation
+        if participation not in self._compiled and len(self._compiled) < MAX_STARTS:
+            self._compiled[participation] = _compile(self._roots(), example)
+        return self._compiled.get(participation)
+
     def count(self, evidence: UnitEvidence) -> None:
         """Count a unit that was evaluated without a missing figure, and compile once enough like it are expected."""
         participation = evidence.participation
@@ -77,7 +84,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     sections = compiled.sections
     # Links often ask for each period's total, which lies on the way to the year's.
     last_section = "totals" if evidence.bloc.links.shape is None else "terms"
-    totals_code = _code_up_to(evidence.shared, compiled, last_section)
+    totals_code = code_up_to(evidence.shared, compiled, last_section)
     numbers = totals_code.numbers(evidence)
     if numbers is not None:
         values = map(point, numbers[sections["totals"]])
@@ -120,7 +127,8 @@ def _code_of(formulas: Formulas) -> GeneratedCode:
 
 
 @once_per_value
-def _code_up_to(_covenant: Covenant, compiled: Compiled, last_section: str) -> GeneratedCode:
+def code_up_to(_covenant: Covenant, compiled: Compiled, last_section: str) -> GeneratedCode:
+    """Return the code of a card's sections from the first to *last_section*."""
     return GeneratedCode(lambda: compiled.points.roots[: compiled.sections[last_section].stop])
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 
-from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.bloc import FACTS, Targets
 from covenant_rules.compiled.switches import Role, at_period, role_of
 from covenant_rules.formula.program import BeyondError
 from covenant_rules.formula.rationals import Pair
@@ -55,11 +55,8 @@ class StraightLine:
             return None
         if not all(map(evidence.of_measure, self._awaited)):
             return None
-        targets: Mapping[tuple[str, ...], Fraction] = evidence.targets  # type: ignore[assignment]
-        try:
-            values = list(map(evidence.figures.__getitem__, self._measures))
-            values += map(targets.__getitem__, self._targets)
-        except KeyError:
+        values = self._inputs(evidence.figures, evidence.targets)
+        if values is None:
             return None
         for role, key in self._others:
             known = evidence.of_symbol(role, key)
@@ -67,6 +64,21 @@ class StraightLine:
                 return None
             values.append(known.exact)
         return self._function([value.as_integer_ratio() for value in values])
+
+    def plain_numbers(self, figures: Mapping[str, Fraction], targets: Targets) -> list[Pair] | None:
+        """Return `numbers` for a unit with every figure and no waiver; None if they need more of its evidence."""
+        values = None if self._others else self._inputs(figures, targets)
+        if values is None or not all(map(figures.__contains__, self._awaited)):
+            return None
+        return self._function([value.as_integer_ratio() for value in values])
+
+    def _inputs(self, figures: Mapping[str, Fraction], targets: Targets) -> list[Fraction] | None:
+        try:
+            values = list(map(figures.__getitem__, self._measures))
+            values += map(targets.__getitem__, self._targets)  # type: ignore[arg-type]
+        except KeyError:
+            return None
+        return values
 
 
 def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list[Node]:

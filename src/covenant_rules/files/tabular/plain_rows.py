@@ -1,0 +1,112 @@
+"""The figures of a long frame with a row for each unit, read a column at a time.
+
+Each distinct cell is parsed once. A row is *plain* if it has a figure, and each of its cells is None or valid beyond
+doubt. This words no diagnostic: any other row is left to the ordinary reader.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+from functools import partial
+from itertools import repeat
+from operator import is_
+from types import NoneType
+from typing import Any
+
+from covenant_rules.files.tabular.vocabulary import Vocabulary, exact_figure
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.memo import Remembered
+
+ROWS_AT_ONCE = 1024
+MAX_KNOWN_CELLS = 2**14  # of one type and quantity
+MAX_EXPONENT = 100  # the fraction of a far larger `Decimal` takes minutes to write out
+_READ_TYPES = frozenset({str, int, float, bool, Fraction, Decimal, date})
+
+
+def plain_figures(
+    rows: Sequence[Sequence[object]], columns: dict[str, int], vocabulary: Vocabulary
+) -> Iterator[FrozenDict[str, Fraction] | None]:
+    """Yield the figures of each row by key, or None if it is not plain. *columns* has the number of each key."""
+    by_quantity: dict[Quantity, _KnownCells] = {}
+    readers = [
+        by_quantity.setdefault(vocabulary.measures[key].quantity, _KnownCells(key, vocabulary))
+        for key in columns
+    ]
+    for start in range(0, len(rows), ROWS_AT_ONCE):
+        part = rows[start : start + ROWS_AT_ONCE]
+        cells = list(zip(*part, strict=True))
+        figures = [
+            reader.figures(cells[number - 1])
+            for reader, number in zip(readers, columns.values(), strict=True)
+        ]
+        with_gaps = {index for column in figures for index in _gaps(column)}
+        for index, own in enumerate(zip(*figures, strict=True)):
+            if index in with_gaps:
+                yield _around_gaps(part[index], own, columns)
+            else:
+                yield FrozenDict(zip(columns, own, strict=True))
+
+
+def _gaps(figures: Sequence[Fraction | None]) -> list[int]:
+    # `None in figures` would call `Fraction.__eq__` for each.
+    if not any(map(is_, figures, repeat(None))):
+        return []
+    return [index for index, figure in enumerate(figures) if figure is None]
+
+
+def _around_gaps(
+    row: Sequence[object], figures: Sequence[Fraction | None], columns: dict[str, int]
+) -> FrozenDict[str, Fraction] | None:
+    """Return the figures of a row in which some cells gave none; None unless those cells are empty."""
+    known = {}
+    for (key, number), figure in zip(columns.items(), figures, strict=True):
+        if figure is not None:
+            known[key] = figure
+        elif row[number - 1] is not None:
+            return None
+    return FrozenDict(known) or None
+
+
+class _KnownCells:
+    """Reads the cells of the measures that have the same quantity as that of *key*."""
+
+    def __init__(self, key: str, vocabulary: Vocabulary) -> None:
+        # Each type has its own figures, since `True == 1 == 1.0`.
+        self._by_type = {
+            kind: Remembered(partial(_figure, key, vocabulary), MAX_KNOWN_CELLS)
+            for kind in _READ_TYPES - {Decimal}
+        }
+        # Decimals are found by their text, since hashing one is slow.
+        self._decimals = Remembered(partial(_decimal_figure, key, vocabulary), MAX_KNOWN_CELLS)
+
+    def figures(self, cells: Sequence[Any]) -> list[Fraction | None]:
+        """Return the figure of each cell; None where it is empty, or needs the ordinary reader."""
+        kinds = set(map(type, cells)) - {NoneType}
+        if len(kinds) != 1 or not kinds <= _READ_TYPES:
+            return list(map(self._figure, cells))
+        (kind,) = kinds
+        if kind is Decimal:
+            return list(map(self._decimals.__getitem__, map(str, cells)))
+        return list(map(self._by_type[kind].__getitem__, cells))
+
+    def _figure(self, cell: object) -> Fraction | None:
+        if type(cell) is Decimal:
+            return self._decimals[str(cell)]
+        known = self._by_type.get(type(cell))
+        return None if known is None else known[cell]
+
+
+def _figure(key: str, vocabulary: Vocabulary, cell: object) -> Fraction | None:
+    return None if cell is None else exact_figure(key, cell, vocabulary)
+
+
+def _decimal_figure(key: str, vocabulary: Vocabulary, text: str) -> Fraction | None:
+    if text == str(None):
+        return None
+    cell = Decimal(text)
+    is_usual = cell.is_finite() and abs(cell.adjusted()) <= MAX_EXPONENT
+    return exact_figure(key, cell, vocabulary) if is_usual else None

@@ -1,0 +1,78 @@
+"""The formulas of a large bloc's plain units, computed straight from their figures and targets.
+
+A unit is *plain* if it reported every figure and nothing else, and registered nothing but targets. Plain units differ
+only in their numbers. So the evidence of one stands for all, and that of another is built when somebody asks for it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from attrs import frozen
+
+from covenant_rules.compiled.bloc import Bloc, Registration, Report, is_checked
+from covenant_rules.compiled.covenant import Covenant
+from covenant_rules.formula.rationals import Pair
+from covenant_rules.model.terms import ALWAYS
+from covenant_rules.scoring._shortcuts.generated_code import MANY_UNITS, GeneratedCode
+from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
+from covenant_rules.text.memo import once_per_value
+from covenant_rules.text.semantics import is_replay
+
+
+@frozen(eq=False)
+class PlainUnits:
+    """The ids of the plain units of a bloc at one stage, and the evidence of the first."""
+
+    ids: Collection[str]
+    example: UnitEvidence
+
+    def numbers(self, code: GeneratedCode, unit: str) -> list[Pair] | None:
+        """Return the numbers of *code* for one of them; None where the ordinary way must compute them."""
+        compiled = code.compiled_for(self.example)
+        if compiled is None:
+            return None
+        every = self.example.every
+        return compiled.plain_numbers(every.reports[unit].values, every.registrations[unit].targets)
+
+
+@once_per_value
+def plain_units(bloc: Bloc, stage: str, /) -> PlainUnits | None:
+    """Return the plain units at *stage*; None unless they are many."""
+    covenant = bloc.covenant
+    if len(bloc.reports) < MANY_UNITS or is_replay() or _tells_units_apart(bloc):
+        return None
+    every = evidence_of(bloc, stage)
+    figure_count = len(covenant.measures) * len(covenant.period_ids)
+    units = [
+        unit
+        for unit, registration in every.registrations.items()
+        if _has_only_targets(registration)
+        and _has_only_figures(every.reports.get(unit), covenant, figure_count)
+    ]
+    if not units or len(units) < MANY_UNITS:
+        return None
+    example = every.of(units[0])
+    # Figures of a period that does not count get a warning for each unit.
+    return None if example.idle else PlainUnits(dict.fromkeys(units), example)
+
+
+def _tells_units_apart(bloc: Bloc) -> bool:
+    """Say whether two units with the same figures and targets may still have other evidence."""
+    covenant = bloc.covenant
+    has_links = bloc.links.shape is not None or bloc.links.figures
+    return bool(has_links or covenant.posts or covenant.jurors or covenant.registration_due)
+
+
+def _has_only_targets(registration: Registration) -> bool:
+    if registration.slots or registration.posts or registration.merged_from:
+        return False
+    is_always_active = registration.active is ALWAYS or registration.active == ALWAYS
+    return registration.ranked and is_always_active
+
+
+def _has_only_figures(report: Report | None, covenant: Covenant, figure_count: int) -> bool:
+    # A checked report has no other keys than the measures, so counting them is enough.
+    if report is None or not is_checked(report, covenant) or len(report.values) != figure_count:
+        return False
+    return not (report.invalid or report.stated or report.waivers or report.not_applicable)
