@@ -162,7 +162,7 @@ def _setting_quantity(
     for parameter in registry[rule_name].settings:
         if parameter.name == setting and parameter.table is None and not parameter.choices:
             if parameter.like is None:
-                return _with_reportable_low(parameter.quantity)
+                return parameter.quantity
             source = dict(leaf.from_ or {}).get(parameter.like)
             return _like(parameter.quantity, source, measures, registry)
     return None
@@ -189,14 +189,10 @@ def _like(
     """Return the values of the result in *source* that are *allowed* for a setting."""
     result = _source_quantity(python_values(to_plain(source)), measures, registry)
     shared = None if result is None else like(allowed, result)
-    return None if shared is None else _with_reportable_low(shared)
-
-
-def _with_reportable_low(quantity: Quantity) -> Quantity:
-    """Round the lower limit up: the least divisor is a millionth, which a whole number cannot be."""
-    if quantity.low is None or quantity.decimals is None:
-        return quantity
-    return evolve(quantity, low=round_exact(quantity.low, quantity.decimals, RoundingMode.CEILING))
+    if shared is None or shared.low is None or shared.decimals is None:
+        return shared
+    # The least divisor is a millionth, which a measure of whole numbers cannot have as its limit.
+    return evolve(shared, low=round_exact(shared.low, shared.decimals, RoundingMode.CEILING))
 
 
 def _source_quantity(
