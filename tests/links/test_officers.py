@@ -184,6 +184,8 @@ def test_the_row_is_offered_and_holds_plain_lines(tmp_path, workbook):
 @pytest.mark.parametrize(
     ("text", "code"),
     [
+        ("Sở Y tế", "E698"),
+        ("Sở Y tế: [x]", "E698"),
         ("Sở Y tế: Chủ tịch", "E698"),
         ("Khối trưởng: Sở Y tế", "E698"),
         ("Sở Y tế: Khối trưởng; Thanh tra: Khối phó", "E698"),

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from attrs import frozen
-
 from covenant_rules.awards.officers import without_term
 from covenant_rules.compiler.policy.names import is_earlier_id
-from covenant_rules.office.covenant_xlsx.cell_syntax import unit_lines
+from covenant_rules.compiler.structuring import IDENTIFIER
+from covenant_rules.files.tabular.grid import Box
 from covenant_rules.office.covenant_xlsx.decisions import names_of
-from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
-from covenant_rules.text.language import Text
+from covenant_rules.text.diagnostics import SpecError, diagnostic
+from covenant_rules.text.language import Text, word
 from covenant_rules.text.unit_names import UnitNames
 
 EARLIER = "awards.facts.earlier"
@@ -21,53 +20,51 @@ UNREADABLE_LINE = "E698"
 _KEYS = {"unit", "award", "year"}
 
 
-@frozen
-class EarlierLines:
-    """The lines of the cell, which can be read only once the awards and the year's dates are known."""
+def is_in_lines(text: str) -> bool:
+    """Say whether the cell holds lines, and neither a list in brackets nor the word for nothing."""
+    nothing = word("worksheets.nothing")
+    return not text.startswith("[") and text not in (nothing.vi, nothing.en)
 
-    lines: Sequence[Mapping[str, Any]]
-    cell: Span
 
-    @classmethod
-    def of(cls, text: str, cell: Span) -> EarlierLines | None:
-        """Return the lines of *text*; None if it holds anything else, such as a list in brackets."""
-        lines = unit_lines(text, cell)
-        return cls(lines, cell) if lines else None
+def read_earlier(
+    cell: Box, policy: Mapping[str, Any], covenant: Mapping[str, Any]
+) -> list[dict[str, str]]:
+    """Return `facts.earlier` as the lines of *cell* state it. A line without a year is about the year before.
 
-    def entries(self, policy: Mapping[str, Any], covenant: Mapping[str, Any]) -> list[Any]:
-        """Return `facts.earlier`. A line without a year is about the year before.
-
-        Raises:
-            SpecError: a line names no award of *policy*, or its year is not known.
-        """
-        return list(self._entries(policy, _year_before(covenant)))
-
-    def _entries(self, policy: Mapping[str, Any], year_before: str) -> Iterator[dict[str, str]]:
-        for line in self.lines:
-            for unit, words in line.items():
-                name, _, typed_year = map(str.strip, str(words).partition(";"))
-                award = _award_id(name, policy) if isinstance(words, str) else None
-                year = typed_year or year_before
-                if award is None or not year.isdecimal():
-                    raise SpecError(diagnostic(UNREADABLE_LINE, self.cell, line=f"{unit}: {words}"))
-                yield {"unit": unit, "award": award, "year": year}
+    Raises:
+        SpecError: a line names no unit, or no award of *policy*, or its year is not known.
+    """
+    entries = []
+    for line in filter(None, map(str.strip, cell.text.split("\n"))):
+        unit, _, words = map(str.strip, line.partition(":"))
+        name, _, typed_year = map(str.strip, words.partition(";"))
+        award = _award_id(name, policy)
+        year = typed_year or _year_before(covenant)
+        if not unit or award is None or not year.isdecimal():
+            raise SpecError(diagnostic(UNREADABLE_LINE, cell.span, line=line))
+        entries.append({"unit": unit, "award": award, "year": year})
+    return entries
 
 
 def earlier_in_lines(entries: Any) -> Any:
     """Return `facts.earlier` as the text of its cell, or unchanged if lines could not say it."""
     if not isinstance(entries, list) or not entries:
         return entries
-    if any(entry.keys() != _KEYS or not is_earlier_id(entry["award"]) for entry in entries):
+    if not all(map(_fits_a_line, entries)):
         return entries
-    lines = [{entry["unit"]: f"{entry['award']}; {entry['year']}"} for entry in entries]
-    text = "\n".join(f"{unit}: {words}" for line in lines for unit, words in line.items())
-    read_back = EarlierLines.of(text, Span("", 1, 1))
-    return text if read_back is not None and read_back.lines == lines else entries
+    return "\n".join("{unit}: {award}; {year}".format_map(entry) for entry in entries)
+
+
+def _fits_a_line(entry: Mapping[str, str]) -> bool:
+    if entry.keys() != _KEYS or not str(entry["year"]).isdecimal():
+        return False
+    has_ids = IDENTIFIER.fullmatch(entry["unit"]) and IDENTIFIER.fullmatch(entry["award"])
+    return bool(has_ids) and is_earlier_id(entry["award"])
 
 
 def _award_id(name: str, policy: Mapping[str, Any]) -> str | None:
     """Return the id of the class, award or office that *name* means; an office may have any term."""
-    if is_earlier_id(name):
+    if IDENTIFIER.fullmatch(name) and is_earlier_id(name):
         return name
     elections = policy.get("elections", ())
     ids = names_of([*policy.get("classes", ()), *policy.get("awards", ()), *elections]).matches(
