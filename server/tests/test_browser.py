@@ -214,7 +214,7 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
 
     report(first, "Sơ kết", "100").see("Tổng 79,5").hand_in()
     report(second, "Sơ kết", "20").hand_in()
-    secretary.approve("Sơ kết").press("Công bố kết quả").see("1 Sở A 79,5 2 Sở B 75,5")
+    secretary.approve("Sơ kết").press("Công bố kết quả").see("1 Sở A 79,50 2 Sở B 75,50")
     first.keyboard = True
     report(first, "Tổng kết", "190").attach("Đính kèm tệp", "bao-cao.pdf", b"1").examine("form").hand_in()
     report(second, "Tổng kết", "50").hand_in()
@@ -226,7 +226,7 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
     )
     secretary.approve("Tổng kết").press("Vi phạm, dữ kiện").look("facts").press("Kiểm phiếu")
     secretary.write("Số người dự", "2").write("Sở A", "2").look("votes").press("Lưu", "Công bố kết quả")
-    secretary.see("1 Sở A 97,5 Cờ 2 Sở B 94,5").look("summary")
+    secretary.see("1 Sở A 97,50 Cờ 2 Sở B 94,50").look("summary")
     assert [result.total for result in secretary.export(tmp_path / "export")] == [97.5, 94.5]
     with ZipFile(secretary.press("Văn bản").look("papers").download("Tờ trình khen thưởng")) as paper:
         assert "Sở A" in paper.read("word/document.xml").decode()
@@ -240,7 +240,7 @@ def test_from_an_empty_server_to_the_board(enter, installation, tmp_path):
 
     secretary.press("Các khối").look("years").press("Sao lưu", "Sao lưu ngay").look("backups").press("Các khối")
     board = enter(*secretary.invite(), "ban").press("Theo dõi mọi khối", "2026").examine("board")
-    board.see("Sơ kết (1): Xã D").see("1. Sở A (97,5) · Cờ").press("English").see("All blocs")
+    board.see("Sơ kết (1): Xã D").see("1. Sở A (97,50) · Cờ").press("English").see("All blocs")
 
 
 def test_a_month_of_decree_335_on_a_phone(enter, installation, tmp_path):
@@ -439,7 +439,7 @@ def test_a_cross_scored_year_with_a_ballot_by_what_the_first_page_offers(enter, 
     head.press("Công bố kết quả")
 
     assert clerks[2].next_thing() == "Xem kết quả đã công bố"
-    clerks[2].see("1 Sở A 92,5 Cờ 2 Sở B 90 3 Sở C 87,5")  # 80, 75 and 70, and the mean of the two other jurors' marks
+    clerks[2].see("1 Sở A 92,50 Cờ 2 Sở B 90,00 3 Sở C 87,50")  # 80, 75 and 70, and the mean of the two other jurors' marks
     with ZipFile(clerks[2].download("Biên bản (Word)")) as minutes:
         assert "92,5" in minutes.read("word/document.xml").decode()
 

@@ -164,7 +164,7 @@ def test_a_second_count_of_one_ballot_replaces_the_first_only_after_showing_it(m
     asked = meeting.head.submit(page, count(FLAG, b=3))
 
     assert "(kiem-phieu) vừa ghi" in asked.text
-    assert [hint.text for hint in asked.main.find_class("how")] == ["Người khác vừa ghi: 4"]
+    assert [hint.text for hint in asked.main.find_class("how") if "vừa ghi" in hint.text] == ["Người khác vừa ghi: 4"]
     assert meeting.votes()[FLAG] == {"xa-a": "4"}
     meeting.head.submit(asked)
     assert meeting.votes() == {FLAG: {"xa-b": "3"}, ELECTION: {"xa-c": "3"}}

@@ -28,6 +28,27 @@ def test_an_untouched_ballot_page_changes_nothing(bloc):
     assert "3 → 1" in head.get("history?kind=votes").text
 
 
+def test_the_votes_stand_apart_from_the_turnout(bloc):
+    parts = bloc.enter("@head").get("votes").main.findall(".//fieldset")
+    assert {part.findtext("legend"): part.xpath(".//input/@name") for part in parts} == {
+        "Dự họp và bỏ phiếu": ["@present:suy-ton", "@written:suy-ton", "@spoilt:suy-ton"],
+        "Số phiếu bầu cho từng đơn vị, cá nhân": ["xa-a:suy-ton", "xa-b:suy-ton", "xa-c:suy-ton"],
+    }
+
+
+def test_the_note_on_a_ballot_is_kept_as_one_line(bloc):
+    head = bloc.enter("@head")
+    head.submit("votes", {"@source:suy-ton": "Bầu lần 2;\r\nlần 1 không ai quá nửa"})
+    page = head.get("votes")
+    assert page.main.findtext(".//textarea").strip() == "Bầu lần 2; lần 1 không ai quá nửa"
+    assert "Không có gì thay đổi" in head.submit(page).text
+    assert "Bầu lần 2; lần 1" in head.export().read("awards.yaml").decode()
+
+
+def test_the_login_page_says_what_the_site_is_for(bloc):
+    assert "chấm điểm thi đua" in Person().get("/welcome").text
+
+
 def test_impossible_and_overtaken_counts_stay_on_the_page(bloc):
     head = bloc.enter("@head")
     stale = head.get("votes")

@@ -206,7 +206,7 @@ def test_a_target_keeps_its_unit_of_measure_and_its_criterion_for_one_year(secre
     secretary.change("setup/criteria/1.1", {"way": "registered"})
     secretary.at(bloc.year.rounds.get(kind="targets"))
     secretary.fill("phuong-3", {"slot:1.1:title": "Thu (triệu đồng)", "slot:1.1:target": "1200 triệu", "slot:1.1:way": "proportional"}, "x")
-    assert "1 200 000" in secretary.fill("xa-tan-thanh", {"slot:1.1:target": "1200000"}, "x").text + secretary.get("history").text
+    assert "1.200.000" in secretary.fill("xa-tan-thanh", {"slot:1.1:target": "1200000"}, "x").text + secretary.get("history").text
     page = secretary.approve("phuong-3", "xa-tan-thanh", "xa-tan-thanh-2")
     assert all(words in page.text for words in ("Thạnh, tiêu chí 1.1: ghi đủ", "Thành chưa ghi chỉ tiêu", "Đã phê duyệt: 1"))
     assert "30 / 40" in secretary.at(bloc.round).fill("phuong-3", {"ket-qua-1.1": "900 triệu"}, "x").text

@@ -48,7 +48,7 @@ def test_a_unit_that_comes_or_goes_takes_no_class_away(bloc):
     head.change("setup/units/xa-d", {"last": "2001-06-30"})
     assert "Quá hạn" not in head.get().text
     head.change("setup/units/xa-d", {"last": "2026-06-30", "because": "giải thể"})
-    assert "Xã A 95 Xuất sắc" in head.publish().text
+    assert "Xã A 95,00 Xuất sắc" in head.publish().text
     assert "45 → 45 · Xếp loại: Kém" in head.submit("setup/classes", {"least-1": "50"}).text
 
 
@@ -59,7 +59,7 @@ def test_an_open_award_is_named_and_a_decided_class_counts(bloc):
     head.submit("facts?section=decided", {"decided-unit": "xa-c", "decided-class": "loai-kem", "decided-authority": "UBND", "decided-because": "x"})
     assert "xem trước: Bằng khen" in head.approve("xa-a", "xa-b", "xa-c").text
     assert "facts?section=decided" in head.get().content.decode()
-    assert "Xã C 45 Kém Còn chờ quyết định" in head.publish().text
+    assert "Xã C 45,00 Kém Còn chờ quyết định" in head.publish().text
 
 
 def test_a_decision_names_an_award_or_a_class(bloc):

@@ -27,15 +27,21 @@ def language() -> Language:
     return "en" if (get_language() or "").startswith("en") else "vi"
 
 
-def points(value: Fraction | cr.Interval | str) -> str:
-    """Return points, or the two ends between which they still lie; what no decimal holds is marked as about."""
+def points(value: Fraction | cr.Interval | str, decimals: int = 0) -> str:
+    """Return points, or the two ends between which they still lie; what no decimal holds is marked as about.
+
+    Settled points get at least so many *decimals*, as a report prints 999,00 above 966,27.
+    """
     if isinstance(value, str):
         value = Fraction(value)
     if isinstance(value, Fraction):
         exact = POINTS.format(value, language())
-        return exact if "/" not in exact else f"≈ {POINTS.format(round(value, 2), language())}"
+        if "/" in exact:
+            return f"≈ {points(round(value, 2), decimals)}"
+        whole, _mark, digits = exact.partition(_decimal_mark())
+        return f"{whole}{_decimal_mark()}{digits.ljust(decimals, '0')}" if decimals else exact
     if value.exact is not None:
-        return points(value.exact)
+        return points(value.exact, decimals)
     return " – ".join("…" if end is None else points(end) for end in (value.low, value.high))
 
 
@@ -49,9 +55,28 @@ def unpadded(number: str) -> str:
     return re.sub(r"^(-?\d+[.,]\d{3})0(%?)$", r"\1\2", number)
 
 
-def grouped(number: str) -> str:
-    """Return a number of a million or more with spaces between its thousands."""
-    return re.sub(r"^[1-9]\d{6,39}(?=([.,]\d+)?$)", lambda digits: f"{int(digits[0]):,}".replace(",", "\u00a0"), number)
+def printed_figure(value: str) -> str:
+    """Return a stored number as a report prints it, such as `182.000,5`; any other value stays as it is.
+
+    This is only for reading. A field shows `written`, since `182.000` could be read back as a decimal.
+    """
+    number = re.fullmatch(r"(-?)(0|[1-9]\d{0,39})(?:\.(\d+))?(%?)", unpadded(value))
+    if number is None:
+        return value
+    sign, whole, decimals, percent = number.groups()
+    thousands = f"{int(whole):,}".replace(",", "." if language() == "vi" else ",")
+    fraction = f"{_decimal_mark()}{decimals}" if decimals else ""
+    return f"{sign}{thousands}{fraction}{percent}"
+
+
+def grouped(figures: str) -> str:
+    """Return figures that the library has worded, such as `182000 đồng; 7,5 %`, with their thousands grouped."""
+    leading_number = r"(?:^|(?<=; ))-?\d+(?:[.,]\d+)?(?=$|[ ;])"
+    return re.sub(leading_number, lambda number: printed_figure(number[0].replace(",", ".")), figures)
+
+
+def _decimal_mark() -> str:
+    return "," if language() == "vi" else "."
 
 
 def readable_id(name: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 import covenant_rules as cr
+from attrs import frozen
 from django import forms
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
@@ -32,12 +33,23 @@ TOTALS = {
     "present": _("Số người dự"),
     "written": _("Số phiếu gửi bằng văn bản"),
     "spoilt": _("Số phiếu không hợp lệ"),
-    "source": _("Căn cứ"),
+    "source": _("Căn cứ, ghi chú"),
 }
 BELOW = {"": "", MOVE_UP: _("Được đôn hạng"), "stay": _("Giữ nguyên hạng")}
 READERS = _("Sau khi công bố, ai được xem số liệu của cả khối cũng đọc được mọi điều ghi ở dòng này.")
 YEAR_OF_OFFICE = _("Năm được tặng hoặc được bầu. Với Trưởng khối, Phó trưởng khối đương nhiệm, ghi năm trước.")
 OF_UNITS_ONLY = ("reports", "staff", "people")  # sections whose column `unit` takes no person
+
+
+@frozen
+class BallotFields:
+    """The fields of one ballot, in the parts of its page, with those whom a document says it *passed*."""
+
+    ballot: Any
+    passed: list[cr.Text]
+    turnout: list[forms.BoundField]
+    votes: list[forms.BoundField]
+    note: forms.BoundField
 
 
 class BallotsForm(forms.Form):
@@ -59,12 +71,19 @@ class BallotsForm(forms.Form):
             for candidate, title in self.candidates.items():
                 self._add(candidate, ballot, spoken(title), (count.get("votes") or {}).get(candidate))
 
-    def groups(self) -> Iterator[tuple[Any, list[cr.Text], list[forms.BoundField]]]:
-        """Yield each ballot with those whom a document says it passed, and with its fields."""
+    def groups(self) -> Iterator[BallotFields]:
+        """Yield the fields of each ballot."""
         for ballot in self.ballots:
-            passed = self.stated[ballot.id].stated if ballot.id in self.stated else ()
-            fields = [field for field in self if field.name.endswith(f":{ballot.id}")]
-            yield ballot, [self.candidates[candidate] for candidate in passed], fields
+            stated = self.stated[ballot.id].stated if ballot.id in self.stated else ()
+            note = self[f"@source:{ballot.id}"]
+            totals = [field for field in self._fields_of(ballot) if field.name.startswith("@")]
+            yield BallotFields(
+                ballot,
+                passed=[self.candidates[candidate] for candidate in stated],
+                turnout=[field for field in totals if field is not note],
+                votes=[self[f"{candidate}:{ballot.id}"] for candidate in self.candidates],
+                note=note,
+            )
 
     def setup_pages(self) -> dict[str, tuple[str, str]]:
         """Return, by ballot, the name of the page that edits it and the id of its award or election."""
@@ -107,18 +126,35 @@ class BallotsForm(forms.Form):
 
     def _edited_ballots(self) -> Iterator[tuple[Any, list[forms.BoundField]]]:
         """Yield each ballot in which something was changed, with the fields that its page had."""
-        for ballot, _passed, fields in self.groups():
+        for ballot in self.ballots:
+            fields = self._fields_of(ballot)
             sent = [field for field in fields if field.name in self.data or not _is_later_field(field.name)]
             if any(field.name in self.changed_data for field in sent):
                 yield ballot, sent
 
+    def _fields_of(self, ballot: Any) -> list[forms.BoundField]:
+        return [field for field in self if field.name.endswith(f":{ballot.id}")]
+
     def _add(self, row: str, ballot: Any, label: object, value: str | None) -> None:
-        quantity = None if row == "@source" else COUNT
-        attributes = {"aria-label": f"{label}: {spoken(ballot.title)}", "inputmode": "numeric" if quantity else "text"}
+        attributes = {"aria-label": f"{label}: {spoken(ballot.title)}"}
         initial = " ".join((value or "").split())
-        self.fields[f"{row}:{ballot.id}"] = ValueField(
-            quantity, label=label, initial=initial, widget=forms.TextInput(attributes)
-        )
+        field: ValueField
+        if row == "@source":
+            hint = _("Ví dụ: Bầu lần 2; lần 1 không ai quá nửa. Biên bản in lời này sau số phiếu.")
+            widget = forms.Textarea(attributes | {"rows": "2"})
+            field = SentenceField(label=label, initial=initial, help_text=hint, widget=widget)
+        else:
+            counter = forms.TextInput(attributes | {"inputmode": "numeric"})
+            field = ValueField(COUNT, label=label, initial=initial, widget=counter)
+        self.fields[f"{row}:{ballot.id}"] = field
+
+
+class SentenceField(ValueField):
+    """Free text that is kept on one line, though its box has several."""
+
+    def to_python(self, value: Any) -> str:
+        """Return the text with a space for each line break."""
+        return " ".join(super().to_python(value).split())
 
 
 def _is_later_field(name: str) -> bool:

@@ -27,6 +27,7 @@ from covenant_rules_server.state.tasks import task_key
 from covenant_rules_server.wording import (
     POINTS,
     Language,
+    grouped,
     label,
     labels,
     language,
@@ -217,7 +218,7 @@ def _questionnaire(rules: Rules, unit: str, period: str, stage: str, in_language
                 yield evolve(question, spare=True) if is_spare else question
                 if figure := linked.get(row.key):
                     exact = figure.value.exact
-                    value = _("tự động tính") if exact is None else row.quantity.format(exact, in_language)
+                    value = _("tự động tính") if exact is None else grouped(row.quantity.format(exact, in_language))
                     yield Question(f"#{row.key}", "remark", f"{row.title}: {value} ({spoken(figure.origin)})")
             if row.kind == "criterion" and not period:
                 title = _("Điểm đơn vị tự cho (chỉ để so sánh)")
@@ -309,7 +310,7 @@ def _question(row: Any, rules: Rules, period: str) -> Question:
         title,
         row.number,
         row.points,
-        "" if _is_marked_in_points(row, covenant) else row.target,
+        "" if _is_marked_in_points(row, covenant) else grouped(row.target),
         "\n".join(filter(None, (row.how, _source(row, covenant)))),
         row.quantity,
         _choices(row),
@@ -393,7 +394,7 @@ def _target_sections(rules: Rules, unit: str) -> Iterator[Section]:
     criteria = {line.id: criterion for criterion in covenant.criteria for line in criterion.lines}
     for target in targets.open_targets(covenant, registration):
         value = registration.targets.get((target.line, target.setting))
-        signed = "" if value is None else target.quantity.format(value, language())
+        signed = "" if value is None else grouped(target.quantity.format(value, language()))
         title = spoken(target.title)
         unit_hint = target.unit_hint
         if description := _descriptions(rules, unit).get((target.line, target.setting)):
@@ -480,7 +481,7 @@ def _slot_questions(
             title = titled(title, description)
         how = _("Đang áp dụng: {}. Để trống bên dưới thì giữ nguyên.").format(spoken(title))
         if fixed := fixed_target(filling):
-            number = fixed.quantity.format(fixed.value, language())
+            number = grouped(fixed.quantity.format(fixed.value, language()))
             sign = " %" if fixed.quantity.unit == "percent" else ""
             how = _("Đang áp dụng: {}, mức {}. Muốn đổi mức, chỉ cần ghi mức mới.").format(spoken(title), number + sign)
         if keys["target"] in unset:

@@ -215,6 +215,14 @@ def summary_of(publication: Publication) -> list[dict[str, Any]]:
     return list(publication.summary)
 
 
+def total_decimals(publication: Publication) -> int:
+    """Return how many decimals the papers of a publication's year give each total."""
+    try:
+        return Snapshot.of(publication.round).rules.bloc.covenant.rounding.decimals
+    except cr.CovenantError:  # such as a missing plugin, which a publication does not need
+        return 0
+
+
 @cached(MAX_YEARS)
 def rescored_summary(snapshot: Snapshot, publication: Publication) -> dict[str, dict[str, Any]]:
     """Return the published result of each unit, if the unchanged round now gives any of them another."""

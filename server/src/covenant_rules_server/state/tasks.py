@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.ready_indicators import ready_indicators
 from covenant_rules_server.state.targets import RULE_CHOICES, WAYS
-from covenant_rules_server.wording import grouped, label, readable_id, unpadded, written
+from covenant_rules_server.wording import label, printed_figure, readable_id, unpadded, written
 
 COLUMNS = {
     "task": _("Nhiệm vụ"),
@@ -60,8 +60,12 @@ def value_text(key: str, value: str) -> str:
         return label("merge", value)
     if parsed.mark == Mark.SLOT and parsed.part in RULE_CHOICES:
         return str(RULE_CHOICES[parsed.part].get(value, value))
+    if parsed.mark == Mark.SLOT and parsed.part in ("title", "unit"):  # a name may be a year
+        return value
     if parsed.mark != Mark.TASKS:
-        return grouped(unpadded(written(value if parsed.mark else readable_id(value))))
+        text = value if parsed.mark else readable_id(value)
+        is_figure = parsed.name and parsed.mark in (Mark.MEASURE, Mark.TARGET, Mark.SLOT)
+        return printed_figure(text) if is_figure else unpadded(written(text))
     lines = []
     for task in load_tasks(value):
         name = task.pop("task")

@@ -12,6 +12,7 @@ from covenant_rules_server import wording
 from covenant_rules_server.state.keys import Key, Mark
 from covenant_rules_server.state.meanings import question_id
 from covenant_rules_server.state.questions import key_title
+from covenant_rules_server.state.results import total_decimals
 from covenant_rules_server.state.rules import Rules
 from covenant_rules_server.state.tasks import value_text
 
@@ -23,6 +24,7 @@ register.filter(wording.spoken)
 register.filter(wording.written)
 register.filter(key_title)
 register.filter(question_id)
+register.filter(total_decimals)
 register.filter(value_text)
 
 
