@@ -77,7 +77,8 @@ def home(request: Request) -> HttpResponse:
     snapshot = access.view_of(round_)
     progress = {unit: state for unit, state in progress_of_all(snapshot).items() if access.lists(unit)}
     has_points = round_.kind != Round.Kind.TARGETS
-    positions = results.positions(snapshot) if has_points and access.oversees else {}
+    has_results = has_points and access.oversees and bool(results.positions(snapshot))
+    positions = results.positions(snapshot) if has_results and results.shows_ranks(snapshot) else {}
     # While a unit is late, the worst rank that each can still get keeps the others in order.
     ranks = {unit: rank for unit, position in positions.items() if (rank := position.rank or position.worst)}
     publication = publication_in_force(round_)
@@ -103,6 +104,7 @@ def home(request: Request) -> HttpResponse:
         "rows": [_as_published(row, published.get(row.unit)) for row in rows],
         "counts": [(status, counts[status]) for status in Status if counts[status]],
         "has_points": has_points,
+        "has_results": has_results,
         "has_ranks": bool(positions),
         "is_head": access.is_head,
         "late": set(late_units(snapshot, progress)),

@@ -17,7 +17,7 @@ from django.urls import reverse
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_POST
 
-from covenant_rules_server.models import Audience, Publication, Year
+from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.services import publishing
 from covenant_rules_server.state import results
 from covenant_rules_server.state.permissions import Access
@@ -87,9 +87,11 @@ def summary(request: Request, number: int) -> HttpResponse:
     if access.takes_part:  # for the links of the year
         request.round = publication.round
         request.access = access
+    rows = results.summary_of(publication)
     context = {
         "publication": publication,
-        "units": [row for row in results.summary_of(publication) if access.lists(row["unit"])],
+        "units": [row for row in rows if access.lists(row["unit"])],
+        "has_ranks": publication.round.kind != Round.Kind.MIDYEAR or any(row["rank"] for row in rows),
         "has_details": access.reads_details(publication),
         "audiences": audiences if access.is_head else (),
         "warnings": published_warnings(access, publication),
