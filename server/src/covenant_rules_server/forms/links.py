@@ -91,8 +91,8 @@ class LinksForm(LinkingForm):
         labels = {name: spoken(label) for name, label in self.draft.rules.source_labels.items()}
         labels |= dict.fromkeys(self.draft.rules.own_sources, self.year.title)
         for name in as_list(self.links.get("earlier")):
-            title = _("Khen thưởng các năm trước")  # `makemessages` does not look into f-strings
-            yield f"earlier:{name}", f"{title} ← {labels[name]}"
+            earlier = _("Khen thưởng các năm trước")  # `makemessages` does not look into f-strings
+            yield f"earlier:{name}", f"{earlier} ← {labels[name]}"
         for section in LINK_SECTIONS:
             for name, link in (self.links.get(section) or {}).items():
                 measure, _at, period = name.partition("@")
