@@ -56,6 +56,7 @@ PROPERTIES = (
     "edits",
     "twins",
     "dips",
+    "many_rows",
 )
 PACKAGES = {
     "demo": ["--editable=./server"],

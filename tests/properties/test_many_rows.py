@@ -89,9 +89,15 @@ def drawn(seed):
             rows.insert(dice.randint(0, len(rows)), figures | {"unit": name})
     else:
         number = dice.randrange(units)
-        change = dice.choice([{}, {"targets": None}, {"ranked": False, "because": "Cụm trưởng"}])
+        change = dice.choice([{}, {"targets": None}, {"ranked": False, "because": "Cụm trưởng"}, {"active": m.Dates(last=date(2025, 6, 30))}])
         registrations[number] = evolve(registrations[number], **change)
+    if dice.random() < 0.15:  # the last figure comes in a list of its own
+        return covenant, registrations, [[without(row, ids[-1:]) for row in rows], [without(row, ids[:-1]) for row in rows]]
     return covenant, registrations, rows
+
+
+def without(row, ids):
+    return {key: cell for key, cell in row.items() if key not in ids}
 
 
 def fields_of(report):
