@@ -54,7 +54,8 @@ def test_a_scored_half_year_keeps_its_ranks(bloc):
     assert ranked_on_paper(Publication.objects.get()) == (True, True)
 
 
-def test_a_half_year_that_awaits_a_late_unit_keeps_its_ranks_and_asks(bloc):
-    head = june(bloc, [IN_FULL] * 2)
+@pytest.mark.parametrize("last_form", [[], [IN_PART]])
+def test_a_half_year_that_awaits_one_unit_keeps_its_ranks_and_asks(bloc, last_form):
+    head = june(bloc, [IN_FULL, IN_FULL, *last_form])
     assert has_rank_column(head.get())
     assert "Vẫn công bố" in head.submit("", {"pressed": ""}, having="publish").text

@@ -2,7 +2,6 @@
 
 import pytest
 from covenant_rules.awards.officers import officers
-from covenant_rules.files.next_office import elects_other_officers
 
 from covenant_rules_server.models import Year
 from covenant_rules_server.state import results
@@ -37,4 +36,3 @@ def test_the_signers_stay_only_with_the_same_head(database, present, elected, is
     assert Year.objects.get(pk=year.pk).office == OFFICE
     assert ("được để trống" in page.text) != is_copied
     assert officers(standings_of(successor).bloc) == {"khoi-truong": {f"xa-{elected}"} if elected else set()}
-    assert elects_other_officers(standings_of(year)) != is_copied, "the command decides otherwise"

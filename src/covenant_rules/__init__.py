@@ -102,8 +102,10 @@ __all__ = [
     "definition",
     "describe_reports",
     "describe_targets",
+    "elects_other_officers",
     "evaluate",
     "import_table",
+    "is_progress_review",
     "label",
     "load",
     "next_year",
@@ -205,6 +207,8 @@ _HOMES = {
     "render": "output.formats",
     "describe_reports": "output.wording.read_reports",
     "describe_targets": "criterion_words",
+    "elects_other_officers": "files.next_office",
+    "is_progress_review": "output.wording.half_year",
     "rule_in_words": "criterion_words",
     "score": "engine",
     "score_folders": "folders.scoring",
@@ -239,6 +243,7 @@ if TYPE_CHECKING:
     from covenant_rules.evaluation import evaluate
     from covenant_rules.files.definition import definition
     from covenant_rules.files.loader import check, load, with_frame
+    from covenant_rules.files.next_office import elects_other_officers
     from covenant_rules.files.next_year import next_year
     from covenant_rules.files.reports.entries import Entries, read_entries, read_value
     from covenant_rules.files.reports.form_layout import Page, questions
@@ -257,6 +262,7 @@ if TYPE_CHECKING:
     from covenant_rules.office.xlsx.form import write_form
     from covenant_rules.output.atomic_write import WriteError
     from covenant_rules.output.formats import Format, render
+    from covenant_rules.output.wording.half_year import is_progress_review
     from covenant_rules.output.wording.read_reports import describe_reports
     from covenant_rules.records.record import RecordError
     from covenant_rules.records.replay import Verification, record, verify

@@ -11,11 +11,20 @@ from covenant_rules.awards.officers import officers, offices
 from covenant_rules.compiler.documents.problems import decoded
 from covenant_rules.files.office import OFFICE, SIGNERS
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.arguments import expect
 from covenant_rules.text.diagnostics import SpecError
 
 
 def elects_other_officers(standings: Standings) -> bool:
-    """Say whether some election is decided, and its winners are not known to hold that office already."""
+    """Say whether some election is decided, and its winners are not known to hold that office already.
+
+    This year's signers should then not be carried into the next.
+
+    >>> import covenant_rules as cr
+    >>> cr.elects_other_officers(cr.score(cr.load("specs/kien-giang/khoi-1/2017-illustration")))
+    True
+    """
+    expect(standings, Standings, "standings")
     present = officers(standings.bloc)
     given = conclude(standings).awards
     for office in offices(standings.bloc):

@@ -19,7 +19,6 @@ from covenant_rules_server.services.acts import Actor, writing
 from covenant_rules_server.services.editions import Draft, seems_to_rate_persons, text_fields
 from covenant_rules_server.services.rounds import add_rounds, possible_rounds
 from covenant_rules_server.state import results
-from covenant_rules_server.state.officers import elects_other_officers
 from covenant_rules_server.state.rules import Rules, as_list, load_rules
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.sources import LAST_YEAR, check_sources
@@ -119,7 +118,7 @@ def _next_office(year: Year, next_rules: Rules) -> dict[str, Any]:
     standings = next_rules.bloc.sources.get(LAST_YEAR)
     if standings is None:  # a year without dates is not linked
         standings = results.standings(Snapshot.of(year.final_round()))
-    if elects_other_officers(standings):
+    if cr.elects_other_officers(standings):
         for signer in signers:
             del signer["name"]
     return office

@@ -143,19 +143,8 @@ def open_decisions(snapshot: Snapshot) -> list[cr.Text]:
 
 @cached(MAX_YEARS)
 def shows_ranks(snapshot: Snapshot) -> bool:
-    """Say whether a round's own page has ranks; that of a bloc's half-year has none while a form has gaps.
-
-    Such gaps may stay until the year's end, unlike those of a late unit. Whether the page of results and the papers
-    still rank is for the library to say.
-    """
-    if snapshot.round.kind != Round.Kind.MIDYEAR or snapshot.rules.bloc.covenant.themed:
-        return True
-    return not any(_has_reported_in_part(snapshot, unit) for unit in positions(snapshot))
-
-
-def _has_reported_in_part(snapshot: Snapshot, unit: str) -> bool:
-    figures = (answer.value for answers in group_of(snapshot, unit) for answer in answers.at(FINAL).values())
-    return scorecard(snapshot, unit).status == "pending" and any(figures)
+    """Say whether a round's page has ranks. Like the papers, it has none in a review of progress."""
+    return snapshot.round.kind != Round.Kind.MIDYEAR or not cr.is_progress_review(standings(snapshot))
 
 
 def has_open_ranks(snapshot: Snapshot) -> bool:

@@ -17,6 +17,7 @@ from covenant_rules.output.wording.read_reports import has_reported
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
+from covenant_rules.text.arguments import expect
 from covenant_rules.text.language import Text
 from covenant_rules.text.stages import is_half_year
 
@@ -27,7 +28,18 @@ def is_half_year_of_bloc(standings: Standings) -> bool:
 
 
 def is_progress_review(standings: Standings) -> bool:
-    """Say whether the standings of one bloc are a review of progress, which ranks nobody."""
+    """Say whether the standings of one bloc are a review of progress, whose papers rank nobody.
+
+    That is a half-year in which some criterion is open for more than half of the units that have reported.
+
+    >>> import covenant_rules as cr
+    >>> criteria = [cr.Criterion(name, name, 50, rule="core.percentage") for name in ("plan", "grade")]
+    >>> june = [{"unit": "a", "stage": "half_year", "plan": 48}]
+    >>> bloc = cr.load(cr.covenant_of("Covenant of 2026", criteria), reports=june)
+    >>> cr.is_progress_review(cr.score(bloc, stage="half_year"))
+    True
+    """
+    expect(standings, Standings, "standings")
     return bool(year_end_criteria(standings))
 
 
