@@ -8,8 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from attrs import frozen
-
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, is_checked
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.rationals import Pair
@@ -20,12 +18,12 @@ from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import is_replay
 
 
-@frozen(eq=False)
 class PlainUnits:
     """The ids of the plain units of a bloc at one stage, and the evidence of the first."""
 
-    ids: Collection[str]
-    example: UnitEvidence
+    def __init__(self, ids: Collection[str], example: UnitEvidence) -> None:
+        self.ids = ids
+        self.example = example
 
     def numbers(self, code: GeneratedCode, unit: str) -> list[Pair] | None:
         """Return the numbers of *code* for one of them; None where the ordinary way must compute them."""
