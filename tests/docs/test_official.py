@@ -30,7 +30,7 @@ def test_the_year_of_an_official_is_true(name, tmp_path):
     follow(name, tmp_path)
     text = "\n".join(one.text for one in docx.Document(str(tmp_path / "bien-ban.docx")).paragraphs)
     assert "Xã An Bình" in text
-    assert re.search("(Head of the bloc|Khối trưởng)[^\n]*: Xã Phú Lâm", text)
+    assert re.search("(Head of the bloc|Trưởng khối)[^\n]*: Xã Phú Lâm", text)
     assert "```yaml" not in (DOCS / name).read_text(encoding="utf-8").casefold()
 
 
