@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.plugin import Like, Number, Points, Quantity, Sector
+from covenant_rules.plugin import Amount, Like, Number, Points, Quantity, Sector
 
 Count = Annotated[Number, Quantity("count", low=0, high=10_000)]
 Few = Annotated[Number, Quantity("count", low=0, high=100)]
@@ -101,6 +101,24 @@ def test_fixed_points_must_fit_a_bonus_and_a_slot():
     measures = {"people": m.Measure("People", "count", low=0, high=500)}
     unit = m.Registration("a", "A", slots={"1": m.Filling(rule=audience, from_={"people": "people"})})
     assert codes(cr.covenant_of("Covenant", [slot], measures=measures), registrations=[unit]) == ["E341"]
+
+
+def test_the_help_for_a_penalty_beyond_its_criterion_leads_to_the_whole_deduction():
+    def as_points(late: Count, /) -> Points:
+        return min(late, 50)
+
+    def as_amount(late: Count, /) -> Amount:
+        return min(late, 50)
+
+    def with_penalty(function):
+        base = m.Criterion("base", "Base", 100, rule="core.percentage")
+        fine = m.Criterion("late", "Late", 0, lines=[m.Line(penalty=rule(function))])
+        return cr.covenant_of("Covenant", [base, fine])
+
+    (problem,) = errors(with_penalty(as_points))
+    assert problem.code == "E341"
+    assert "as Amount" in problem.help("en")
+    assert cr.evaluate(with_penalty(as_amount), {"base": 100, "late": 6}).points == 100 - 6
 
 
 def test_fixed_points_must_fit_where_a_rule_is_called_alone():
