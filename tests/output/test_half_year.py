@@ -268,3 +268,42 @@ def test_no_more_than_four_proposals_are_kept_with_the_signatures():
     paragraphs = docx.Document(BytesIO(cr.render(standings, "docx", language="en"))).paragraphs
     kept = [one.text for one in paragraphs if one.style.paragraph_format.keep_with_next and re.match("- (Prize|Class)", one.text)]
     assert kept == [f"- Prize {n}: Binh." for n in (2, 3, 4, 5)]
+
+
+@pytest.mark.slow
+def test_a_review_speaks_of_no_rank_and_shows_no_range_of_points():
+    review = june(done=THREE)
+    page = english_page(review)
+    texts = [paper(review, name) for name in ("bao-cao-so-ket", "bien-ban", "to-trinh")]
+    for text in (*texts, page.xpath('//*[@role="note"]')[0].text_content()):
+        assert "The results of the half-year are provisional" in text
+        assert not re.search(r"ranks|\d–\d", text)
+    assert not re.search(r"\d", "".join(page.xpath('//details[@class="unit"]/summary//text()')))
+    assert "4 units" not in texts[1]  # only three have reported
+
+
+@pytest.mark.slow
+def test_a_half_year_that_ranks_keeps_its_notice_and_the_range_of_a_late_unit():
+    standings = june(graded=NAMES, done=THREE)
+    report = cr.papers(standings, language="en", warnings=[])["bao-cao-so-ket.docx"]
+    assert "points, ranks, classes and awards are provisional" in word_text(report)
+    assert ["Dong", "0–40"] in [list(row) for table in word_tables(report) for row in table]
+    assert "0–100" in "".join(english_page(standings).xpath('//details[@id="unit-dong"]/summary//text()'))
+
+
+@pytest.mark.slow
+def test_a_blank_form_is_told_like_no_form():
+    blank = june(done=THREE | {"Dong": None})
+    assert "not complete" not in paper(blank, "bao-cao-so-ket")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "both"), [("Binh", "An, Binh"), ("Trade, Tourism", "An; Trade, Tourism")])
+def test_a_name_with_a_comma_is_set_apart_from_its_equals(name, both):
+    files = parts()
+    files["registrations"]["units"][1]["title"] = name
+    done = DONE | {"An": 1130}
+    rows = [{"unit": unit.lower(), "stage": "half_year", "done": figure} for unit, figure in done.items()]
+    review = cr.score(cr.load(files.pop("covenant"), **files, reports=rows), stage="half_year")
+    assert f"Best: {both} (" in paper(review, "bao-cao-so-ket")
+    assert f"{both}: " in english_page(review).get_element_by_id("progress").text_content()

@@ -425,6 +425,8 @@ class Year:
         """The sentence that calls the results provisional, or ""."""
         if self.is_running:
             return self.say("movement_running")
+        if self.is_review:
+            return say("standings.progress_review", self.language)
         notice = mid_year_notice(self.standings.stage, themed=self.is_movement)
         if notice is None:
             return ""

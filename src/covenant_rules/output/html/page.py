@@ -121,6 +121,9 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
     ranked = evolve(standings, results=tuple(one for one in standings if one.unit not in reviewed))
     legend = dict.fromkeys(note for _, _, table in tables for note in table.legend())
     warnings = (*bloc.warnings, *(found.warnings if found and not scope.unit else ()))
+    notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
+    if unranked and len(unranked) == len(blocs):
+        notice = word("standings.progress_review")
     template = environment(standings).get_template("page.html.jinja")
     parts = template.generate(
         standings=standings,
@@ -135,7 +138,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         accounts_apart=None
         if with_accounts
         else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
-        mid_year=mid_year_notice(standings.stage, themed=standings.covenant.themed),
+        mid_year=notice,
         tables=tables,
         progress=[bloc_progress(name, part) for name, part in shown.items() if name in unranked],
         notes=[

@@ -21,6 +21,7 @@ from covenant_rules.output.wording.overview import (
     Overview,
     goals_of,
     is_over_ceiling,
+    joined_names,
     verdict_of,
 )
 from covenant_rules.output.wording.sum_words import title_and_unit
@@ -65,7 +66,7 @@ class Highlights:
         if self.overview.is_under_ceiling_so_far(self.overview.outcomes(scored[0], criterion)):
             return ""
         language = self.overview.language
-        names = ", ".join(card.title.in_(language) for card in scored[:count])
+        names = joined_names([card.title.in_(language) for card in scored[:count]])
         return self._say("leaders", names, self._figure(scored[:count], scored[count:], criterion))
 
     def targets_met(self) -> str:

@@ -31,6 +31,7 @@ from covenant_rules.output.wording.half_year import (
 )
 from covenant_rules.output.wording.last_year import LastYear
 from covenant_rules.output.wording.predecessors import Predecessors, predecessors_of
+from covenant_rules.output.wording.read_reports import has_reported
 from covenant_rules.output.wording.sum_words import SumWords
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.scoring.assessment import assess, standards_of
@@ -282,6 +283,8 @@ class Overview:
 
     def points_text(self, card: Scorecard, criterion: Criterion) -> str:
         """Return the points of a unit, with its own standard if it is exempt in part."""
+        if self.is_review and is_open(card, criterion):  # a range says nothing of progress
+            return "—"
         points = format_points(self.points(card, criterion), self.language)
         return self._with_standard(points, self._portion(card, criterion), criterion)
 
@@ -311,7 +314,7 @@ class Overview:
             if not node.points and points.exact is not None and points.exact < 0:
                 key = "lost_points"
                 shown = -points
-            clause = self._say(key, ", ".join(names), format_points(shown, self.language))
+            clause = self._say(key, joined_names(names), format_points(shown, self.language))
             clauses.append(self._with_standard(clause, portion, node))
         if clauses:
             yield self._say(
@@ -381,7 +384,7 @@ class Overview:
         if len(units) == 1 and len(cards) == len(self.standings) > 1:
             return [self._say("all_alike", next(iter(units)))]
         mark = ":" if criterion.slot is None else "."
-        return [f"{', '.join(names)}{mark} {result}." for result, names in units.items()]
+        return [f"{joined_names(names)}{mark} {result}." for result, names in units.items()]
 
     def _adds_points(self, card: Scorecard, criterion: Criterion) -> bool:
         """Say whether the points of a unit are known, and are not its result already."""
@@ -425,8 +428,8 @@ class Overview:
 
     def _are_late(self, undecided: int, cards: Sequence[Scorecard]) -> bool:
         """Say whether only units without a report are *undecided*. That is said once for a whole content."""
-        reports = self.standings.bloc.at(self.standings.stage)
-        late = sum(card.unit not in reports and card.status is Status.PENDING for card in cards)
+        pending = (card.unit for card in cards if card.status is Status.PENDING)
+        late = sum(not has_reported(self.evidence(unit)) for unit in pending)
         return undecided == late < len(cards)
 
     def _against_target(
@@ -539,6 +542,11 @@ def _named_result(phrases: Phrases, criterion: Criterion) -> str:
     if brief[:1].isalpha() and "/" not in brief:  # in brief, a fraction does not name its whole
         return brief
     return phrases.of(criterion)
+
+
+def joined_names(names: Sequence[str]) -> str:
+    """Return a list of *names* in which one with a comma does not read as two."""
+    return ("; " if any("," in name for name in names) else ", ").join(names)
 
 
 def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Scorecard]:
