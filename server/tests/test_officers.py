@@ -1,13 +1,16 @@
 """The head is stated in a first year and elected for the next, and no former signer signs for a new one."""
 
+import re
+
 import pytest
 from covenant_rules.awards.officers import officers
 
-from covenant_rules_server.models import Year
+from covenant_rules_server.models import Publication, Year
 from covenant_rules_server.state import results
 from covenant_rules_server.state.snapshots import Snapshot
 
-from .test_meeting import ELECTION, Meeting, add_row, count
+from .test_meeting import ELECTION, POINTS, Meeting, add_row, count
+from .test_wording import text_of
 
 OFFICE = {"place": "Tân An", "signer": {"title": "Chủ tịch", "name": "Người ký"}, "secretary": {"name": "Thư ký"}}
 WITHOUT_NAMES = {"place": "Tân An", "signer": {"title": "Chủ tịch"}, "secretary": {}}
@@ -36,3 +39,34 @@ def test_the_signers_stay_only_with_the_same_head(database, present, elected, is
     assert Year.objects.get(pk=year.pk).office == OFFICE
     assert ("được để trống" in page.text) != is_copied
     assert officers(standings_of(successor).bloc) == {"khoi-truong": {f"xa-{elected}"} if elected else set()}
+
+
+@pytest.mark.parametrize("figures", [{"1": "40"}, {}])
+def test_the_papers_of_june_name_the_head_and_nothing_of_decembers_meeting(database, figures):
+    meeting = Meeting()
+    year, head = meeting.bloc.year, meeting.head
+    add_row(head, "earlier", unit="xa-a", award="khoi-truong", year=str(int(year.edition) - 1))
+    head.submit("votes", count(ELECTION, b=4))
+    head.at(year.rounds.get(kind="midyear"))
+    for unit in POINTS if figures else ():
+        head.fill(unit, figures, "theo sổ")
+    assert "to-trinh" not in head.get("papers").content.decode()
+    papers = [head.get(f"papers?name={name}.docx&pressed=1").content for name in ("bao-cao-so-ket", "bien-ban")]
+    if figures:
+        head.approve(*POINTS)
+        head.publish()
+        papers.append(bytes(Publication.objects.get().minutes))
+    for text in map(text_of, papers):
+        assert re.findall(r"Khối trưởng[^.]*\.", text) == ["Khối trưởng: Xã A."]
+        assert "Cờ" not in text
+
+
+def test_every_round_gives_the_same_covenant_with_its_head_and_awards(database):
+    meeting = Meeting()
+    meeting.head.submit("votes", count(ELECTION, b=4))
+    meeting.head.post("next-year")
+    rounds = meeting.bloc.year.successors.get().rounds.all()
+    texts = [text_of(meeting.head.at(one).get("papers?name=giao-uoc.docx&pressed=1").content) for one in rounds]
+    assert len(texts) > len(set(texts)) == 1
+    assert "Khối trưởng: Xã B." in texts[0]
+    assert "“Cờ”" in texts[0]

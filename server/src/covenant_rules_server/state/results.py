@@ -14,7 +14,14 @@ from covenant_rules_server.models import Audience, Publication, Round, Year
 from covenant_rules_server.state.answers import FINAL, Answers
 from covenant_rules_server.state.caching import MAX_UNITS, MAX_YEARS, cached
 from covenant_rules_server.state.reports import join_reports, stored_reports
-from covenant_rules_server.state.rules import HALF_YEAR, Rules, bloc_of_period, recorded_standings, without_awards
+from covenant_rules_server.state.rules import (
+    HALF_YEAR,
+    Rules,
+    as_list,
+    bloc_of_period,
+    recorded_standings,
+    without_awards,
+)
 from covenant_rules_server.state.snapshots import Snapshot
 from covenant_rules_server.state.stated_points import Overruled, without_impossible_points
 from covenant_rules_server.wording import both_languages, points
@@ -106,6 +113,22 @@ def standings(snapshot: Snapshot) -> cr.Standings:
     """Return the results that would be published."""
     bloc, stage = current_bloc(snapshot)
     return cr.score(bloc, stage=stage, period=snapshot.round.period or None)
+
+
+def with_officers(snapshot: Snapshot, scored: cr.Standings) -> cr.Standings:
+    """Return *scored* for a report or minutes. June gives no awards, but its papers name the head and the deputy."""
+    rules = snapshot.rules_with_facts
+    policy = rules.policy()
+    if snapshot.round.kind != Round.Kind.MIDYEAR or not policy.get("elections") or rules.bloc.covenant.themed:
+        return scored
+    # An election's conditions may name classes and awards, which are left out here.
+    offices = {election["id"]: {**election, "when": []} for election in policy["elections"]}
+    earlier = [held for held in as_list(rules.facts().get("earlier")) if held["award"] in offices]
+    kept = {key: policy[key] for key in ("covenant", "compare", "ballots") if key in policy}
+    kept |= {"elections": list(offices.values()), "facts": {"earlier": earlier}}
+    awards = without_awards(rules).replace(awards=kept).bloc.awards
+    links = evolve(scored.bloc.links, earlier=rules.bloc.links.earlier)
+    return evolve(scored, bloc=evolve(scored.bloc, awards=awards, links=links))
 
 
 @cached(MAX_YEARS)

@@ -36,6 +36,7 @@ TITLES = {
     "tong-hop.docx": _("Bảng tổng hợp các khối đã công bố (Word)"),
     "xep-hang.xlsx": _("Bảng xếp hạng"),
 }
+NAMING_OFFICERS = ("bao-cao-so-ket.docx", "bien-ban.docx")
 PERSONAL_FORMS = ("01", "02")
 
 
@@ -68,6 +69,9 @@ def papers(request: Request) -> HttpResponseBase:
         return render(request, "papers.html", {"papers": offered, "warnings": warnings})
     if name not in offered:
         raise Http404
+    if name == COVENANT and request.round.kind != Round.Kind.FINAL:
+        # A year has one covenant, and only the year-end round holds its classes, awards and offices.
+        made = _papers(request, access.view_of(request.round.year.final_round()), outdated, noticed)
     paper = made[name]  # only writing it brings its warnings to light
     return paper_response(request, name, paper, explain(noticed).splitlines())
 
@@ -96,6 +100,8 @@ def _papers(
     """Return the papers. They compare with last year's figures for whoever may read those."""
     round_ = snapshot.round
     standings = results.standings(snapshot)
+    if request.GET.get("name") in NAMING_OFFICERS:
+        standings = results.with_officers(snapshot, standings)
     office = round_.year.office or None
     previous: cr.Standings | list[cr.Standings | None] | None = None
     try:
