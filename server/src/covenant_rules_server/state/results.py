@@ -124,7 +124,7 @@ def with_officers(snapshot: Snapshot, scored: cr.Standings) -> cr.Standings:
     # An election's conditions may name classes and awards, which are left out here.
     offices = {election["id"]: {**election, "when": []} for election in policy["elections"]}
     earlier = [held for held in as_list(rules.facts().get("earlier")) if held["award"] in offices]
-    kept = {key: policy[key] for key in ("covenant", "compare", "ballots") if key in policy}
+    kept: dict[str, Any] = {key: policy[key] for key in ("covenant", "compare", "ballots") if key in policy}
     kept |= {"elections": list(offices.values()), "facts": {"earlier": earlier}}
     awards = without_awards(rules).replace(awards=kept).bloc.awards
     links = evolve(scored.bloc.links, earlier=rules.bloc.links.earlier)
