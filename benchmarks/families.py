@@ -14,7 +14,7 @@ from attrs import evolve
 import covenant_rules as cr
 from benchmarks.workloads import ROOT, SEED, revenue_bloc
 from covenant_rules.compiled.bloc import facts, fill
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 from covenant_rules.formula import tree
 from covenant_rules.scoring.compiled import compile_covenant
@@ -152,7 +152,7 @@ def _formulas(covenant: cr.Covenant, signed: cr.Registration) -> dict[str, tree.
     }
     known = dict(facts(covenant, signed))
     for symbol in tree.symbols(*roots.values()):
-        role, key = role_of(symbol.name)
+        role, key = split_variable_name(symbol.name)
         if role is Role.TARGET:
             known[symbol.name] = signed.targets[key]
         elif role in (Role.APPLIES, Role.IN_FORCE):

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import Phase, settings
 
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.rules.registry import ALLOWED, STRICT
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
 
 HERE = Path(__file__).parent
 # Whose lines are not measured: properties, thousands of generated covenants and the tests of pages say whether results
@@ -120,8 +120,8 @@ def put_package_fixture():
 @pytest.fixture
 def install(tmp_path, monkeypatch):
     """Install packages on the path of this very process, and forget their modules afterwards."""
-    monkeypatch.delenv(ALLOWED, raising=False)
-    monkeypatch.delenv(STRICT, raising=False)
+    monkeypatch.delenv(ALLOWED_PLUGINS_VARIABLE, raising=False)
+    monkeypatch.delenv(STRICT_VARIABLE, raising=False)
     monkeypatch.syspath_prepend(str(tmp_path))
 
     def add(sector, source, **options):

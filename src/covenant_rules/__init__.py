@@ -294,9 +294,9 @@ def _import_name(name: str) -> Any:
 
         return package_version()
     if name == "Standing":
-        from covenant_rules.text.former import was_called  # noqa: PLC0415
+        from covenant_rules.text.former import warn_of_former_name  # noqa: PLC0415
 
-        was_called(name, name := "Position")
+        warn_of_former_name(name, name := "Position")
     if name not in _HOMES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}; {_advice(name)}")
     module, _, inner_name = _HOMES[name].partition(":")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from covenant_rules import model
-from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, Registration, fill, unknown_unit_error
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.ready_targets import describe_indicator
@@ -12,7 +12,7 @@ from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import registry_for
 from covenant_rules.scoring.subtotals import criteria_of
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import ReportError, UnknownUnitError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.names import UnitKey, key_text, unit_id
@@ -49,8 +49,8 @@ def rule_in_words(
         bloc = load_covenant(bloc, None)
     if isinstance(criterion, UnitKey):
         criterion = key_text(criterion)
-    expect(bloc, Bloc, "bloc")
-    expect(criterion, str, "criterion")
+    require_type(bloc, Bloc, "bloc")
+    require_type(criterion, str, "criterion")
     covenant = bloc.covenant
     targets = NO_TARGETS
     if unit is not None:
@@ -105,7 +105,7 @@ def describe_targets(
         return () if description is None else (description,)
     if isinstance(subject, model.Covenant):
         subject = load_covenant(subject, None)
-    expect(subject, Bloc, "subject")
+    require_type(subject, Bloc, "subject")
     covenant = subject.covenant
     if unit is not None:
         covenant = fill(covenant, _registration(subject, unit_id(unit)))
@@ -138,4 +138,4 @@ def _registration(bloc: Bloc, unit: str) -> Registration:
         if registration.unit == unit:
             return registration
     titles = {one.unit: one.title for one in bloc.registrations}
-    raise UnknownUnitError(unknown_unit(unit, titles))
+    raise UnknownUnitError(unknown_unit_error(unit, titles))

@@ -9,12 +9,12 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, overload
 
-from covenant_rules.columns.progress import Progress, Watch, as_watch
+from covenant_rules.columns.progress import Progress, Watch, as_progress_callback
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.scoring.score import score as score_bloc
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.diagnostics import importing_extra
 from covenant_rules.text.language import Language
 
 if TYPE_CHECKING:
@@ -102,11 +102,11 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
             f"`score` takes a loaded bloc, and this is a {type(covenant).__name__}; "
             "write `score(load(covenant), frame)`"
         )
-    with from_extra("columns"):
+    with importing_extra("columns"):
         from covenant_rules.columns.batch import score_frame  # noqa: PLC0415  (polars is heavy)
-        from covenant_rules.columns.outcome import Request, signed_bloc  # noqa: PLC0415
+        from covenant_rules.columns.outcome import Request, minimal_bloc  # noqa: PLC0415
     request = Request(
-        signed_bloc(covenant, registrations),
+        minimal_bloc(covenant, registrations),
         stage,
         period,
         lines=ledger,
@@ -167,12 +167,12 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     ...     len(scores.read_bytes().splitlines())  # a header and seven units
     8
     """
-    with from_extra("columns"):
-        from covenant_rules.columns.batch import score_file, side_of  # noqa: PLC0415  (polars is heavy)
-        from covenant_rules.columns.outcome import Request, signed_bloc  # noqa: PLC0415
-    side = side_of(Path(target)) if bad is None else Path(bad)
+    with importing_extra("columns"):
+        from covenant_rules.columns.batch import default_refused_cells_path, score_file  # noqa: PLC0415  (polars is heavy)
+        from covenant_rules.columns.outcome import Request, minimal_bloc  # noqa: PLC0415
+    side = default_refused_cells_path(Path(target)) if bad is None else Path(bad)
     request = Request(
-        signed_bloc(covenant, registrations),
+        minimal_bloc(covenant, registrations),
         stage,
         period,
         lines=ledger,
@@ -181,5 +181,10 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         strict=strict,
     )
     return score_file(
-        request, Path(source), Path(target), side=side, language=language, watch=as_watch(watch)
+        request,
+        Path(source),
+        Path(target),
+        side=side,
+        language=language,
+        watch=as_progress_callback(watch),
     )

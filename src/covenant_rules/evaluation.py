@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, TypeAlias
 from attrs import define, evolve, field, frozen
 
 from covenant_rules import model
-from covenant_rules.account.ledger import explain
+from covenant_rules.account.ledger import build_ledger
 from covenant_rules.account.sums import RowKind
-from covenant_rules.compiled.bloc import Bloc, Registration, shared_covenant, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, Registration, shared_covenant, unknown_unit_error
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.roster import roster_of
@@ -139,11 +139,11 @@ class Evaluation(_AfterShortcut):
 
     def text(self, language: Language = "vi") -> str:
         """Return the sentence of a criterion, or the account of a unit, followed by any warnings."""
-        from covenant_rules.account.rows import statement  # noqa: PLC0415  (points need no words)
+        from covenant_rules.account.rows import statement_rows  # noqa: PLC0415  (points need no words)
 
-        ledger = explain(self._bloc, self.card)
+        ledger = build_ledger(self._bloc, self.card)
         if self._is_criterion:
-            account = statement(ledger, language, has_headings=False)
+            account = statement_rows(ledger, language, has_headings=False)
             rows = [row for row in account if row.kind is RowKind.CRITERION]
             lines = [" ".join(row.sentences) for row in rows]
             lines += [
@@ -359,7 +359,7 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
     """
     if unit not in roster_of(bloc).registrations:
         titles = {registration.unit: registration.title for registration in bloc.registrations}
-        raise UnknownUnitError(unknown_unit(unit, titles))
+        raise UnknownUnitError(unknown_unit_error(unit, titles))
     others = [report for report in bloc.at(stage).values() if report.unit != unit]
     given = {key_text(name): value for name, value in figures.items() if value is not None}
     if not given:

@@ -1,6 +1,6 @@
 """Score a data frame or many folders on Spark; see docs/large-tables.md."""
 
-from covenant_rules.text.diagnostics import from_extra as _from_extra
+from covenant_rules.text.diagnostics import importing_extra as _from_extra
 
 with _from_extra("spark"):
     from covenant_rules.columns.spark import refused, score

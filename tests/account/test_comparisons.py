@@ -6,8 +6,8 @@ from tests.support.one_criterion import covenant_of, scored
 from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criterion
 
 import covenant_rules as cr
-from covenant_rules.analysis.gains import gains
-from covenant_rules.analysis.goals import Goal, seek
+from covenant_rules.analysis.gains import compute_gains
+from covenant_rules.analysis.goals import Goal, seek_goal
 from covenant_rules.output.wording.advice import gains_section, goal_section
 from covenant_rules.output.wording.overview import Overview
 from covenant_rules.plugin import Number, Points, Quantity, Sector
@@ -75,7 +75,7 @@ def test_a_whole_that_is_also_a_result_is_not_called_a_plan():
     standings = scored(sheet, {"a": {"cases": 20, "handled": 18}})
     card = standings["a"].card
 
-    told = [line.en for line in gains_section(gains(standings.bloc, card), card).lines]
+    told = [line.en for line in gains_section(compute_gains(standings.bloc, card), card).lines]
 
     assert [line.partition(":")[0] for line in told] == ["Handled"]
 
@@ -88,7 +88,7 @@ def test_a_goal_says_whose_figures_it_waits_for():
     standings = scored(sheet, {"a": {"first": 5, "second": 5}, "b": {"first": 5, "second": 0}, "c": {"first": 0}})
 
     def told(unit):
-        found = seek(standings, unit, Goal(rank=1))
+        found = seek_goal(standings, unit, Goal(rank=1))
         return goal_section(found, standings.bloc, standings[unit].card).lines[0].en
 
     assert told("a") == "Reached already."

@@ -109,7 +109,7 @@ def test_any_change_to_a_container_of_a_rule_is_seen(change, is_changed):
 
 @pytest.mark.parametrize(("limit", "codes"), [(6, []), (5, ["E116"])])
 def test_lines_inside_groups_count_towards_the_limit(limit, codes, monkeypatch):
-    monkeypatch.setattr(builder, "MOST_LINES", limit)
+    monkeypatch.setattr(builder, "MAX_LINES", limit)
     bonus = per_case("bonus", "n", 1)
     # One award, two groups and three bonuses.
     item = criterion(5, percentage("x"), {"best_of": [bonus, {"sum": [bonus, bonus]}]})

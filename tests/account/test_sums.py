@@ -13,8 +13,8 @@ from tests.output import reading
 from tests.output.reading import number
 
 import covenant_rules as cr
-from covenant_rules.account.rows import statement
-from covenant_rules.analysis.review import review
+from covenant_rules.account.rows import statement_rows
+from covenant_rules.analysis.review import review_stages
 from covenant_rules.output.terminal.review import print_review
 from covenant_rules.testing import bloc_years
 
@@ -72,7 +72,7 @@ def assert_sentences(text):
 
 def assert_review(standings):
     """Each row of a review is the sum of those one level under it."""
-    stages = review(standings.bloc, [standings.stage])
+    stages = review_stages(standings.bloc, [standings.stage])
     for result in standings:
         text = reading.printed(print_review, stages, "en", result.unit)
         rows = re.findall(r"^ ((?:· )*)(\S.*?) {3,}([−\d—…]\S*)", text, re.MULTILINE)
@@ -133,7 +133,7 @@ def assert_everything_adds_up(standings):
         assert_account(reading.page_account(page, result.unit), result)
         assert_account(reading.word_account(standings, result.unit), result)
         assert_account(reading.worksheet_account(sheet), result)
-        rows = statement(result.ledger, "en", has_headings=False)
+        rows = statement_rows(result.ledger, "en", has_headings=False)
         assert_sentences("\n".join(sentence for row in rows for sentence in row.sentences))
 
 

@@ -7,9 +7,9 @@ from tests.support.folders import HEAD, load_bloc
 from tests.support.one_criterion import scored
 from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
-from covenant_rules.analysis.gains import Stopped, Unproved, Wish, gains
-from covenant_rules.analysis.goals import Goal, seek
-from covenant_rules.analysis.reasons import reasons
+from covenant_rules.analysis.gains import Stopped, Unproved, Wish, compute_gains
+from covenant_rules.analysis.goals import Goal, seek_goal
+from covenant_rules.analysis.reasons import find_loss_reasons
 from covenant_rules.output.wording.advice import gains_section
 from covenant_rules.scoring.score import score
 
@@ -39,7 +39,7 @@ def answer(tmp_path):
 
     def ask(sheet, reports, measure, head=HEAD):
         bloc = load_bloc(tmp_path, sheet, UNIT, reports, head=head)
-        found = gains(bloc, score(bloc)["a"].card)
+        found = compute_gains(bloc, score(bloc)["a"].card)
         own = {gain.wish: gain for gain in found.gains if gain.measure == measure}
         stopped = [one for one in found.stopped if one.measure == measure]
         rise = own.get(Wish.RISE) or own.get(Wish.POINT)  # one change may be enough for both
@@ -84,7 +84,7 @@ def test_what_rounding_hides_is_gained_all_the_same(tmp_path):
     head = HEAD.replace("decimals: 2", "decimals: 0")
     sheet = one_criterion(line, measures={"r": RATE}, points=10)
     bloc = load_bloc(tmp_path, sheet, UNIT, "a,final,r,61,", head=head)
-    rise, point = gains(bloc, score(bloc)["a"].card).gains
+    rise, point = compute_gains(bloc, score(bloc)["a"].card).gains
     assert (rise.after, rise.exact, rise.printed) == (F("61.1"), F("0.01"), 0)
     assert (point.after, point.exact, point.printed) == (71, 1, 1)
 
@@ -176,7 +176,7 @@ HUMP = 'award: core.banded, with: {table: {">= 90": 2, "80 ..< 90": 4, "< 80": 3
 
 def gains_of(tmp_path, sheet, reports, units=UNIT):
     bloc = load_bloc(tmp_path, sheet, units, reports)
-    return gains(bloc, score(bloc)["a"].card)
+    return compute_gains(bloc, score(bloc)["a"].card)
 
 
 @pytest.mark.parametrize(("before", "after", "gained"), [(79, 80, 1), (95, F("89.9"), 2)])
@@ -233,8 +233,8 @@ def test_zero_tolerance_asks_for_none(answer):
 )
 def test_neither_gains_nor_goals_lower_a_plan_or_a_whole(tmp_path, line):
     bloc = load_bloc(tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,10,\na,final,m,20,")
-    found = gains(bloc, score(bloc)["a"].card)
-    ways = seek(score(bloc), "a", Goal(total=F(5))).ways
+    found = compute_gains(bloc, score(bloc)["a"].card)
+    ways = seek_goal(score(bloc), "a", Goal(total=F(5))).ways
     assert ({one.measure for one in found.gains}, found.unproved["m"][1]) == ({"n"}, Unproved.GIVEN)
     assert [(change.measure, change.after) for way in ways for change in way.changes] == [("n", 20)]
 
@@ -256,7 +256,7 @@ def test_a_goal_is_reached_by_a_whole_checklist(tmp_path):
     """Only no case of either kind earns the 5 points."""
     line = "award: core.none_allowed, from: {count: {sum: {n: 1, m: 1}}}"
     bloc = load_bloc(tmp_path, one_criterion(line, measures={"n": COUNT, "m": COUNT}), UNIT, "a,final,n,2,\na,final,m,3,")
-    way = seek(score(bloc), "a", Goal(total=F(5))).combined
+    way = seek_goal(score(bloc), "a", Goal(total=F(5))).combined
     assert ({change.measure: change.after for change in way.changes}, way.total) == ({"n": 0, "m": 0}, 5)
 
 
@@ -266,7 +266,7 @@ def test_while_evidence_is_missing_nothing_is_claimed(tmp_path):
     other = "penalty: core.per_case, with: {each: 1}, from: {count: m}"
     sheet = one_criterion(award, other, measures={"n": COUNT, "m": COUNT}, limits="{ceiling: 5}")
     bloc = load_bloc(tmp_path, sheet, UNIT, "a,final,n,1,")
-    found = gains(bloc, score(bloc)["a"].card)
+    found = compute_gains(bloc, score(bloc)["a"].card)
     assert (found.printed, found.gains, found.stopped) == (None, (), ())
 
 
@@ -310,7 +310,7 @@ def test_a_rank_is_reached_by_each_measure_alone_the_cheapest_first(tmp_path):
     Both are a tenth of their range, 10 cases and 100 per cent.
     """
     bloc = two_units(tmp_path, a=(4, 50), b=(5, 50))
-    found = seek(score(bloc), "a", Goal(rank=1))
+    found = seek_goal(score(bloc), "a", Goal(rank=1))
     ways = {
         way.changes[0].measure: (way.changes[0].after, way.cost, way.rank) for way in found.ways
     }
@@ -322,7 +322,7 @@ def test_a_tie_breaker_decides_how_much_a_rank_needs(tmp_path):
     """Where 1.1 breaks ties, a needs 61 per cent: at 60 the totals are equal, but a has 4 cases, b 5."""
     head = HEAD.replace("ties: shared", 'ties: shared, tie_breakers: [{points: "1.1"}]')
     bloc = two_units(tmp_path, a=(4, 50), b=(5, 50), head=head)
-    found = seek(score(bloc), "a", Goal(rank=1))
+    found = seek_goal(score(bloc), "a", Goal(rank=1))
     ways = {way.changes[0].measure: way.changes[0].after for way in found.ways}
     # One case more makes both alike in all: 5 cases and 50 per cent, so they share the rank.
     assert ways == {"n": 5, "r": 61}
@@ -331,7 +331,7 @@ def test_a_tie_breaker_decides_how_much_a_rank_needs(tmp_path):
 def test_where_no_measure_suffices_a_few_together_do(tmp_path):
     """a has 1 + 1 = 2: cases can bring 4, the rate 4, so 9 needs both: all of one, and 3 of the other."""
     bloc = two_units(tmp_path, a=(2, 20), b=(10, 100))
-    found = seek(score(bloc), "a", Goal(total=F(9)))
+    found = seek_goal(score(bloc), "a", Goal(total=F(9)))
     assert found.ways == ()
     first, second = found.combined.changes
     assert (first.measure, first.after, second.measure, second.after) == ("n", 10, "r", 80)
@@ -340,21 +340,21 @@ def test_where_no_measure_suffices_a_few_together_do(tmp_path):
 
 def test_beyond_the_sheet_no_way_is_claimed(tmp_path):
     """The sheet has 10 points, so nothing is claimed to reach 11."""
-    found = seek(score(two_units(tmp_path, a=(2, 20), b=(3, 30))), "a", Goal(total=F(11)))
+    found = seek_goal(score(two_units(tmp_path, a=(2, 20), b=(3, 30))), "a", Goal(total=F(11)))
     assert (found.ways, found.combined, found.reached) == ((), None, False)
 
 
 def test_a_goal_that_is_reached_needs_nothing(tmp_path):
     """b is first already, and has its 3 points."""
     bloc = two_units(tmp_path, a=(2, 20), b=(3, 30))
-    assert seek(score(bloc), "b", Goal(rank=1)).reached
-    assert seek(score(bloc), "b", Goal(total=F(3))).reached
+    assert seek_goal(score(bloc), "b", Goal(rank=1)).reached
+    assert seek_goal(score(bloc), "b", Goal(total=F(3))).reached
 
 
 def test_reasons_name_the_costliest_criterion_first(tmp_path):
     """a earns 2 of 5 and 1 of 5, b 1.5 and 5: a lost 4 in 1.2 and 3 in 1.1, and is behind in 1.2 alone."""
     bloc = two_units(tmp_path, a=(4, 20), b=(3, 100))
-    found = reasons([result.card for result in score(bloc)], "a")
+    found = find_loss_reasons([result.card for result in score(bloc)], "a")
     assert [(r.node, r.lost) for r in found.against_standard] == [("1.2", 4), ("1.1", 3)]
     assert [(r.node, r.behind, r.best) for r in found.against_best] == [("1.2", 4, ("b",))]
 
@@ -362,7 +362,7 @@ def test_reasons_name_the_costliest_criterion_first(tmp_path):
 def test_stated_points_are_one_reason(tmp_path):
     """A content of which only the points are stated is a reason itself: 10 - 7.5 = 2.5."""
     bloc = load_bloc(tmp_path, TWO, UNITS, "a,final,points:1,7.5,\nb,final,points:1,8,\n")
-    found = reasons([result.card for result in score(bloc)], "a")
+    found = find_loss_reasons([result.card for result in score(bloc)], "a")
     (reason,) = found.against_standard
     assert (reason.node, reason.kind, reason.lost, reason.behind) == (
         "1",
@@ -377,7 +377,7 @@ def test_what_a_cap_takes_is_a_reason_of_its_own(tmp_path):
     bonus = "bonus: core.stepped, with: {over: 92, first: 0, step: 1, each: 1}, from: {value: r}"
     sheet = one_criterion(BANDS, bonus, measures={"r": RATE}, content="{bonus: 0.5}")
     bloc = load_bloc(tmp_path, sheet, UNIT, "a,final,r,94,")
-    found = reasons([result.card for result in score(bloc)], "a")
+    found = find_loss_reasons([result.card for result in score(bloc)], "a")
     assert {r.node: r.lost for r in found.all} == {"1.1": -2, "1": F("1.5"), "": 0}
 
 
@@ -385,7 +385,7 @@ def advice_lines(folder, sheet, reports):
     """Return what unit a is told of its gains, in English."""
     bloc = load_bloc(folder, sheet, UNIT, reports)
     card = score(bloc)["a"].card
-    return [line.en for line in gains_section(gains(bloc, card), card).lines]
+    return [line.en for line in gains_section(compute_gains(bloc, card), card).lines]
 
 
 def test_a_figure_that_gains_only_with_another_is_not_said_to_be_at_its_best(tmp_path):
@@ -448,7 +448,7 @@ def test_a_penalty_that_can_fall_is_not_said_to_stay_at_its_cap(tmp_path):
 
 def advice(standings, language):
     card = standings["a"].card
-    return [line.in_(language) for line in gains_section(gains(standings.bloc, card), card).lines]
+    return [line.in_(language) for line in gains_section(compute_gains(standings.bloc, card), card).lines]
 
 
 @pytest.mark.parametrize(("language", "heading"), [("vi", "được thêm đúng 1 điểm"), ("en", "gains exactly 1 point")])

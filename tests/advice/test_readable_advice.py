@@ -5,14 +5,14 @@ from fractions import Fraction
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.analysis.gains import Wish, gains
+from covenant_rules.analysis.gains import Wish, compute_gains
 from covenant_rules.output.wording.advice import gains_section
 
 
 def advised(criteria, figures):
     bloc = cr.load(cr.covenant_of("Covenant", criteria), reports=[{"unit": "a", **figures}])
     card = cr.score(bloc)["a"].card
-    return gains(bloc, card), card
+    return compute_gains(bloc, card), card
 
 
 @pytest.mark.parametrize(

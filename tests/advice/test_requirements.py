@@ -12,9 +12,9 @@ from tests.support.one_criterion import covenant_of, points, scored
 from tests.support.small_covenants import COUNT
 
 import covenant_rules as cr
-from covenant_rules.account.rows import statement
+from covenant_rules.account.rows import statement_rows
 from covenant_rules.advice.requirements import Requirement, requirement_of
-from covenant_rules.analysis.gains import gains
+from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.plugin import Citation, Number, Points, Quantity, Sector
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.testing import told_checks
@@ -82,7 +82,7 @@ def musts(criterion, measures, figures, others=(), language="en", **keys):
     """Return the advice in the account of a unit whose covenant has one criterion."""
     covenant = covenant_of({"title": "One", **criterion}, measures=measures, **keys)
     units = {"a": figures, **{f"other-{number}": one for number, one in enumerate(others)}}
-    rows = statement(scored(covenant, units)["a"].ledger, language)
+    rows = statement_rows(scored(covenant, units)["a"].ledger, language)
     return [text for row in rows for text in row.sentences if re.search("would|Sẽ", text)]
 
 
@@ -360,6 +360,6 @@ def test_a_whole_that_is_only_cross_multiplied_is_not_lowered():
     sheet = covenant_of({"title": "Item", "lines": [line]}, measures={"back": COUNT, "lent": COUNT})
     standings = scored(sheet, {"a": {"back": 10, "lent": 20}}, registry=cr.Registry.of(sector))
 
-    found = gains(standings.bloc, standings["a"].card)
+    found = compute_gains(standings.bloc, standings["a"].card)
 
     assert [(gain.measure, gain.after) for gain in found.gains] == [("back", 19)]

@@ -1,7 +1,7 @@
 """Comparing two editions does the work on a bloc once, not for each unit."""
 
 import covenant_rules as cr
-from covenant_rules.analysis.impact import outcomes
+from covenant_rules.analysis.impact import award_changes
 
 
 def test_classes_are_collected_once_for_each_edition(monkeypatch):
@@ -16,5 +16,5 @@ def test_classes_are_collected_once_for_each_edition(monkeypatch):
 
     monkeypatch.setattr(cr.Conclusions, "classes", property(counted))
 
-    assert {} == outcomes(impact)
+    assert {} == award_changes(impact)
     assert 2 == len(calls)

@@ -13,12 +13,12 @@ from covenant_rules.analysis.review import (
     LINE,
     TOTAL,
     entry_changes,
-    review,
-    review_against,
+    review_against_earlier,
+    review_stages,
 )
 from covenant_rules.compiled.bloc import Report, Waiver
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.wording.review import Speaker
+from covenant_rules.output.wording.review import ReviewWording
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.text.diagnostics import ReportError
 
@@ -82,7 +82,7 @@ def bloc(tmp_path):
 
 @pytest.fixture
 def found(bloc):
-    return review(bloc)
+    return review_stages(bloc)
 
 
 def test_points_stand_side_by_side(found):
@@ -109,7 +109,7 @@ def test_missing_evidence_makes_a_difference_an_interval(found):
 
 def test_stages_stand_in_the_order_asked_for(bloc):
     """Named stages are taken in that order, each once."""
-    found = review(bloc, ["appraised", "self", "appraised"])
+    found = review_stages(bloc, ["appraised", "self", "appraised"])
     assert [view.stage for view in found.views] == ["appraised", "self"]
     assert rows(found.units[0])[TOTAL, ""].deltas == point("3.5")
 
@@ -156,7 +156,7 @@ def test_inflation(found):
 
 def test_inflation_against_open_evidence(bloc):
     """Against the cross-score, b is 18.5 - (9.5 to 19.5), so -1 to 9; with 1 of a the mean is 0 to 5."""
-    total = review(bloc, ["self", "cross"]).inflation[0]
+    total = review_stages(bloc, ["self", "cross"]).inflation[0]
     assert total.mean == Interval.of(0, 5)
     assert total.largest == Interval.of(1, 9)
     assert total.most == ()
@@ -165,14 +165,14 @@ def test_inflation_against_open_evidence(bloc):
 @pytest.mark.parametrize("stages", [["cross", "appraised"], ["cross", "self"], ["self"]])
 def test_no_inflation_without_a_later_stage(bloc, stages):
     """Without a self-score, or with nothing after it, there is no inflation to speak of."""
-    assert review(bloc, stages).inflation == ()
+    assert review_stages(bloc, stages).inflation == ()
 
 
 def test_a_unit_without_a_report_has_no_points(tmp_path):
     """A unit that did not score itself has no points at that stage, whatever missing evidence would give."""
     head = HEAD.replace("when_missing: pending", "when_missing: zero")
     reports = "a,self,n,0,\na,self,m,0,\na,final,n,3,\na,final,m,2,\nb,final,n,1,\nb,final,m,1,\n"
-    found = review(load_bloc(tmp_path, SHEET, UNITS, reports, head=head))
+    found = review_stages(load_bloc(tmp_path, SHEET, UNITS, reports, head=head))
     b = found.units[1]
     assert b.statuses[0] is None
     assert rows(b)[TOTAL, ""].points[0] is None
@@ -185,7 +185,7 @@ def test_a_unit_that_is_not_classified_has_no_total(tmp_path):
     """Where the sheet does not classify a unit that lacks evidence, its total is not compared; its contents are."""
     head = HEAD.replace("when_missing: pending", "when_missing: not_classified")
     reports = "a,self,n,0,\na,self,m,0,\na,final,n,3,\n"
-    a = review(load_bloc(tmp_path, SHEET, UNITS, reports, head=head)).units[0]
+    a = review_stages(load_bloc(tmp_path, SHEET, UNITS, reports, head=head)).units[0]
     assert a.statuses == (Status.FINAL, Status.NOT_CLASSIFIED)
     assert rows(a)[TOTAL, ""].points == point(20, None)
     assert rows(a)[CONTENT, "1"].points == point(10, "8.5")
@@ -195,7 +195,7 @@ def test_figures_of_the_whole_bloc(tmp_path):
     """A line over the bloc's maximum moves for all: the unit that changed is the reason in its own review alone."""
     sheet = SHEET.replace("from: {count: m}", "from: {count: {bloc: maximum, of: m}}")
     reports = "a,self,n,0,\na,self,m,1,\nb,self,n,0,\nb,self,m,2,\na,final,n,0,\na,final,m,1,\nb,final,n,0,\nb,final,m,4,\n"
-    a, b = review(load_bloc(tmp_path, sheet, UNITS, reports)).units
+    a, b = review_stages(load_bloc(tmp_path, sheet, UNITS, reports)).units
     assert rows(a)[CRITERION, "2.1"].points == rows(b)[CRITERION, "2.1"].points == point(8, 6)
     assert (a.steps, a.reasons(rows(a)[CRITERION, "2.1"])) == (((),), ((),))
     assert [(c.entry, c.nodes, c.lines) for c in b.steps[0]] == [("m", ("2", "2.1"), ("2.1",))]
@@ -204,7 +204,7 @@ def test_figures_of_the_whole_bloc(tmp_path):
 def test_stated_points_are_not_derived(tmp_path):
     """Where a content is stated, its criteria and lines have no points at that stage; the content moves."""
     reports = "a,self,n,0,\na,self,m,0,\na,final,points:1,7,biên bản họp khối\na,final,m,0,\n"
-    a = review(load_bloc(tmp_path, SHEET, UNITS, reports)).units[0]
+    a = review_stages(load_bloc(tmp_path, SHEET, UNITS, reports)).units[0]
     assert rows(a)[CONTENT, "1"].points == point(10, 7)
     assert rows(a)[CRITERION, "1.1"].points == point(10, None)
     assert rows(a)[LINE, "1.1/1"].points == point(10, None)
@@ -217,7 +217,7 @@ def test_a_merged_unit_changes_with_its_parts(tmp_path):
     """What a former unit reports differently explains the points of the unit that it was merged into."""
     units = "units:\n  - {unit: c, title: {vi: C, en: C}, merged_from: [x, y]}\n"
     reports = "c,self,n,0,\nx,self,m,1,\ny,self,m,1,\nc,final,n,0,\nx,final,m,1,\ny,final,m,4,\n"
-    c = review(load_bloc(tmp_path, SHEET, units, reports)).units[0]
+    c = review_stages(load_bloc(tmp_path, SHEET, units, reports)).units[0]
     assert rows(c)[CRITERION, "2.1"].points == point(8, 5)  # 10 - (1 + 1), 10 - (1 + 4)
     assert [(change.reporter, change.entry, change.after) for change in c.steps[0]] == [("y", "m", 4)]
 
@@ -226,13 +226,13 @@ def test_two_files_of_one_stage(bloc, tmp_path):
     """Against another file, entries were added, removed or changed, and points moved by it."""
     other = "a,self,n,4,\na,self,m,0,\nb,self,m,1,\n"
     earlier = load_bloc(tmp_path / "other", SHEET, UNITS, other)
-    found = review_against(bloc, earlier, "self")
+    found = review_against_earlier(bloc, earlier, "self")
     a, b = found.units
     assert rows(a)[TOTAL, ""].points == point(18, 20)  # 10 - 4 * 0.5 + 10
     assert [(c.entry, c.kind, a.moved(c, 0)) for c in a.steps[0]] == [("n", "changed", *point(2))]
     # n of b was not there: 1.1 was 10 - 0.5 * (0 to 10), so 5 to 10; it is 9.5 now
     assert [(c.entry, c.kind, b.moved(c, 0)) for c in b.steps[0]] == [("n", "added", Interval.of("-0.5", "4.5"))]
-    back = review_against(earlier, bloc, "self")
+    back = review_against_earlier(earlier, bloc, "self")
     assert [c.kind for c in back.units[1].steps[0]] == ["removed"]
 
 
@@ -240,7 +240,7 @@ def test_a_stage_that_only_one_file_has(bloc, tmp_path):
     """Two files are compared at one stage, which both of them must have."""
     earlier = load_bloc(tmp_path / "other", SHEET, UNITS, "a,final,n,4,\n")
     with pytest.raises(ReportError, match="E541"):
-        review_against(bloc, earlier, "self")
+        review_against_earlier(bloc, earlier, "self")
 
 
 def test_every_kind_of_entry_is_compared(bloc):
@@ -277,7 +277,7 @@ def test_a_part_and_its_whole_are_credited_together():
         {"unit": "a", "stage": "self", "part": 40, "cases": 3, "whole": 80},
         {"unit": "a", "stage": "final", "part": 70, "cases": 2, "whole": 70},
     ]
-    speaker = Speaker(review(cr.load(covenant, reports=reports)))
+    speaker = ReviewWording(review_stages(cr.load(covenant, reports=reports)))
 
     notes = [note.en.rpartition("] ")[2] for note in speaker.notes(speaker.found.units[0])]
 

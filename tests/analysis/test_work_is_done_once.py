@@ -27,7 +27,7 @@ def test_what_if_builds_one_formula_for_a_large_bloc():
     rows = [{"unit": f"xa-{number}", "a": 20 + number % 80, "b": 100 - number % 7} for number in range(250)]
     bloc = cr.load(covenant(), reports=rows)
 
-    with patch.object(scenario_totals, "whole", wraps=scenario_totals.whole) as whole:
+    with patch.object(scenario_totals, "build_whole_formula", wraps=scenario_totals.build_whole_formula) as whole:
         scenarios = cr.what_if(bloc, [cr.Assumption("weight", "a", [1, 2])])
 
     assert whole.call_count == 1
@@ -66,7 +66,7 @@ def test_gains_prepare_a_covenant_once_for_all_units():
     bloc = cr.load(covenant(), reports=[{"unit": name, "a": 60, "b": 100} for name in ("x", "y", "z")])
 
     with patch.object(gains, "Frame", wraps=gains.Frame) as frames:
-        points = [[gain.after for gain in gains.gains(bloc, result.card).gains] for result in cr.score(bloc)]
+        points = [[gain.after for gain in gains.compute_gains(bloc, result.card).gains] for result in cr.score(bloc)]
 
     assert points == [[Fraction("60.1"), 62]] * 3
     assert frames.call_count == 1
@@ -79,7 +79,7 @@ def test_the_limit_of_a_page_counts_periods(limit, units_tried):
     figures = {f"{measure}@{period.id}": 50 for measure in ("a", "b") for period in periods}
     standings = cr.score(cr.load(covenant(periods=periods), reports=[{"unit": name, **figures} for name in ("x", "y")]))
 
-    with patch.object(page, "MOST_TRIED", limit), patch.object(page, "gains", wraps=page.gains) as searches:
+    with patch.object(page, "MOST_TRIED", limit), patch.object(page, "compute_gains", wraps=page.compute_gains) as searches:
         cr.render(standings, "html")
 
     assert searches.call_count == units_tried

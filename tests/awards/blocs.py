@@ -12,7 +12,7 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.compiler.policy.builder import policy
+from covenant_rules.compiler.policy.builder import compile_policy
 from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
@@ -93,7 +93,7 @@ def with_policy(found: Bloc, text: str) -> Bloc:
     whole = f"covenant: vi-du\ncompare: rounded\n{text}"
     document = parse_yaml(whole, "awards.yaml")
     problems = Problems(document.places)
-    read = policy(document, found, problems)
+    read = compile_policy(document, found, problems)
     assert read is not None, "\n".join(render(one, "en") for one in problems.found)
     return evolve(found, awards=read)
 
@@ -102,7 +102,7 @@ def codes(found: Bloc, text: str) -> list[str]:
     """Return the codes of what is wrong with a policy."""
     document = parse_yaml(f"covenant: vi-du\ncompare: rounded\n{text}", "awards.yaml")
     problems = Problems(document.places)
-    policy(document, found, problems)
+    compile_policy(document, found, problems)
     return [one.code for one in problems.found]
 
 

@@ -9,7 +9,7 @@ import pytest
 from tests.awards.blocs import bloc, with_policy
 
 from covenant_rules.awards.conclude import conclude
-from covenant_rules.output.wording.awards import lines
+from covenant_rules.output.wording.awards import conclusion_lines
 from covenant_rules.scoring.score import score
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -31,7 +31,7 @@ def test_an_example_concludes_what_the_page_shows(number: int) -> None:
     units = UNITS | {"b": UNITS["a"]} if "# a = b = 95" in text else UNITS
     found = conclude(score(with_policy(bloc(units), rest)))
 
-    assert "\n".join(lines(found, language)) + "\n" == shown
+    assert "\n".join(conclusion_lines(found, language)) + "\n" == shown
 
 
 def test_no_example_is_left_out() -> None:

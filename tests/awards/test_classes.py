@@ -169,12 +169,12 @@ def test_rounding_may_decide_a_class_so_it_is_stated(compare: str, wanted: str) 
     from covenant_rules.awards.conclude import conclude
     from covenant_rules.compiler.documents.problems import Problems
     from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-    from covenant_rules.compiler.policy.builder import policy
+    from covenant_rules.compiler.policy.builder import compile_policy
     from covenant_rules.scoring.score import score
 
     sheet = bloc({"a": ("49.995", 40)})
     document = parse_yaml(f"covenant: vi-du\ncompare: {compare}\n{DECREE}", "awards.yaml")
-    chosen = policy(document, sheet, Problems(document.places))
+    chosen = compile_policy(document, sheet, Problems(document.places))
 
     assert conclude(score(sheet), chosen).classes == {"a": wanted}
 

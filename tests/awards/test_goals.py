@@ -9,7 +9,7 @@ import pytest
 from tests.awards.blocs import bloc, with_policy
 from tests.awards.test_classes import DECREE, NGHE_AN
 
-from covenant_rules.analysis.goals import Goal, seek
+from covenant_rules.analysis.goals import Goal, seek_goal
 from covenant_rules.cli import run
 from covenant_rules.scoring.score import score
 
@@ -17,7 +17,7 @@ SPECS = Path(__file__).parents[2] / "specs"
 
 
 def sought(units, text: str, class_id: str):
-    return seek(score(with_policy(bloc(units), text)), "a", Goal(class_id=class_id))
+    return seek_goal(score(with_policy(bloc(units), text)), "a", Goal(class_id=class_id))
 
 
 def test_the_one_measure_that_reaches_the_class() -> None:

@@ -6,7 +6,7 @@ from tests.links.years import award, parts, titled
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 
 TITLES = {"a": "UBND xã An Bình", "b": "Xã Tân Hòa", "c": "Phường Tân Hòa"}
 
@@ -43,6 +43,6 @@ def test_a_name_that_is_ambiguous_repeated_or_unknown(votes, code, name):
 def test_names_go_into_a_workbook(tmp_path):
     values = with_votes({"An Bình": 3, "Xã Tân Hòa": 4})
     for name, part in (("covenant", "path"), ("registrations", "registrations"), ("awards", "awards")):
-        (tmp_path / f"{name}.yaml").write_text(written(values[part]), encoding="utf-8")
+        (tmp_path / f"{name}.yaml").write_text(to_yaml_text(values[part]), encoding="utf-8")
     assert run(["sheet", str(tmp_path), "--out", str(tmp_path / "book.xlsx")]) == 0
     assert cr.load((tmp_path / "book.xlsx").read_bytes()).awards.year.ballots["vote"].votes == {"a": 3, "b": 4}

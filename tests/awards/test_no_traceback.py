@@ -14,8 +14,8 @@ from tests.awards.blocs import bloc
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.compiler.policy.builder import policy
-from covenant_rules.output.wording.awards import lines, why_lines
+from covenant_rules.compiler.policy.builder import compile_policy
+from covenant_rules.output.wording.awards import conclusion_lines, why_lines
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError
 
@@ -79,7 +79,7 @@ def test_a_mangled_policy_is_told_what_is_wrong(seed: int) -> None:
             assert all(one.span is not None for one in error.diagnostics)
             continue
         problems = Problems(document.places)
-        read = policy(document, found, problems)
+        read = compile_policy(document, found, problems)
         for one in problems.found:
             assert one.span is not None
             assert one.message("vi")
@@ -88,6 +88,6 @@ def test_a_mangled_policy_is_told_what_is_wrong(seed: int) -> None:
         loaded += read is not None
         if read is not None and loaded % 4 == 0:
             conclusions = conclude(score(evolve(found, awards=read)))
-            assert lines(conclusions, "vi")
+            assert conclusion_lines(conclusions, "vi")
             assert all(why_lines(conclusions, verdict, "en") for verdict in conclusions.verdicts)
     assert loaded > 5

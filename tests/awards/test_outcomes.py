@@ -10,7 +10,7 @@ from attrs import evolve
 from tests.awards.blocs import bloc, with_policy
 from tests.awards.test_classes import DECREE
 
-from covenant_rules.analysis.impact import Impact, outcomes
+from covenant_rules.analysis.impact import Impact, award_changes
 from covenant_rules.cli import run
 from covenant_rules.scoring.score import score
 
@@ -27,7 +27,7 @@ def test_a_higher_limit_costs_a_class_and_an_award() -> None:
     old, new = (
         score(with_policy(bloc(units), (DECREE + FLAG).replace("90", limit))) for limit in ("90", "95")
     )
-    (found,) = outcomes(Impact(old, new, ())).items()
+    (found,) = award_changes(Impact(old, new, ())).items()
 
     assert found[0] == "a"
     assert (found[1].old_class.en, found[1].new_class.en) == ("Excellent", "Good")
@@ -39,7 +39,7 @@ def test_without_two_policies_nothing_is_compared() -> None:
     old = score(with_policy(bloc({"a": 92}), DECREE + FLAG))
     new = score(evolve(bloc({"a": 92}), awards=None))
 
-    assert outcomes(Impact(old, new, ())) == {}
+    assert award_changes(Impact(old, new, ())) == {}
 
 
 def test_diff_tells_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -7,7 +7,7 @@ from tests.support.small_covenants import COUNT, SHARE, banded, covenant, criter
 import covenant_rules as cr
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording import awards
-from covenant_rules.output.wording.standings import notes
+from covenant_rules.output.wording.standings import standings_notes
 
 MEASURES = {"rate": SHARE, "debts": {**COUNT, "title": "Debts"}}
 VETOING = covenant([criterion(100, percentage("rate"), banded("debts", {">= 3": 1, "< 3": 0}, "veto"))], MEASURES)
@@ -49,8 +49,8 @@ def test_a_veto_is_named_by_its_figure_and_case(language, reason):
     standings = year_of((40, 90), debts=4)
 
     assert Year(standings, language).decisions("class")[-1] == f"a: {reason}"
-    assert f"    - {reason}" in awards.lines(cr.conclude(standings), language)
-    assert any("“Debts”: 4" in note.in_(language) for note in notes(standings))
+    assert f"    - {reason}" in awards.conclusion_lines(cr.conclude(standings), language)
+    assert any("“Debts”: 4" in note.in_(language) for note in standings_notes(standings))
     assert "“Debts”: 4" in why(standings, "poor", language)
 
 

@@ -9,7 +9,7 @@ from attrs import evolve
 from tests.awards.blocs import bloc, with_policy
 
 import covenant_rules as cr
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 
 RULES = """
 vetoed: none
@@ -38,7 +38,7 @@ def calls_to_conclude(count, bloc_size):
     }
     whole = bloc({name: Fraction(100 * number, count) for number, name in enumerate(names)})
     units = tuple(evolve(unit, bloc=str(number // bloc_size)) for number, unit in enumerate(whole.registrations))
-    standings = cr.score(with_policy(evolve(whole, registrations=units), RULES + written({"facts": facts})))
+    standings = cr.score(with_policy(evolve(whole, registrations=units), RULES + to_yaml_text({"facts": facts})))
     with cProfile.Profile() as profile:
         conclusions = cr.conclude(standings)
         conclusions.to_dict()

@@ -5,7 +5,7 @@ from benchmarks.sizes import CRITERIA, TOO_LARGE_TO_RECORD, YEARS, write_commune
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.files.reports.form_layout import pages
+from covenant_rules.files.reports.form_layout import form_pages
 from covenant_rules.files.tabular.limits import MAX_LINES
 from covenant_rules.output.data.reports_csv import reports_csv
 
@@ -26,7 +26,7 @@ def test_a_year_is_complete_and_two_stages_of_it_fit_a_record(name, tmp_path):
 def test_a_common_form_words_the_targets_of_each_unit(tmp_path):
     write_communes(tmp_path, 2, "csv")
     bloc = cr.load(tmp_path)
-    common, _ = pages(bloc, ["u0", "u1"], "en", {})
+    common, _ = form_pages(bloc, ["u0", "u1"], "en", {})
     own, _ = cr.questions(bloc, "u1", language="en")
 
     assert sum(bool(row.how) for row in own.rows) >= CRITERIA

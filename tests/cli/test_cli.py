@@ -584,7 +584,7 @@ def test_a_folder_that_may_not_be_written(folder, capsys):
 
 def test_keyboard_interrupt(folder, monkeypatch, capsys):
     """Ctrl-C ends with 130 and no words."""
-    monkeypatch.setattr(check, "inspect", lambda *_, **__: (_ for _ in ()).throw(KeyboardInterrupt))
+    monkeypatch.setattr(check, "inspect_files", lambda *_, **__: (_ for _ in ()).throw(KeyboardInterrupt))
     assert run(["check", str(folder)]) == 130
     assert capsys.readouterr() == ("", "")
 
@@ -595,7 +595,7 @@ def test_an_unexpected_exception(folder, monkeypatch, capsys):
     def fails(*_, **__):
         raise RuntimeError("what nobody thought of")
 
-    monkeypatch.setattr(check, "inspect", fails)
+    monkeypatch.setattr(check, "inspect_files", fails)
     assert run(["check", str(folder), "--lang", "en"]) == 1
     err = capsys.readouterr().err
     assert "error[E599]: internal error: RuntimeError: what nobody thought of" in err

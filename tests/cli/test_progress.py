@@ -8,7 +8,7 @@ import pytest
 
 from covenant_rules.cli import progress, run
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 YEAR = str(Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration")
 HIDE_CURSOR = "\x1b[?25l"
@@ -53,8 +53,8 @@ def test_a_quick_command_shows_no_bar(screen, capsys):
 def test_an_inner_loop_leaves_the_outer_bar_and_the_pipe_alone(screen, capsys):
     screen(tick=1)
     with progress.progress_bars("vi"):
-        for name in tracked("abcd", "writing"):
-            print(name, *tracked([1, 2], "scores"))
+        for name in track_progress("abcd", "writing"):
+            print(name, *track_progress([1, 2], "scores"))
         shown = capsys.readouterr()
 
     assert shown.out == "a 1 2\nb 1 2\nc 1 2\nd 1 2\n"
@@ -66,7 +66,7 @@ def test_an_inner_loop_leaves_the_outer_bar_and_the_pipe_alone(screen, capsys):
 def test_an_unfinished_loop_gives_the_cursor_back(screen, capsys):
     screen(tick=1)
     with progress.progress_bars("vi"):
-        loop = tracked("abcd", "writing")
+        loop = track_progress("abcd", "writing")
         next(loop)
 
     assert SHOW_CURSOR in capsys.readouterr().err

@@ -195,12 +195,12 @@ def test_a_flipped_byte_is_named_with_its_part(folder, said, part):
 
 def test_a_forged_result_is_named(folder, said):
     """A record whose results were never computed, but hashed as they should, differs by name."""
-    from covenant_rules.records.record import Record, read, write
+    from covenant_rules.records.record import Record, read, serialize_record
 
     said("record", "bloc", "--out", "R.json")
     parts = json.loads(json.dumps(dict(read(Path("R.json").read_bytes(), "R.json").parts)))
     parts["results"]["units"][1]["criteria"]["1.1"]["points"] = "10"
-    Path("X.json").write_bytes(write(Record(parts)))
+    Path("X.json").write_bytes(serialize_record(Record(parts)))
     code, _, err = said("verify", "X.json")
     assert code == 1
     assert "unit `b`, criterion `1.1`, `points`: the record states 10, recomputed it is 8.5" in err
@@ -364,9 +364,9 @@ def strip_formulas(path):
     """Make the file a record of format 1, which needs its plugins."""
     from tests.records.test_record import in_format_1
 
-    from covenant_rules.records.record import read, write
+    from covenant_rules.records.record import read, serialize_record
 
-    path.write_bytes(write(in_format_1(read(path.read_bytes(), path.name))))
+    path.write_bytes(serialize_record(in_format_1(read(path.read_bytes(), path.name))))
 
 
 def total(name):

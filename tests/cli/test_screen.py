@@ -9,7 +9,7 @@ import pytest
 from covenant_rules.cli import app, run, score
 from covenant_rules.cli.app import COMMANDS, application, paragraphs, summaries, vietnamese
 from covenant_rules.cli.screen import folded
-from covenant_rules.output.atomic_write import write_whole
+from covenant_rules.output.atomic_write import write_atomically
 
 SPECS = Path(__file__).parents[2] / "specs"
 DEMO = SPECS / "kien-giang/khoi-1/2017-illustration"
@@ -126,7 +126,7 @@ def test_a_stop_leaves_the_old_file_whole(tmp_path, monkeypatch):
 
     monkeypatch.setattr(os, "fsync", stop)
     with pytest.raises(KeyboardInterrupt):
-        write_whole(file, b"new")
+        write_atomically(file, b"new")
     assert [one.name for one in tmp_path.iterdir()] == ["F.html"]
     assert file.read_text(encoding="utf-8") == "cũ"
 

@@ -327,7 +327,7 @@ def test_a_covenant_is_lowered_once_and_gaps_are_not_folded(monkeypatch):
     frame = {"unit": range(30), "rate": [50, None, 50] * 10, "budget": [None, 200, 200] * 10}
     monkeypatch.setattr(plan, "_fold", None)
     cr.score(bloc, frame)
-    monkeypatch.setattr(plan, "lower", None)
+    monkeypatch.setattr(plan, "lower_to_program", None)
     assert cr.score(bloc, frame).table.select("low", "high").rows()[:3] == [
         (Decimal("0.05"), 100),
         (0, 50),

@@ -105,8 +105,8 @@ def test_comparisons_with_the_bloc_stay_in_columns(way, gaps, slow_rows):
 def test_targets_as_text_keep_the_integers_narrow(monkeypatch):
     bloc = load(None, COVENANT.replace("target: 100", "target: registered"))
     shapes = []
-    lower = plan.lower
-    monkeypatch.setattr(plan, "lower", lambda roots, columns: shapes.append(columns) or lower(roots, columns))
+    lower = plan.lower_to_program
+    monkeypatch.setattr(plan, "lower_to_program", lambda roots, columns: shapes.append(columns) or lower(roots, columns))
     frame = {"unit": range(40), "rate": ["40"] * 40, "target:1.1.target": ["50", "62.5"] * 20}
 
     assert cr.score(bloc, frame).table["total"].to_list() == [80, 64] * 20

@@ -23,7 +23,7 @@ from covenant_rules.columns.results import exact_column
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.loader import load
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.formula.quantity import SWITCH, Quantity
@@ -69,7 +69,7 @@ def test_a_frame_refuses_what_a_report_is_refused_for(bloc):
     long = long_of(wide)
     units = long.column("unit").to_pylist()
     problems = []
-    take_reports(evolve(bloc, reports=()), read_reports(Given("frame", long), bloc, problems, {}), problems)
+    attach_reports(evolve(bloc, reports=()), read_reports(Given("frame", long), bloc, problems, {}), problems)
     wanted = {(found.code, units[found.span.line - 1]) for found in problems if found.code[0] == "E"}
     by_row = wide.column("unit").to_pylist()
     assert {(one.found.code, by_row[one.row - 1]) for one in cr.score(bloc, wide).bad} == wanted

@@ -10,7 +10,7 @@ from tests.awards.blocs import given, scored
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.compat.corrections import all_corrections, decisive_corrections
-from covenant_rules.records.record import read, write
+from covenant_rules.records.record import read, serialize_record
 from covenant_rules.text.semantics import undoing
 
 HERE = Path(__file__).parent
@@ -43,7 +43,7 @@ def test_a_record_from_before_a_correction_names_it(correction):
     forged = read(data, "R.json")
     forged.parts["results"]["units"][-1]["total"] = "77.77"
     with pytest.raises(cr.CovenantError, match=r"E715.*states 77\.77"):
-        cr.verify(write(forged))
+        cr.verify(serialize_record(forged))
 
 
 @pytest.mark.bulk
@@ -100,7 +100,7 @@ def test_a_new_record_gets_no_earlier_semantics():
     record.parts.update(sectors=None, semantics="3")
 
     with pytest.raises(cr.CovenantError, match="E715"):
-        cr.verify(write(record))
+        cr.verify(serialize_record(record))
 
 
 @pytest.mark.parametrize("needed", [[0], [6], [2, 3], [0, 4, 6], list(range(7))], ids=str)

@@ -548,7 +548,7 @@ def test_a_file_has_a_limited_number_of_values(
 ) -> None:
     """The first value that is too many is named (E108)."""
     monkeypatch.setattr(
-        "covenant_rules.files.year_parts.MOST_VALUES", 1_000
+        "covenant_rules.files.year_parts.MAX_YAML_VALUES", 1_000
     )  # 200 000 would take seconds
     found = one(tmp_path, "source: [" + "a," * 1_000 + "]\n")
     # the mapping, the key and the list come first: the item that is too many is no. 998

@@ -23,7 +23,7 @@ from attrs import evolve
 from tests.support.diagnostic_cases import CASES
 
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.loader import check, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.quantity import Measure
@@ -72,7 +72,7 @@ def test_a_remedy_mends_what_it_was_told_for(name: str, way: str, tmp_path: Path
 
 
 def load(folder: Path) -> Bloc:
-    bloc = inspect(Files.of(folder), CORE).bloc
+    bloc = inspect_files(Files.of(folder), CORE).bloc
     assert bloc is not None
     return bloc
 

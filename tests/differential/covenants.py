@@ -16,9 +16,9 @@ from covenant_rules.columns.known import Known
 from covenant_rules.columns.plan import Plan, plan
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Group
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.direction import tight_ranges
-from covenant_rules.formula.ends import LEAST, MOST
+from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Symbol, arrange, evaluate, substitute
@@ -108,7 +108,7 @@ def widened(formula, factor):
     changed = {}
     for symbol in arrange_symbols(formula):
         low, high = symbol.quantity.low, symbol.quantity.high
-        if role_of(symbol.name)[0] in (None, Role.TARGET) and high is not None and high > 1:
+        if split_variable_name(symbol.name)[0] in (None, Role.TARGET) and high is not None and high > 1:
             low = low if low is None or low >= 0 else low * factor
             changed[symbol.name] = Symbol(symbol.name, evolve(symbol.quantity, low=low, high=high * factor))
     return substitute(formula, changed)
@@ -146,7 +146,7 @@ def outside(dice, row):
     """Return a row in which some values are far beyond their limits, or off their grain."""
     return {
         name: found
-        if dice.random() < 0.5 or role_of(name)[0] not in (None, Role.TARGET, Role.STATED)
+        if dice.random() < 0.5 or split_variable_name(name)[0] not in (None, Role.TARGET, Role.STATED)
         else dice.choice(
             (
                 found * dice.choice(BEYOND),
@@ -171,7 +171,7 @@ def known_of(ranges, rows, quantities=None):
         scale = scales[name] = lcm(*(end.denominator for end in ends))
         every = {"": exact}
         if quantities and any(one not in (quantities[name], one.point(one.low)) for one in found if one.low is not None):
-            every |= {LEAST: [one.low for one in found], MOST: [one.high for one in found]}
+            every |= {LOW_END_SUFFIX: [one.low for one in found], HIGH_END_SUFFIX: [one.high for one in found]}
         for mark, numbers in every.items():
             table[name + mark] = pl.Series([None if x is None else int(x * scale) for x in numbers], dtype=pl.Int128)
     return Known(pl.DataFrame(table), scales, same)
@@ -183,7 +183,7 @@ def missing(dice, head, pools, rows):
     known, quantities = {}, {symbol.name: symbol.quantity.range for symbol in made.symbols()}
     often = dice.choice((0.05, 0.3))
     for symbol in made.symbols():
-        name, role = symbol.name, role_of(symbol.name)[0]
+        name, role = symbol.name, split_variable_name(symbol.name)[0]
         drawn = values(dice, symbol, pools[name], rows)
         if role is Role.BLOC:
             others = values(dice, symbol, pools[name], rows)
@@ -208,7 +208,7 @@ def ends_of(results, known):
     finally:
         columns.FEW = before
     exact = {name: [None if text is None else Fraction(text) for text in found[name]] for name in found.columns}
-    return {name: (exact[name], exact[name + MOST]) for name in results}
+    return {name: (exact[name], exact[name + HIGH_END_SUFFIX]) for name in results}
 
 
 def differences(case):

@@ -14,7 +14,7 @@ from covenant_rules.formula.algebra import WORDS
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.output import formats
 from covenant_rules.plugin import Sector
-from covenant_rules.rules.loading import GROUP, PluginStatus
+from covenant_rules.rules.loading import ENTRY_POINT_GROUP, PluginStatus
 from covenant_rules.testing.checks import CHECKS
 from covenant_rules.testing.kit import SECTOR_IS_STABLE
 from covenant_rules.testing.ready_checks import READY_CHECKS
@@ -143,7 +143,7 @@ def test_the_entry_points_of_the_reference_are_in_the_groups_that_are_read():
     ]
     groups = tomllib.loads("".join(snippets))["project"]["entry-points"]
 
-    assert set(groups) == {GROUP, formats.GROUP}
+    assert set(groups) == {ENTRY_POINT_GROUP, formats.GROUP}
 
 
 def section(title):

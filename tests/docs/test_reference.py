@@ -21,11 +21,11 @@ LIMITS = {
     "covenant in YAML, MB": "compiler.documents.problems:LARGEST_FILE",
     "registrations, `links.yaml` or `awards.yaml`, MB": "compiler.documents.problems:LARGEST_REGISTRATIONS",
     "nesting of YAML": "compiler.documents.yaml_parser:DEEPEST",
-    "lines of a covenant": "compiler.covenant.builder:MOST_LINES",
+    "lines of a covenant": "compiler.covenant.builder:MAX_LINES",
     "headings above a criterion": "compiled.covenant:MAX_HEADINGS",
     "characters of an id": "compiler.structuring:LONGEST_ID",
     "declared decimals": "compiler.structuring:MOST_DECIMALS",
-    "stages": "files.tabular.cells:MOST_STAGES",
+    "stages": "files.tabular.cells:MAX_STAGES",
     "rows of other worksheets": "files.tabular.limits:MAX_ROWS",
     "repeated rows in ods": "files.tabular.limits:MAX_REPEATED_ROWS",
     "unpacked text of a Word file, MB": "office.readers.docx_reader:MAX_MARKUP",
@@ -47,7 +47,7 @@ LIMITS = {
     "scenarios": "analysis.whatif:MAX_SCENARIOS",
     "scenarios times units": "analysis.whatif:MOST_RESULTS",
     "record, MB": "records.record:LARGEST",
-    "errors before reading stops": "text.diagnostics:MOST_PROBLEMS",
+    "errors before reading stops": "text.diagnostics:MAX_PROBLEMS",
 }
 
 

@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.drafting.tables import as_docx
 
-from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.loader import check, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.drafting import draft
 from covenant_rules.office.xlsx.covenant import bloc_workbook
@@ -54,5 +54,5 @@ def test_a_draft_of_any_rows_loads(tmp_path_factory, rows):
     book = bloc_workbook({"covenant.yaml": found.definition(with_notes=True)}, Registry.of(), "vi")
     (folder / "covenant.yaml").rename(folder / "sheet.yaml")
     (folder / "covenant.xlsx").write_bytes(book)
-    one, other = (inspect(Files(folder / name), Registry.of()).bloc.covenant for name in ("sheet.yaml", "covenant.xlsx"))
+    one, other = (inspect_files(Files(folder / name), Registry.of()).bloc.covenant for name in ("sheet.yaml", "covenant.xlsx"))
     assert evolve(one, digest="") == evolve(other, digest="")

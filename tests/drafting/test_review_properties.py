@@ -15,7 +15,7 @@ import covenant_rules as cr
 from covenant_rules.office.rule_review.alone import scorer_of
 from covenant_rules.office.rule_review.examples import examples_of
 from covenant_rules.office.rule_text.reading import reading_of
-from covenant_rules.office.rule_text.reading_forms import quotable
+from covenant_rules.office.rule_text.reading_forms import quotable_title
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.text.language import say
 
@@ -80,14 +80,14 @@ def test_a_reading_gives_its_rule_in_any_other_criterion(wanted, other, language
     expected = loaded(wanted)
     retyped = cr.apply_wording(other, "1", reading(wanted, language))
     measures = retyped["measures"]
-    ids = {quotable(measure["title"]): name for name, measure in measures.items()}
+    ids = {quotable_title(measure["title"]): name for name, measure in measures.items()}
     figures = {name: data.draw(drawn.answers_to(one)) for name, one in wanted["measures"].items()}
     same_figures = {
-        ids[quotable(wanted["measures"][name]["title"])]: answer for name, answer in figures.items()
+        ids[quotable_title(wanted["measures"][name]["title"])]: answer for name, answer in figures.items()
     }
     for name, answer in same_figures.items():  # a new level is named as it was shown
-        names = {quotable(level): level for level in measures[name].get("names", ())}
-        same_figures[name] = names.get(quotable(answer), answer)
+        names = {quotable_title(level): level for level in measures[name].get("names", ())}
+        same_figures[name] = names.get(quotable_title(answer), answer)
         assume(isinstance(answer, str) or answer <= float(measures[name]["high"]))
 
     assert outcome(cr.load(retyped, registry=CORE), same_figures) == outcome(expected, figures)

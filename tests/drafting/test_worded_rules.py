@@ -15,7 +15,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.drafting.worded import PLACES, imported, is_listed, totals
 
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 EXAMPLES = 2_000 if os.environ.get("COVENANT_RULES_THOROUGH") else 80
 GIVES = (
@@ -216,7 +216,7 @@ def test_a_worded_rule_gives_its_points_at_the_thresholds(drawn):
 
 
 DAMAGES = {
-    "no accents": unmarked,
+    "no accents": fold_for_search,
     "a slip": lambda text: text.replace("điểm", "điẻm", 1),
     "a slip in the verb": lambda text: text.replace("rừ", "rù"),
     "a slip in a limit": lambda text: text.replace("dưới", "dứoi").replace("tối đa", "tôi đa"),

@@ -12,10 +12,10 @@ from covenant_rules.cli import run
 from covenant_rules.cli.blocs import opened
 from covenant_rules.files.loader import load
 from covenant_rules.files.year_files import Files
-from covenant_rules.output.atomic_write import create_whole
-from covenant_rules.records.chain import append, read_record, records_of
-from covenant_rules.records.record import RecordError, broken_link, write
-from covenant_rules.records.replay import make
+from covenant_rules.output.atomic_write import create_atomically
+from covenant_rules.records.chain import append_record, read_record, records_of
+from covenant_rules.records.record import RecordError, broken_link_error, serialize_record
+from covenant_rules.records.replay import make_record
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import SpecError
 
@@ -25,11 +25,11 @@ WRITERS, EACH = 8, 12
 WRITER = """
 import sys
 from pathlib import Path
-from covenant_rules.records.chain import append, read_record
+from covenant_rules.records.chain import append_record, read_record
 record, folder = read_record(Path(sys.argv[1])), Path(sys.argv[2])
 sys.stdout.write("ready\\n"); sys.stdout.flush(); sys.stdin.readline()
 for _ in range(int(sys.argv[3])):
-    path, sealed = append(folder, record, lambda record: record)
+    path, sealed = append_record(folder, record, lambda record: record)
     print(path.name, sealed.hash)
 """
 
@@ -37,7 +37,7 @@ for _ in range(int(sys.argv[3])):
 @pytest.fixture
 def record(tmp_path):
     """The record of a small bloc-year, and its file."""
-    return make(load(put_bloc(tmp_path / "bloc"), registry=Registry.of()), Registry.of())
+    return make_record(load(put_bloc(tmp_path / "bloc"), registry=Registry.of()), Registry.of())
 
 
 @pytest.fixture
@@ -58,7 +58,7 @@ def unsigned(record):
 
 def test_records_are_numbered_and_linked(record, chain):
     """Each record of a chain continues the one before; the first continues nothing."""
-    hashes = [append(chain, record, unsigned)[1].hash for _ in range(3)]
+    hashes = [append_record(chain, record, unsigned)[1].hash for _ in range(3)]
     found = links(chain)
     assert [name for name, _ in found] == ["0001.json", "0002.json", "0003.json"]
     assert [one.previous for _, one in found] == [None, *hashes[:2]]
@@ -81,7 +81,7 @@ def test_eight_writers_lose_no_link(tmp_path, chain, capsys):
     said = [line.split() for writer in writers for line in writer.communicate(timeout=120)[0].splitlines()]
     found = links(chain)
     assert len(found) == WRITERS * EACH
-    assert [broken_link(found, number) for number in range(len(found))] == [None] * len(found)
+    assert [broken_link_error(found, number) for number in range(len(found))] == [None] * len(found)
     assert sorted(said) == [[name, one.hash] for name, one in found]
     assert [path.name for path in chain.iterdir() if path.name.startswith(".")] == []
 
@@ -89,8 +89,8 @@ def test_eight_writers_lose_no_link(tmp_path, chain, capsys):
 def test_the_number_of_a_record_belongs_to_one_writer(chain):
     """A file that is there is never written over: the second writer is told, and nothing is left behind."""
     file = chain / "0001.json"
-    assert create_whole(file, b"first")
-    assert not create_whole(file, b"second")
+    assert create_atomically(file, b"first")
+    assert not create_atomically(file, b"second")
     assert file.read_bytes() == b"first"
     assert [path.name for path in chain.iterdir()] == ["0001.json"]
 
@@ -102,10 +102,10 @@ def test_a_writer_that_comes_second_links_to_the_first(record, chain):
     def seal(sealed):
         if not others:
             others.append(None)
-            others[0] = append(chain, record, unsigned)[1].hash
+            others[0] = append_record(chain, record, unsigned)[1].hash
         return sealed
 
-    path, sealed = append(chain, record, seal)
+    path, sealed = append_record(chain, record, seal)
     assert (path.name, sealed.previous) == ("0002.json", others[0])
 
 
@@ -114,7 +114,7 @@ def test_what_a_killed_writer_leaves_stops_nobody(record, chain):
     (chain / ".0001.json.abcd1234").write_bytes(b"{")
     (chain / "0001.json.lock").touch()
     (chain / "README.txt").touch()
-    assert append(chain, record, unsigned)[0].name == "0001.json"
+    assert append_record(chain, record, unsigned)[0].name == "0001.json"
 
 
 def test_after_ten_thousand_comes_the_next(record, chain):
@@ -126,8 +126,8 @@ def test_after_ten_thousand_comes_the_next(record, chain):
 
 def test_a_chain_of_any_length_has_a_next_record(record, chain):
     """There is no last number, after which a writer would look for the next one for ever."""
-    (chain / "999999999.json").write_bytes(write(record))
-    assert [append(chain, record, unsigned)[0].name for _ in range(2)] == ["1000000000.json", "1000000001.json"]
+    (chain / "999999999.json").write_bytes(serialize_record(record))
+    assert [append_record(chain, record, unsigned)[0].name for _ in range(2)] == ["1000000000.json", "1000000001.json"]
 
 
 @pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="pipes of POSIX")
@@ -140,11 +140,11 @@ def test_a_pipe_in_a_chain_is_no_record(chain):
 
 def test_a_chain_is_not_continued_after_a_forged_record(record, chain):
     """Nothing is linked to a record that was changed, and the chain stays as it is."""
-    append(chain, record, unsigned)
-    path, _ = append(chain, record, unsigned)
+    append_record(chain, record, unsigned)
+    path, _ = append_record(chain, record, unsigned)
     path.write_text(path.read_text().replace('"10"', '"11"'))
     with pytest.raises(RecordError, match="results"):
-        append(chain, record, unsigned)
+        append_record(chain, record, unsigned)
     assert len(records_of(chain)) == 2
 
 
@@ -153,7 +153,7 @@ def test_a_lost_or_exchanged_record_is_named(record, chain, capsys, monkeypatch)
     monkeypatch.setenv("LANG", "en_US.UTF-8")
     monkeypatch.delenv("LC_ALL", raising=False)
     for _ in range(4):
-        append(chain, record, unsigned)
+        append_record(chain, record, unsigned)
     assert run(["verify", str(chain)]) == 0
     lost = (chain / "0002.json").read_bytes()
     (chain / "0002.json").unlink()
@@ -170,7 +170,7 @@ def test_a_chain_whose_beginning_is_missing_is_named(record, chain, capsys, monk
     record checked alone, or after the one before it, is."""
     monkeypatch.setenv("LANG", "en_US.UTF-8")
     monkeypatch.delenv("LC_ALL", raising=False)
-    one, two, three = (append(chain, record, unsigned)[0] for _ in range(3))
+    one, two, three = (append_record(chain, record, unsigned)[0] for _ in range(3))
     first = one.rename(chain.parent / "first.json")
     for asked in ([chain], [two, three], [three, "--previous", chain]):
         assert run(["verify", *map(str, asked)]) == 1
@@ -200,7 +200,7 @@ def test_one_place_and_one_record_before(tmp_path, chain, capsys):
 def recorded(files):
     """Return the record as the command makes it."""
     with opened(files, language="en") as bloc:
-        return make(bloc, Registry.of())
+        return make_record(bloc, Registry.of())
 
 
 def test_a_file_that_changes_meanwhile_is_noticed(tmp_path, monkeypatch):

@@ -12,7 +12,7 @@ from tests.support.patience import SECONDS
 from covenant_rules.cli import run
 from covenant_rules.records import record as form
 from covenant_rules.records.chain import read_record, records_of
-from covenant_rules.records.record import RecordError, read, write
+from covenant_rules.records.record import RecordError, read, serialize_record
 
 pytestmark = pytest.mark.slow
 
@@ -53,7 +53,7 @@ def test_a_hostile_record_is_answered(name, record, executor, monkeypatch):
     """Within 2 seconds and 500 MB, with nothing written and no process started, however the 32 MB are filled."""
     monkeypatch.setattr("tests.fuzz.execute.SECONDS", SECONDS)
     data = HOSTILE[name]
-    data = data if isinstance(data, bytes) else write(forged(record, **data))
+    data = data if isinstance(data, bytes) else serialize_record(forged(record, **data))
     assert executor.run("records", 0, data).fault == ""
 
 
@@ -61,11 +61,11 @@ def test_a_package_that_is_only_named_is_not_loaded(record, install, tmp_path, c
     """A record cannot have a plugin loaded by naming it; a rule that is not installed is said to be unchecked."""
     install("wards", "raise SystemExit('loaded')", module="zz_wards")
     file = tmp_path / "R.json"
-    file.write_bytes(write(forged(record, plugins={"wards": "covenant-rules-wards 1.0"})))
+    file.write_bytes(serialize_record(forged(record, plugins={"wards": "covenant-rules-wards 1.0"})))
     assert run(["verify", str(file), "--lang", "en"]) == 0
     assert "zz_wards" not in sys.modules
     file.write_bytes(
-        write(forged(record, sectors=None, rules={"parks.trees@1": "x"}, plugins={"parks": "parks 2"}))
+        serialize_record(forged(record, sectors=None, rules={"parks.trees@1": "x"}, plugins={"parks": "parks 2"}))
     )
     assert run(["verify", str(file), "--lang", "en"]) == 1
     assert "sector `parks` is missing; the record was made with parks 2" in capsys.readouterr().err
@@ -79,7 +79,7 @@ def test_nothing_is_written_that_cannot_be_read_back(where, record, tmp_path, mo
             (tmp_path / name).write_text(text, encoding="utf-8")
     (tmp_path / "chain").mkdir()
     to = tmp_path / "chain" / ("" if where == "--chain" else "R.json")
-    size = len(write(record))
+    size = len(serialize_record(record))
     monkeypatch.setattr(form, "LARGEST", size - 1)
     assert run(["record", str(tmp_path), where, str(to), "--lang", "en"]) == 1
     assert "E718" in capsys.readouterr().err
@@ -87,7 +87,7 @@ def test_nothing_is_written_that_cannot_be_read_back(where, record, tmp_path, mo
     monkeypatch.setattr(form, "LARGEST", size)
     assert run(["record", str(tmp_path), where, str(to)]) == 0
     (written,) = records_of(to) if to.is_dir() else [to]
-    assert len(write(read_record(written))) == size
+    assert len(serialize_record(read_record(written))) == size
 
 
 @pytest.mark.parametrize("stage", ["x" * 1_001, "a\nb"])
@@ -107,7 +107,7 @@ def test_no_name_is_written_that_cannot_be_read_back(stage, tmp_path, capsys):
 )
 def test_who_made_a_record_is_said_in_a_few_words(part, record, tmp_path, capsys):
     """What `verify` repeats of a record fills no screen, and passes for no other line."""
-    (tmp_path / "R.json").write_bytes(write(forged(record, **part)))
+    (tmp_path / "R.json").write_bytes(serialize_record(forged(record, **part)))
     assert run(["verify", str(tmp_path / "R.json"), "--lang", "en"]) == 1
     printed = capsys.readouterr()
     assert f"part `{next(iter(part))}` is malformed" in printed.err
@@ -117,7 +117,7 @@ def test_who_made_a_record_is_said_in_a_few_words(part, record, tmp_path, capsys
 def test_a_large_record_has_one_value_on_a_line(record, monkeypatch):
     """What is too large to be read just to say what is wrong is refused at the place where its form ends."""
     odd = {"a": ["", '"]}\n\\', "\u2028\x7f", [], {}, [{"ý": None}], [["1"], True]], 'b": ': "x"}
-    data = write(forged(record, results=odd))
+    data = serialize_record(forged(record, results=odd))
     monkeypatch.setattr(form, "SMALL", 0)
     assert read(data, "R.json").parts["results"] == odd
     for right, wrong in (

@@ -14,8 +14,8 @@ from tests.fuzz.blocs import UNITS, put_bloc
 from tests.fuzz.kinds import KINDS
 
 from covenant_rules.cli import run
-from covenant_rules.output.data.standings_csv import safe
-from covenant_rules.records.record import read, write
+from covenant_rules.output.data.standings_csv import escape_for_spreadsheet
+from covenant_rules.records.record import read, serialize_record
 
 pytestmark = pytest.mark.slow
 
@@ -26,8 +26,8 @@ STARTERS = tuple("=+-@\t\r\n＝＋－＠")
 @pytest.mark.parametrize("text", LIVE)
 def test_text_that_begins_like_a_formula_is_quoted(text):
     """A spreadsheet takes what begins with one of `= + - @`, a tab or a line break as text, in wide forms too."""
-    assert safe(text) == f"'{text}"
-    assert safe(f"Sở {text}") == f"Sở {text}"
+    assert escape_for_spreadsheet(text) == f"'{text}"
+    assert escape_for_spreadsheet(f"Sở {text}") == f"Sở {text}"
 
 
 @pytest.fixture
@@ -171,7 +171,7 @@ def test_who_made_a_record_steers_no_screen(part, tmp_path, capfd):
     """A record that is right in all its hashes may say anything of the program that made it."""
     record = read(KINDS["records"].bases()[0]["R.json"], "R.json")
     said = {"core": STEERING} if part == "plugins" else STEERING
-    (tmp_path / "R.json").write_bytes(write(evolve(record, parts={**record.parts, part: said})))
+    (tmp_path / "R.json").write_bytes(serialize_record(evolve(record, parts={**record.parts, part: said})))
     assert run(["verify", str(tmp_path / "R.json")]) == 0
     printed = "".join(capfd.readouterr())
     assert "SAME" in printed

@@ -13,11 +13,11 @@ from tests.forms import person
 
 from covenant_rules.cli import run
 from covenant_rules.compiler.structuring import IDENTIFIER
-from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.loader import check, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import Marked, Measured, Not
-from covenant_rules.office.covenant_xlsx.cell_syntax import choices
+from covenant_rules.office.covenant_xlsx.cell_syntax import choice_words
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.language import words
 
@@ -79,7 +79,7 @@ def test_a_sheet_that_excel_saved_is_still_right(folder):
     """Saving alone changes nothing; new points and a band are read."""
     assert edited(folder) == []
     assert edited(folder, F5=">= 80: 10\n< 80: 2.5") == []
-    (line, _) = inspect(Files.of(folder), CORE).bloc.covenant.contents[0].criteria[0].items
+    (line, _) = inspect_files(Files.of(folder), CORE).bloc.covenant.contents[0].criteria[0].items
     assert [line.formula.data.points([Fraction(value)]) for value in (79, 80)] == [Fraction("2.5"), 10]
 
 
@@ -109,13 +109,13 @@ def test_an_error_is_told_by_its_cell(folder, cells, code, place):
 @pytest.mark.slow
 def test_columns_may_be_moved_and_remarks_added(folder):
     """The first row, which is hidden, says what a column holds; one without a key is passed over."""
-    before = inspect(Files.of(folder), CORE).bloc.covenant.contents
+    before = inspect_files(Files.of(folder), CORE).bloc.covenant.contents
     book = openpyxl.load_workbook(folder / "covenant.xlsx")
     book.worksheets[0].insert_cols(1, 2)
     book.worksheets[0]["A4"] = "hỏi lại phòng tổ chức"
     book.worksheets[0].insert_rows(2)
     book.save(folder / "covenant.xlsx")
-    assert inspect(Files.of(folder), CORE).bloc.covenant.contents == before
+    assert inspect_files(Files.of(folder), CORE).bloc.covenant.contents == before
 
 
 def test_what_the_whole_sheet_lacks_is_told_where_it_stands(folder):
@@ -192,7 +192,7 @@ def test_names_alone_make_units_and_awards(folder):
     (missing,) = check(folder, registry=CORE)
     assert (missing.code, missing.span.sheet.name) == ("E878", "Quy định chung")
     general(folder)
-    bloc = inspect(Files.of(folder), CORE).sound()
+    bloc = inspect_files(Files.of(folder), CORE).require_bloc()
     first, second = bloc.registrations
     assert (first.unit, first.ranked, first.unranked_because) == ("xa-an-binh", False, "xã điểm")
     assert (second.active.first, second.merged_from) == (date(2026, 7, 1), ("xa-hoa-binh", "xa-hoa-an"))
@@ -216,7 +216,7 @@ def test_the_conditions_that_a_page_shows_are_read(folder, page, classes):
     person.type_rows(folder / "covenant.xlsx", "Đơn vị", [{"Tên đơn vị": f"Xã {one}"} for one in ("Tân Hòa", "An Bình")])
     person.type_rows(folder / "covenant.xlsx", "Xếp loại, khen thưởng", [*CLASSES, ballot(page), award(text)])
     general(folder, **{"awards.facts.violations": "không có"})
-    assert inspect(Files.of(folder), CORE).sound().awards.awards[0].when == (
+    assert inspect_files(Files.of(folder), CORE).require_bloc().awards.awards[0].when == (
         Measured("rank", Band(Fraction(1), Fraction(1))),
         Measured("points", Band(low=Fraction(90))),
         Marked("class", ("tot",)),
@@ -231,9 +231,9 @@ def test_a_word_stands_for_one_thing_and_never_is_another_id():
     keys = {name.rpartition(".")[0] for name in words("choices")}
     for key in keys:
         for language in ("vi", "en"):
-            said = [one.in_(language).casefold() for one in choices(key).values()]
+            said = [one.in_(language).casefold() for one in choice_words(key).values()]
             assert len({*said}) == len(said), key
-            labels = [text for name, text in zip(choices(key), said, strict=True) if text != name]
+            labels = [text for name, text in zip(choice_words(key), said, strict=True) if text != name]
             assert not [text for text in labels if IDENTIFIER.fullmatch(text)], key
 
 

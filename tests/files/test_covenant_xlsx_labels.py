@@ -2,7 +2,7 @@
 
 import pytest
 
-from covenant_rules.office.covenant_xlsx.cell_syntax import meant, told
+from covenant_rules.office.covenant_xlsx.cell_syntax import ids_to_words, words_to_ids
 from covenant_rules.text.language import words
 
 
@@ -20,10 +20,10 @@ from covenant_rules.text.language import words
 )
 def test_a_former_label_is_read_but_not_written(key, stored, meaning):
     awards = key in ("when", "more")
-    written = told(meaning, key, "en", awards=awards)
+    written = ids_to_words(meaning, key, "en", awards=awards)
 
-    assert meant(stored, key, awards=awards) == meaning
-    assert meant(written, key, awards=awards) == meaning
+    assert words_to_ids(stored, key, awards=awards) == meaning
+    assert words_to_ids(written, key, awards=awards) == meaning
     assert written != stored
 
 
@@ -32,4 +32,4 @@ def test_no_choice_has_a_comma_at_which_excel_would_split_its_list():
 
 
 def test_an_id_that_resembles_a_keyword_is_kept():
-    assert meant({"in group": "IS"}, "when", awards=True) == {"group": "IS"}
+    assert words_to_ids({"in group": "IS"}, "when", awards=True) == {"group": "IS"}

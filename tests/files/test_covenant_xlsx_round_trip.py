@@ -13,9 +13,9 @@ from tests.support import strategies as some
 from tests.support.years import core
 
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
-from covenant_rules.office.covenant_xlsx.cell_syntax import plain
+from covenant_rules.office.covenant_xlsx.cell_syntax import to_plain_values
 from covenant_rules.office.xlsx.covenant import bloc_workbook
 from covenant_rules.rules.registry import Registry
 
@@ -26,7 +26,7 @@ PARTS = ("covenant.yaml", "registrations.yaml", "awards.yaml", "links.yaml")
 
 def read(path, registry):
     """Return the bloc-year at *path* without what comes of its texts, and those; no error is let pass."""
-    loaded = inspect(Files.of(path).without_reports, registry, doubts=False)
+    loaded = inspect_files(Files.of(path).without_reports, registry, doubts=False)
     assert not loaded.errors
     bloc, policy = loaded.bloc, loaded.bloc.awards
     units = tuple(evolve(one, places={}) for one in bloc.registrations)
@@ -41,7 +41,7 @@ def there_and_back(texts, registry, folder, language="vi"):
     for place in ("yaml", "workbook", "again"):
         (folder / place).mkdir(exist_ok=True)
         if place == "workbook":
-            parts = {name: plain(parse_yaml(text, name).value) for name, text in texts.items()}
+            parts = {name: to_plain_values(parse_yaml(text, name).value) for name, text in texts.items()}
             (folder / place / "covenant.xlsx").write_bytes(bloc_workbook(parts, registry, language))
         else:
             for name, text in texts.items():

@@ -12,7 +12,7 @@ from tests.support.years import year_of
 import covenant_rules as cr
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.reports import readers
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.tabular import csv_blocks, long_tables
 from covenant_rules.files.tabular.cells import Bundle
 from covenant_rules.text.diagnostics import in_file_order
@@ -37,7 +37,7 @@ def read_both_ways(monkeypatch):
         monkeypatch.setattr(readers, "LARGE_FRAME_ROWS", least)
         problems = []
         cells = list(readers.read_reports(path, bloc, problems, {}))
-        filled = take_reports(bloc, cells, problems)
+        filled = attach_reports(bloc, cells, problems)
         told = [(problem.span, problem.related, problem.message("en")) for problem in in_file_order(problems)]
         outcome = (filled.reports, filled.registrations, [report.places for report in filled.reports], told)
         return outcome, filled, sum(isinstance(cell.value, Bundle) for cell in cells)

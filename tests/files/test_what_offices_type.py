@@ -17,7 +17,7 @@ from tests.support.folders import CORE, HEAD
 
 import covenant_rules as cr
 from covenant_rules.files.loader import load
-from covenant_rules.files.tabular.frame_reader import plain
+from covenant_rules.files.tabular.frame_reader import to_python_scalar
 from covenant_rules.text.diagnostics import CovenantError
 
 SHEET = """\
@@ -275,7 +275,7 @@ def test_scalars_of_numpy_are_plain_values(folder):
     row = {"unit": "a", "files": np.int16(2000), "share": np.float32(95.1), "fine": np.float64(50)}
     (result,) = cr.score(cr.with_frame(load(folder, registry=CORE), [row]))
     assert float(result.card.total.exact) == 238.1
-    assert [plain(np.bool_(1)), plain(np.datetime64("2026-01-02", "ns"))] == [True, datetime(2026, 1, 2)]
+    assert [to_python_scalar(np.bool_(1)), to_python_scalar(np.datetime64("2026-01-02", "ns"))] == [True, datetime(2026, 1, 2)]
 
 
 @pytest.mark.parametrize(

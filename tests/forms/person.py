@@ -12,7 +12,7 @@ from openpyxl.cell import Cell
 from openpyxl.workbook import Workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
-from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.loader import Loaded, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.rules.registry import Registry
@@ -97,7 +97,7 @@ def changed(form: bytes, edit: Callable[[Workbook], object]) -> bytes:
 def loaded(folder: Path, data: bytes, name: str = "filled.xlsx") -> Loaded:
     """Return the bloc-year of *folder* with the reports of a workbook."""
     (folder / name).write_bytes(data)
-    return inspect(Files.of(folder, reports=folder / name), CORE)
+    return inspect_files(Files.of(folder, reports=folder / name), CORE)
 
 
 def told(found: Loaded | tuple[Diagnostic, ...], folder: Path) -> list[str]:

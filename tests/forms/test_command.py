@@ -10,7 +10,7 @@ from tests.support.small_covenants import SHARE, covenant, criterion, percentage
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 
@@ -87,7 +87,7 @@ def test_a_form_is_blank_unless_it_is_filled_in_from_a_stage(folder, tmp_path):
     book = person.opened((tmp_path / "day.xlsx").read_bytes())
     assert person.cell(book, "ho_so", unit="so-noi-vu").value == 97.5
     assert person.cell(book, "ho_so", person.NOTE, unit="so-noi-vu").value == "BC 12"
-    found = inspect(Files.of(folder, reports=tmp_path / "day.xlsx"), person.CORE)
+    found = inspect_files(Files.of(folder, reports=tmp_path / "day.xlsx"), person.CORE)
     assert {report.stage for report in found.bloc.reports} == {"appraised"}
 
 

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.text.diagnostics import catalogue
@@ -31,7 +31,7 @@ def folder(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def blank(folder):
-    bloc = inspect(Files.of(folder), person.CORE).bloc
+    bloc = inspect_files(Files.of(folder), person.CORE).bloc
     return form(bloc, unit="so-noi-vu")
 
 
@@ -262,7 +262,7 @@ def test_a_target_registered_anew_is_named(folder, tmp_path, blank):
     """A form printed with a target of 95 is still read once the unit is registered with 97."""
     registered = sheet.REGISTRATIONS.replace("target: 95", "target: 97")
     found = older(folder, tmp_path, blank, str, registrations=registered)
-    (one,) = (warning for warning in found.sound().warnings if warning.code == "W279")
+    (one,) = (warning for warning in found.require_bloc().warnings if warning.code == "W279")
     assert (one.values["old"].en, one.values["new"].en) == ("95 %", "97 %")
 
 
@@ -341,12 +341,12 @@ def test_places_name_sheet_and_cell(folder, blank):
 
 def test_forms_of_a_folder_are_read_together(folder, blank, tmp_path):
     """The forms of all units lie in one folder, beside what systems leave there."""
-    bloc = inspect(Files.of(folder), person.CORE).bloc
+    bloc = inspect_files(Files.of(folder), person.CORE).bloc
     (tmp_path / "a.xlsx").write_bytes(person.changed(blank, filled))
     (tmp_path / "b.xlsx").write_bytes(form(bloc, unit="so-tai-chinh"))
     for left in ("~$a.xlsx", ".~lock.a.xlsx#", "Thumbs.db", "desktop.ini"):
         (tmp_path / left).write_bytes(b"of no account")
-    found = inspect(Files.of(folder, reports=tmp_path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=tmp_path), person.CORE)
     assert {report.unit for report in found.bloc.reports} == {"so-noi-vu", "so-tai-chinh"}
     assert not [d for d in found.diagnostics if d.code[1] == "9"]
 
@@ -355,7 +355,7 @@ def test_a_form_handed_in_twice_is_told_once(folder, blank, tmp_path):
     """Two files of a unit with the same figures are one mistake, told with both files, and nothing is scored."""
     (tmp_path / "nộp.xlsx").write_bytes(person.changed(blank, filled))
     (tmp_path / "nộp (sửa).xlsx").write_bytes(person.changed(blank, put("ho_so", 98)))
-    found = inspect(Files.of(folder, reports=tmp_path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=tmp_path), person.CORE)
     (one,) = found.errors
     assert one.code == "E930"
     assert one.message("vi") == (
@@ -368,7 +368,7 @@ def test_two_forms_that_fill_different_rows_are_one_report(folder, blank, tmp_pa
     """Two offices of a unit may fill in a form each; what only one of them reports is taken."""
     (tmp_path / "a.xlsx").write_bytes(person.changed(blank, put("ho_so", 98)))
     (tmp_path / "b.xlsx").write_bytes(person.changed(blank, put("xep_loai", "tot")))
-    found = inspect(Files.of(folder, reports=tmp_path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=tmp_path), person.CORE)
     assert found.errors == ()
     (report,) = found.bloc.reports
     assert set(report.values) == {"ho_so", "xep_loai"}
@@ -378,7 +378,7 @@ def test_a_folder_without_reports_is_refused(folder, blank, tmp_path):
     """A folder with no file is E931; files in a folder inside it are not read, which is told (W903)."""
     (tmp_path / "gui").mkdir()
     (tmp_path / "gui" / "a.xlsx").write_bytes(person.changed(blank, filled))
-    found = inspect(Files.of(folder, reports=tmp_path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=tmp_path), person.CORE)
     assert [d.code for d in found.errors] == ["E931"]
     assert [d.message("vi") for d in found.diagnostics if d.code == "W903"] == ["thư mục con `gui` không được đọc"]
 
@@ -386,7 +386,7 @@ def test_a_folder_without_reports_is_refused(folder, blank, tmp_path):
 def test_an_unknown_kind_of_file_is_refused(folder, tmp_path):
     """Reports in a PDF are refused by name, not read as text (E929)."""
     (tmp_path / "bao-cao.pdf").write_bytes(b"%PDF-1.7")
-    found = inspect(Files.of(folder, reports=tmp_path / "bao-cao.pdf"), person.CORE)
+    found = inspect_files(Files.of(folder, reports=tmp_path / "bao-cao.pdf"), person.CORE)
     assert [d.code for d in found.errors] == ["E929"]
 
 
@@ -394,8 +394,8 @@ def test_two_files_of_reports_in_a_folder_are_refused(tmp_path, blank):
     """Where a folder holds reports.csv and reports.xlsx, neither is preferred (E927)."""
     bloc = sheet.write(tmp_path / "bloc")
     (bloc / "reports.xlsx").write_bytes(blank)
-    assert inspect(Files.of(bloc), person.CORE).errors == ()
+    assert inspect_files(Files.of(bloc), person.CORE).errors == ()
     (bloc / "reports.csv").write_text("unit,measure,value\n", encoding="utf-8")
-    found = inspect(Files.of(bloc), person.CORE)
+    found = inspect_files(Files.of(bloc), person.CORE)
     assert [d.code for d in found.errors] == ["E927"]
     assert found.errors[0].values["files"].vi == "reports.csv, reports.xlsx"

@@ -7,7 +7,7 @@ from tests.support.deciding import HALVES, award, covenant, policy, share
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 
 COUNT = {"unit": "count", "low": 0, "high": 100}
 UNITS = {"covenant": "k", "units": [{"unit": "an", "title": "An"}, {"unit": "binh", "title": "Binh"}]}
@@ -74,8 +74,8 @@ def test_a_form_that_an_earlier_release_handed_out_is_read():
 @pytest.mark.parametrize("out", ["forms", "forms.xlsx"])
 def test_forms_of_a_year_without_registrations_are_read_back(out, tmp_path, capsys):
     parts = parts_of(SOURCES["sum"][0], "award", ())
-    (tmp_path / "covenant.yaml").write_text(written(parts["path"]), encoding="utf-8")
-    (tmp_path / "awards.yaml").write_text(written(parts["awards"]), encoding="utf-8")
+    (tmp_path / "covenant.yaml").write_text(to_yaml_text(parts["path"]), encoding="utf-8")
+    (tmp_path / "awards.yaml").write_text(to_yaml_text(parts["awards"]), encoding="utf-8")
     (tmp_path / "reports.csv").write_text("unit,rate,late,lost\nXã Đông,90,1,0\n07,80,0,3\n", encoding="utf-8")
 
     assert run(["form", str(tmp_path), "--out", str(tmp_path / out), "--prefill", "final", "--stage", "final"]) == 0

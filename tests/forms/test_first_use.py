@@ -14,7 +14,7 @@ import docx
 import pytest
 
 from covenant_rules.cli import run
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 
@@ -126,7 +126,7 @@ def test_a_form_that_libreoffice_saved_is_read(tmp_path):
     command = ["soffice", f"-env:UserInstallation=file://{tmp_path}/profile", "--headless", "--convert-to", "xlsx"]
     subprocess.run([*command, "--outdir", str(tmp_path / "lo"), str(tmp_path / "dien.xlsx")], check=True, capture_output=True)
     first, again = (
-        inspect(Files.of(bloc, reports=path), Registry.of())
+        inspect_files(Files.of(bloc, reports=path), Registry.of())
         for path in (tmp_path / "dien.xlsx", tmp_path / "lo" / "dien.xlsx")
     )
     assert again.errors == ()

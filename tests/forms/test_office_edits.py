@@ -8,7 +8,7 @@ from tests.support.slots import covenant_with, slot
 
 import covenant_rules as cr
 from covenant_rules.cli import run
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.text.language import word
@@ -112,7 +112,7 @@ def test_the_workbook_of_the_year_takes_titles_totals_and_signatures(tmp_path, k
         sheet.insert_rows(1)
         sheet["A1"] = "CỤM THI ĐUA SỐ 1"
     book.save(path)
-    loaded = inspect(Files.of(path), CORE)
+    loaded = inspect_files(Files.of(path), CORE)
     assert [unit.title.vi for unit in loaded.bloc.registrations] == ["Xã Tân Thạnh", "Xã Tân Thành"]
     assert len({unit.unit for unit in loaded.bloc.registrations}) == 2
     assert loaded.bloc.covenant.measures == load().covenant.measures

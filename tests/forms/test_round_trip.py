@@ -13,7 +13,7 @@ from tests.support import strategies as some
 from tests.support.cells import cells_of
 
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv
@@ -45,7 +45,7 @@ def read_back(bloc: Bloc, data: bytes) -> dict[str, Report]:
         path.write_bytes(data)
         found = []
         cells = [*read_reports(path, evolve(bloc, reports=()), found, {})]
-        again = take_reports(evolve(bloc, reports=()), cells, found)
+        again = attach_reports(evolve(bloc, reports=()), cells, found)
     assert [d for d in found if d.code not in JUDGED] == []
     return again.at("final")
 
@@ -121,7 +121,7 @@ def test_reports_written_as_csv_are_the_same_reports(data, bloc):
         reports.append(evolve(report, notes={**report.notes, **notes}))
     found = []
     cells = cells_of(reports_csv(evolve(bloc, reports=tuple(reports))), bloc, found)
-    again = take_reports(evolve(bloc, reports=()), cells, found)
+    again = attach_reports(evolve(bloc, reports=()), cells, found)
     assert [d for d in found if d.code not in JUDGED] == []
     assert again.at("final") == {report.unit: report for report in reports}
 

@@ -6,7 +6,7 @@ import pytest
 from attrs import evolve
 
 import covenant_rules as cr
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 from covenant_rules.output.data.reports_csv import reports_csv
@@ -24,7 +24,7 @@ def folder(tmp_path_factory):
 
 def filled(folder, own):
     """Return what is read of a form with the self-scores *own*, by criterion, beside the evidence."""
-    bloc = inspect(Files.of(folder), person.CORE).bloc
+    bloc = inspect_files(Files.of(folder), person.CORE).bloc
     book = person.opened(form(bloc, unit="so-noi-vu"))
     for key, value in KNOWN.items():
         person.cell(book, key).value = value
@@ -84,5 +84,5 @@ def test_they_come_back_for_an_appraisal_and_in_records(folder, tmp_path):
     book = person.opened(form(bloc, prefill="final", stage="appraised"))
     assert person.cell(book, "#1.1", person.SELF_SCORE, "so-noi-vu").value == 9
     (tmp_path / "r.csv").write_text(reports_csv(bloc), encoding="utf-8")
-    again = inspect(Files.of(folder, reports=tmp_path / "r.csv"), person.CORE)
+    again = inspect_files(Files.of(folder, reports=tmp_path / "r.csv"), person.CORE)
     assert again.bloc.reports == tuple(evolve(one, places={}) for one in bloc.reports)

@@ -11,7 +11,7 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from covenant_rules.files.loader import inspect, load
+from covenant_rules.files.loader import inspect_files, load
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.xlsx.form import form
 
@@ -57,7 +57,7 @@ def workbook(*rows, name="Báo cáo"):
 
 
 def reports(folder: Path, path: Path):
-    found = inspect(Files.of(folder, reports=path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=path), person.CORE)
     assert found.errors == ()
     return {(r.unit, r.stage): r for r in found.bloc.reports}
 
@@ -120,7 +120,7 @@ def test_a_folder_may_hold_any_kind_of_reports(folder, name):
     else:
         table = pyarrow.table({"unit": ["so-noi-vu"], "ho_so": ["95.5"]})
         pyarrow.parquet.write_table(table, folder / name)
-    found = inspect(Files.of(folder), person.CORE)
+    found = inspect_files(Files.of(folder), person.CORE)
     assert found.errors == ()
     assert found.bloc.reports[0].unit == "so-noi-vu"
 
@@ -136,7 +136,7 @@ def test_wrong_cells_of_a_table_are_told_with_sheet_and_cell(folder):
         ["so-noi-vu", "final", "xep_loai", "kha", None, "thừa"],
     ]
     path = written(folder, "a.xlsx", person.saved(workbook(HEAD, *rows)))
-    found = inspect(Files.of(folder, reports=path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=path), person.CORE)
     told = [text for text in person.told(found, folder) if text[0] == "E"]
     assert told == [
         "E151 Báo cáo!D2", "E917 Báo cáo!D3", "E921 Báo cáo!D4",
@@ -162,7 +162,7 @@ def test_a_worksheet_without_reports_is_named(folder):
     book = workbook(HEAD, *ROWS)
     book.create_sheet("Khác").append(["điểm", 7])
     path = written(folder, "a.xlsx", person.saved(book))
-    found = inspect(Files.of(folder, reports=path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=path), person.CORE)
     assert found.errors == ()
     assert "W901 Khác!A1" in person.told(found, folder)
 
@@ -174,7 +174,7 @@ def test_a_hidden_sheet_is_told_and_not_read(folder):
     hidden.append(["unit", "ho_so"])
     hidden.sheet_state = "hidden"
     path = written(folder, "a.xlsx", person.saved(book))
-    found = inspect(Files.of(folder, reports=path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=path), person.CORE)
     assert "W901 Nháp!A1" in person.told(found, folder)
     assert found.errors == ()
 
@@ -185,7 +185,7 @@ def test_hidden_rows_are_read_and_told(folder):
     for row in (3, 5):
         book.active.row_dimensions[row].hidden = True
     path = written(folder, "a.xlsx", person.saved(book))
-    found = inspect(Files.of(folder, reports=path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=path), person.CORE)
     assert "W904 Báo cáo!A3" in person.told(found, folder)
     assert reports(folder, path) == reports(folder, written(folder, "a.csv", CSV))
 
@@ -194,7 +194,7 @@ def test_hidden_columns_are_read_and_told(folder):
     """A measure in a folded column counts as before, and nobody sees it (W904)."""
     book = workbook(HEAD, *ROWS)
     book.active.column_dimensions["C"].hidden = True
-    found = inspect(Files.of(folder, reports=written(folder, "a.xlsx", person.saved(book))), person.CORE)
+    found = inspect_files(Files.of(folder, reports=written(folder, "a.xlsx", person.saved(book))), person.CORE)
     assert "W904 Báo cáo!C1" in person.told(found, folder)
 
 
@@ -214,5 +214,5 @@ def test_a_parquet_file_that_cannot_be_read(folder, data, code):
     path = folder / "a.parquet"
     if data is not None:
         path.write_bytes(data)
-    found = inspect(Files.of(folder, reports=path), person.CORE)
+    found = inspect_files(Files.of(folder, reports=path), person.CORE)
     assert [d.code for d in found.errors] == [code]

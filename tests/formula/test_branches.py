@@ -7,8 +7,8 @@ from tests.properties.rule_source import HEADER, function_of
 
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import arrange
-from covenant_rules.formula.words import describe
-from covenant_rules.rules.rule import Origin, build
+from covenant_rules.formula.words import describe_formula
+from covenant_rules.rules.rule import Origin, build_rule
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text
 
@@ -28,7 +28,7 @@ def rule_of(body, result="Points", before=""):
     lines = body.splitlines() if "return" in body else [f"return {body}"]
     header = HEADER.replace("RESULT", result).replace("def rule(", f"{before}\ndef rule(")
     function = function_of(header + "".join(f"    {line}\n" for line in lines))
-    return build("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
+    return build_rule("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
 
 
 def refusal_of(body, **options):
@@ -68,7 +68,7 @@ def test_independent_conditions_stay_a_short_sum():
 
     formula = rule_of(f"{body}\nreturn points * total / 10").reading.formula({})
 
-    assert describe(formula, "en").count("if ") == 4
+    assert describe_formula(formula, "en").count("if ") == 4
     assert len(arrange([formula])) < 30
 
 

@@ -6,7 +6,7 @@ from hashlib import sha256
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
-from covenant_rules.formula.words import canonical, fingerprint
+from covenant_rules.formula.words import canonical_text, fingerprint
 
 A = Symbol("a", Quantity("percent", low=0, high=100))
 
@@ -26,7 +26,7 @@ def bands(*rows, otherwise=0):
 def test_the_text_has_a_line_for_each_node():
     """Common parts stand once; arguments are named by the number of their line."""
     twice = Apply(Op.ADD, (A, A))
-    assert canonical(Apply(Op.MULTIPLY, (twice, Constant(Fraction(1, 3))))) == (
+    assert canonical_text(Apply(Op.MULTIPLY, (twice, Constant(Fraction(1, 3))))) == (
         "? a percent 0 100 0 None\nadd 0 0\n= 1/3\nmultiply 1 2"
     )
 
@@ -52,7 +52,7 @@ def test_every_difference_shows():
         Symbol("a", other),
         A,
     ]
-    assert len({fingerprint(canonical(formula)) for formula in formulas}) == len(formulas)
+    assert len({fingerprint(canonical_text(formula)) for formula in formulas}) == len(formulas)
 
 
 def test_place_is_no_part_of_the_meaning():
@@ -60,22 +60,22 @@ def test_place_is_no_part_of_the_meaning():
     from covenant_rules.text.diagnostics import Span
 
     placed = Apply(Op.ADD, (A, A), None, Span("x.py", 1, 1))
-    assert canonical(placed) == canonical(Apply(Op.ADD, (A, A)))
+    assert canonical_text(placed) == canonical_text(Apply(Op.ADD, (A, A)))
 
 
 def test_the_text_of_data():
     """Beside an operator stands all that it was given: limits with whether they belong, points, numbers."""
-    assert canonical(bands(row(90, 5, with_low=False), row(80, "7/2"), otherwise=None)).splitlines()[1] == (
+    assert canonical_text(bands(row(90, 5, with_low=False), row(80, "7/2"), otherwise=None)).splitlines()[1] == (
         "table [value: 90 False None True -> 5; 80 True None True -> 7/2; else None] 0"
     )
     grid = Table(("x", "y"), (Row((Band(Fraction(1), Fraction(2)), Band()), Fraction(3)),), Fraction(0))
-    assert canonical(Apply(Op.TABLE, (A, A), grid)).splitlines()[1] == (
+    assert canonical_text(Apply(Op.TABLE, (A, A), grid)).splitlines()[1] == (
         "table [x, y: 1 True 2 True & None True None True -> 3; else 0] 0 0"
     )
-    assert canonical(Apply(Op.ROUND, (A,), (2, "half_up"))).splitlines()[1] == "round [2, half_up] 0"
-    assert canonical(Apply(Op.LOGARITHM, (A,), 2)).splitlines()[1] == "logarithm [2] 0"
-    assert canonical(Apply(Op.LABEL, (A,), "x y")).splitlines()[1] == "label ['x y'] 0"
-    assert canonical(Symbol("n", Quantity("level", low=0, high=1, names=("không", "có"), step=1))) == (
+    assert canonical_text(Apply(Op.ROUND, (A,), (2, "half_up"))).splitlines()[1] == "round [2, half_up] 0"
+    assert canonical_text(Apply(Op.LOGARITHM, (A,), 2)).splitlines()[1] == "logarithm [2] 0"
+    assert canonical_text(Apply(Op.LABEL, (A,), "x y")).splitlines()[1] == "label ['x y'] 0"
+    assert canonical_text(Symbol("n", Quantity("level", low=0, high=1, names=("không", "có"), step=1))) == (
         "? n level 0 1 0 1 'không' 'có'"
     )
 

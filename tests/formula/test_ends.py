@@ -8,7 +8,13 @@ import pytest
 from tests.support import trees
 
 from covenant_rules.formula.direction import needs_trial, tight_range
-from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED, UNDECIDED, end_formulas
+from covenant_rules.formula.ends import (
+    HIGH_END_SUFFIX,
+    LOW_END_SUFFIX,
+    UNBOUNDED_SUFFIX,
+    UNDECIDED,
+    end_formulas,
+)
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of, ranges
 from covenant_rules.formula.table import Band, Row, Table
@@ -37,12 +43,12 @@ def test_end_formulas_equal_the_range_fold(count=1000):
         formulas = end_formulas({"x": root}, ranges([root]), known)
         inputs = {}
         for name, limit in known.items():
-            for side, end in ((LEAST, limit.low), (MOST, limit.high)):
+            for side, end in ((LOW_END_SUFFIX, limit.low), (HIGH_END_SUFFIX, limit.high)):
                 inputs[name + side] = Fraction(7) if end is None else end
-                inputs[name + side + UNBOUNDED] = Fraction(end is None)
+                inputs[name + side + UNBOUNDED_SUFFIX] = Fraction(end is None)
         values = dict(zip(formulas, evaluate([*formulas.values()], inputs), strict=True))
         if not values[UNDECIDED]:
-            ends = [None if values.get(end + UNBOUNDED) else values[end] for end in ("x<", "x>")]
+            ends = [None if values.get(end + UNBOUNDED_SUFFIX) else values[end] for end in ("x<", "x>")]
             assert Interval(*ends) == range_of(root, known), (root, known)
             compared += 1
     assert compared > count * 0.7

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, evaluate
-from covenant_rules.formula.words import describe
+from covenant_rules.formula.words import describe_formula
 
 VALUES = {"a": Fraction(12), "b": Fraction(5), "c": Fraction(7)}
 A, B, C = (Symbol(name, ANY) for name in VALUES)
@@ -29,7 +29,7 @@ def test_printed_arithmetic_has_the_computed_value(formula):
         (computed,) = evaluate([formula], VALUES)
     except ZeroDivisionError:
         assume(False)
-    text = describe(formula, "en").replace("×", "*").replace("−", "-")
+    text = describe_formula(formula, "en").replace("×", "*").replace("−", "-")
     python = re.sub(r"[\d.]+", r"Fraction('\g<0>')", text)
 
     assert eval(python, {"Fraction": Fraction, **VALUES}) == computed, text

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.formula.quantity import ANY, Quantity, Unit, day_text, exact
+from covenant_rules.formula.quantity import ANY, Quantity, Unit, day_text, to_exact_number
 from covenant_rules.text.diagnostics import NumberError, RuleError
 from covenant_rules.text.language import Text
 
@@ -38,7 +38,7 @@ def refused(call, *arguments):
 )
 def test_exact_numbers_are_taken(given, value):
     """Whole numbers, decimal text, Decimal and Fraction are exact."""
-    assert exact(given) == Fraction(value)
+    assert to_exact_number(given) == Fraction(value)
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_exact_numbers_are_taken(given, value):
 )
 def test_everything_else_is_refused(given, code):
     """A float, a yes/no, an exponent, foreign digits, a fraction or a comma is no exact number."""
-    assert refused(exact, given)[0] == code
+    assert refused(to_exact_number, given)[0] == code
 
 
 def test_decimal_comma_is_mended_in_the_help():

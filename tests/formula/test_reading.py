@@ -10,7 +10,7 @@ from tests.formula import faulty_rules
 from covenant_rules.formula.quantity import POINTS, Quantity
 from covenant_rules.formula.reading import Like, ParameterKind, Within, read
 from covenant_rules.formula.tree import Apply, Op, Symbol, symbols
-from covenant_rules.rules.rule import Origin, build
+from covenant_rules.rules.rule import Origin, build_rule
 from covenant_rules.text.diagnostics import FormulaError, RuleError
 from covenant_rules.text.language import Text
 
@@ -115,7 +115,7 @@ def test_signature(name, code, named):
 
 def built(name):
     """Read and prove a rule of the test module."""
-    return build(
+    return build_rule(
         f"test.{name}", getattr(faulty_rules, name), title=Text.same("t"), origin=Origin("t", "1")
     )
 

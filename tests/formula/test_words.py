@@ -9,7 +9,7 @@ from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol
-from covenant_rules.formula.words import Working, describe, steps_of
+from covenant_rules.formula.words import Working, describe_formula, steps_of
 from covenant_rules.text.language import Text
 
 X, Y, Z = (Symbol(name) for name in "xyz")
@@ -87,8 +87,8 @@ GRID = Table(("x", "y"), (Row((band(1, 2), band()), Fraction(9)),), Fraction(6))
 )
 def test_a_formula_in_words(node, vi, en):
     """Every operator has its sign or its words; symbols are called as the reader knows them."""
-    assert describe(node, "vi") == vi
-    assert describe(node, "en") == en
+    assert describe_formula(node, "vi") == vi
+    assert describe_formula(node, "en") == en
 
 
 @pytest.mark.parametrize(
@@ -103,8 +103,8 @@ def test_a_formula_in_words(node, vi, en):
 )
 def test_rounding_in_words(mode, vi, en):
     """Each mode of rounding is named, with its decimals."""
-    assert describe(op(Op.ROUND, X, data=(2, mode)), "vi") == vi
-    assert describe(op(Op.ROUND, X, data=(2, mode)), "en") == en
+    assert describe_formula(op(Op.ROUND, X, data=(2, mode)), "vi") == vi
+    assert describe_formula(op(Op.ROUND, X, data=(2, mode)), "en") == en
 
 
 def test_a_formula_itself_is_never_about():
@@ -112,8 +112,8 @@ def test_a_formula_itself_is_never_about():
     with the mark of the language."""
     rows = (Row((band("100/867", "0.5"),), Fraction(1)), Row((band("87.5"),), Fraction("2.5")))
     node = op(Op.TABLE, X, data=Table(("x",), rows, Fraction(0)))
-    assert describe(node, "vi") == "mức của x theo bảng [100/867 .. 0,5: 1; ≥ 87,5: 2,5]"
-    assert describe(node, "en") == "band of x in the table [100/867 .. 0.5: 1; ≥ 87.5: 2.5]"
+    assert describe_formula(node, "vi") == "mức của x theo bảng [100/867 .. 0,5: 1; ≥ 87,5: 2,5]"
+    assert describe_formula(node, "en") == "band of x in the table [100/867 .. 0.5: 1; ≥ 87.5: 2.5]"
 
 
 @pytest.mark.parametrize(
@@ -135,7 +135,7 @@ def test_a_formula_itself_is_never_about():
 def test_brackets_stand_where_they_are_needed(outer, inner, text):
     """A sum inside a product, or a difference inside a difference, stands in brackets."""
     part = op(inner, X, Y)
-    assert describe(op(outer, part, part), "vi") == text
+    assert describe_formula(op(outer, part, part), "vi") == text
 
 
 # Steps

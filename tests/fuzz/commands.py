@@ -37,7 +37,7 @@ from covenant_rules.cli.record import record_command, verify_command
 from covenant_rules.cli.score import score_command
 from covenant_rules.cli.screen import show
 from covenant_rules.compiler.covenant import lints
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError
 
@@ -63,10 +63,10 @@ def faults(year: Year, folder: Path, ends: Counter[str]) -> Iterator[str]:
     for name, tree in year.items():  # JSON is YAML
         text = "".join(",".join(row) + "\n" for row in tree) if name.endswith(".csv") else json.dumps(tree)
         (folder / name).write_text(text, encoding="utf-8")
-    once = cache(lambda files: inspect(files, Registry.discover()))  # all commands read the same files alike
+    once = cache(lambda files: inspect_files(files, Registry.discover()))  # all commands read the same files alike
     with ExitStack() as patches:
         for module in (files.loader, cli.blocs, cli.score):
-            patches.enter_context(patch.object(module, "inspect", lambda read, *_, **__: once(read)))
+            patches.enter_context(patch.object(module, "inspect_files", lambda read, *_, **__: once(read)))
         wrong, _, said = run(check_command, folder)
         ends.update(set(re.findall(r"error\[(\w+)\]", said)) or ["scored"])
         patches.enter_context(patch.object(lints, "check_covenant", lambda *_: None))  # `check` has told them

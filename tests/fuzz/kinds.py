@@ -229,15 +229,15 @@ def records() -> Sequence[Folder]:
     from tests.fuzz.blocs import put_bloc
 
     from covenant_rules.files.loader import load
-    from covenant_rules.records.record import write
-    from covenant_rules.records.replay import make
+    from covenant_rules.records.record import serialize_record
+    from covenant_rules.records.replay import make_record
     from covenant_rules.rules.registry import Registry
 
     with TemporaryDirectory() as name:
         bloc = load(put_bloc(Path(name)), registry=Registry.of())
-        first = make(bloc, Registry.of())
-        second = make(bloc, Registry.of(), previous=first)
-    return tuple({"R.json": write(one), "first.json": write(first)} for one in (first, second))
+        first = make_record(bloc, Registry.of())
+        second = make_record(bloc, Registry.of(), previous=first)
+    return tuple({"R.json": serialize_record(one), "first.json": serialize_record(first)} for one in (first, second))
 
 
 @cache

@@ -12,7 +12,7 @@ import covenant_rules as cr
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.cli import run
 from covenant_rules.files.loader import load
-from covenant_rules.output.wording.awards import lines, why_lines
+from covenant_rules.output.wording.awards import conclusion_lines, why_lines
 from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Language
 
@@ -53,7 +53,7 @@ def test_what_is_told(case: str, language: Language, update_golden: bool) -> Non
     """Who is proposed and on which facts, and what stands in the way of others, read as agreed."""
     folder, *why = CASES[case]
     found = conclusions(folder)
-    told = why_lines(found, found.verdict(why[2], why[1]), language) if why else lines(found, language)
+    told = why_lines(found, found.verdict(why[2], why[1]), language) if why else conclusion_lines(found, language)
     text = "\n".join(told) + "\n"
     golden = GOLDEN / f"{case}.{language}.txt"
     if update_golden:
@@ -153,7 +153,7 @@ def test_what_cannot_be_answered_is_said(
 @pytest.mark.slow
 def test_a_record_holds_the_conclusions(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """`record` keeps who gets what; `verify` recomputes it, and names what differs."""
-    from covenant_rules.records.record import Record, read, write
+    from covenant_rules.records.record import Record, read, serialize_record
 
     file = tmp_path / "record.json"
     assert run(["record", str(ROOT / "specs" / BLOC), "--out", str(file)]) == 0
@@ -164,7 +164,7 @@ def test_a_record_holds_the_conclusions(tmp_path: Path, capsys: pytest.CaptureFi
     assert decisions["emulation_flag"]["unit"] == "cong-an-tinh"
 
     decisions["commendation"]["unit"] = "thanh-tra-tinh"
-    file.write_bytes(write(Record(record.parts)))
+    file.write_bytes(serialize_record(Record(record.parts)))
     capsys.readouterr()
     assert run(["verify", str(file), "--lang", "en"]) == 1
     assert "thanh-tra-tinh" in capsys.readouterr().err

@@ -19,7 +19,7 @@ import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.files.loader import check
 from covenant_rules.output.data.standings import standings_data
-from covenant_rules.rules.registry import ALLOWED, Registry
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, Registry
 from covenant_rules.text.diagnostics import SpecError
 
 SPECS = Path(__file__).parents[2] / "specs" / "kien-giang"
@@ -199,14 +199,14 @@ def test_without_its_sectors_a_folder_says_which_are_missing(folder, missing, mo
     expected = lines_by_sector(folder)
     del expected["core"]
     # No sector has this name, so all are switched off; a registry of `core` alone leaves them out.
-    monkeypatch.setenv(ALLOWED, "khong-co")
+    monkeypatch.setenv(ALLOWED_PLUGINS_VARIABLE, "khong-co")
     registry = Registry.discover() if missing == "disabled" else Registry.of()
     found = [d for d in check(SPECS / folder, registry=registry) if d.code.startswith("E")]
     sectors = sorted(d.values["sector"].vi for d in found)
     # Lines of `core` that take measures of a sector miss those.
     of_measures = {BLOC: set(), CLUSTER: {"districts", "oversight"}}[folder]
     assert sectors == sorted({*expected, *of_measures})
-    advice = ALLOWED if missing == "disabled" else "Registry.discover("
+    advice = ALLOWED_PLUGINS_VARIABLE if missing == "disabled" else "Registry.discover("
     assert all(advice in problem.help("en") for problem in found)
     with pytest.raises(SpecError):
         cr.load(SPECS / folder, registry=registry)

@@ -194,7 +194,7 @@ def test_an_extract_that_was_changed_and_hashed_again(source, low, code):
     record = record_file.read(cr.record(year({"b": None}, links=links_to(), sources={"s": source})), "record")
     record.parts["sources"]["s"]["columns"]["points::"]["values"]["a"]["low"] = low
     with pytest.raises(cr.CovenantError, match=code):
-        cr.verify(record_file.write(record), sources={"s": source})
+        cr.verify(record_file.serialize_record(record), sources={"s": source})
 
 
 def test_next_year_moves_dates_and_leaves_the_year_behind():

@@ -8,7 +8,7 @@ import pytest
 import covenant_rules as cr
 from covenant_rules.cli import run
 from covenant_rules.cli.next_year_review import review_lines
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.model.covenant import Registration
 from covenant_rules.model.lifetimes import Lifetime, lifetime_of
 from covenant_rules.model.links import Source
@@ -70,7 +70,7 @@ def test_the_command_lists_what_to_review(old, tmp_path, capsys):
     folder = tmp_path / "2025"
     folder.mkdir()
     for name, part in (("covenant", "path"), ("registrations", "registrations"), ("awards", "awards")):
-        (folder / f"{name}.yaml").write_text(written(old[part]), encoding="utf-8")
+        (folder / f"{name}.yaml").write_text(to_yaml_text(old[part]), encoding="utf-8")
     assert run(["next-year", str(folder), "--out", str(tmp_path / "2026"), "--lang", "en"]) == 0
     left_behind, kept = capsys.readouterr().out.split("Kept; check")
     for line in ("targets in slots: a, new, guest", "being unranked: new", "units that have ended: gone"):
@@ -166,7 +166,7 @@ def test_the_new_folder_loads_after_several_stages(tmp_path, stages, is_clear):
     folder = tmp_path / "2025"
     folder.mkdir()
     for name, part in (("covenant", "path"), ("registrations", "registrations"), ("awards", "awards")):
-        (folder / f"{name}.yaml").write_text(written(values[part]), encoding="utf-8")
+        (folder / f"{name}.yaml").write_text(to_yaml_text(values[part]), encoding="utf-8")
     rows = [f"a,{stage},x,90" for stage in stages.split()]
     (folder / "reports.csv").write_text("\n".join(["unit,stage,measure,value", *rows]), encoding="utf-8")
     new = tmp_path / "2026"

@@ -10,7 +10,7 @@ import yaml
 import covenant_rules as cr
 from covenant_rules.awards.officers import officers, without_term
 from covenant_rules.cli import run
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.files.next_office import without_signers
 from covenant_rules.files.office import read_office
 from covenant_rules.text.language import Text
@@ -39,7 +39,7 @@ def write_year(folder, elected=None, facts=None, **covenant_keys):
     ]
     folder.mkdir()
     for name, key in {"covenant": "path", "registrations": "registrations", "awards": "awards"}.items():
-        (folder / f"{name}.yaml").write_text(written(values[key]), encoding="utf-8")
+        (folder / f"{name}.yaml").write_text(to_yaml_text(values[key]), encoding="utf-8")
     (folder / "office.yaml").write_text(OFFICE, encoding="utf-8")
     return with_reports(folder)
 
@@ -113,7 +113,7 @@ def test_a_stated_officer_replaces_the_linked_one_and_an_open_election_names_nob
     assert officers(cr.load(new)) == {"head": {"b"}, "deputy": set()}
     awards = yaml.safe_load((new / "awards.yaml").read_text("utf-8"))
     awards["facts"]["earlier"] = [held("c", "head", 2025)]
-    (new / "awards.yaml").write_text(written(awards), encoding="utf-8")
+    (new / "awards.yaml").write_text(to_yaml_text(awards), encoding="utf-8")
     assert officers(cr.load(new)) == {"head": {"c"}, "deputy": set()}
 
 

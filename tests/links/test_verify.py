@@ -97,8 +97,8 @@ def test_the_signature_of_a_source(tmp_path):
     assert codes(signed) == ["W454"]
     assert codes(cr.record(source), key=key) == ["E478"]
     assert codes(cr.record(source, sign=new_keys()[0]), key=key) == ["E478"]
-    assert codes(record_file.write(evolve(other, signature=signature))) == ["E481"]
-    assert codes(record_file.write(evolve(other, signature={**signature, "key": "00"}))) == ["E481"]
+    assert codes(record_file.serialize_record(evolve(other, signature=signature))) == ["E481"]
+    assert codes(record_file.serialize_record(evolve(other, signature={**signature, "key": "00"}))) == ["E481"]
 
 
 @pytest.mark.parametrize("titles", [("Xã An Bình", "Xã Cẩm Sơn"), ("1", "1")], ids=["named", "only numbered"])

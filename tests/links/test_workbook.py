@@ -11,7 +11,11 @@ from attrs import evolve
 import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
-from covenant_rules.office.covenant_xlsx.cell_syntax import cell_value, facts_from_lines, meant
+from covenant_rules.office.covenant_xlsx.cell_syntax import (
+    cell_value,
+    facts_from_lines,
+    words_to_ids,
+)
 from covenant_rules.office.covenant_xlsx.links import COLUMNS
 
 from .years import award, write
@@ -130,7 +134,7 @@ def test_one_column_holds_the_target_of_all_lines_of_a_criterion(tmp_path):
     ],
 )
 def test_cells_as_officials_word_them(key, text, expected):
-    value = meant(cell_value(text, None, key), key, awards=key in ("more", "ballots", "when"))
+    value = words_to_ids(cell_value(text, None, key), key, awards=key in ("more", "ballots", "when"))
     assert facts_from_lines(key, value) == expected
 
 

@@ -3,7 +3,7 @@
 from tests.support.years import core
 
 import covenant_rules as cr
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 
 UNLIMITED = {"at_most": "none"}
 CLASSES = [{"id": "good", "title": "Tốt", "points": ">= 50"}, {"id": "poor", "title": "Kém", "points": "< 50"}]
@@ -53,7 +53,7 @@ def write(folder, figures, links=None, **options):
     files = {"covenant": values["path"], "registrations": values["registrations"], "awards": values["awards"], "links": links}
     for name, content in files.items():
         if content:
-            (folder / f"{name}.yaml").write_text(written(content), encoding="utf-8")
+            (folder / f"{name}.yaml").write_text(to_yaml_text(content), encoding="utf-8")
     if values["reports"]:
         (folder / "reports.csv").write_text("unit,x\n" + "".join("{unit},{x}\n".format(**row) for row in values["reports"]))
     return folder

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import covenant_rules as cr
-from covenant_rules.output.html.page import page
+from covenant_rules.output.html.page import render_page
 
 SPECS = Path(__file__).parents[2] / "specs" / "kien-giang" / "khoi-1"
 ATTACKS = (
@@ -110,5 +110,5 @@ def pages(folder: Path) -> dict[str, Path]:
     ):
         bloc = cr.load(source)
         written[name] = folder / f"{name}.html"
-        written[name].write_bytes(page(cr.score(bloc, stage="final"), language))
+        written[name].write_bytes(render_page(cr.score(bloc, stage="final"), language))
     return written

@@ -15,7 +15,7 @@ from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
 from covenant_rules.output.terminal.standings import StandingsTable
-from covenant_rules.output.wording.tables import by_bloc
+from covenant_rules.output.wording.tables import standings_by_bloc
 
 pytestmark = pytest.mark.bulk
 districts = cache(five_districts.districts)
@@ -68,7 +68,7 @@ def test_tables_are_best_first_while_a_unit_is_late():
 
 @pytest.mark.parametrize("seed", range(12))
 def test_no_unit_is_printed_below_one_that_it_surely_beats(seed):
-    for part in by_bloc(cr.score(load_without_lints(year_of(seed, complete=False)))).values():
+    for part in standings_by_bloc(cr.score(load_without_lints(year_of(seed, complete=False)))).values():
         totals = [result.card.total for result in part if result.position.worst]
         for place, total in enumerate(totals):
             above = [other.high for other in totals[:place] if other.high is not None]

@@ -11,9 +11,9 @@ from attrs import evolve
 from tests.output.blocs import REPORTS, SHEET, SPECS, UNITS, write_hostile
 
 import covenant_rules as cr
-from covenant_rules.analysis.reasons import reasons
+from covenant_rules.analysis.reasons import find_loss_reasons
 from covenant_rules.output.html.markup import both, coded
-from covenant_rules.output.html.page import Scope, missing, page, spread
+from covenant_rules.output.html.page import Scope, missing_items, render_page, spread
 from covenant_rules.output.wording.advice import reasons_sections
 from covenant_rules.text.language import Text
 
@@ -62,7 +62,7 @@ class Reader(HTMLParser):
 
 def test_the_page_is_made_of_text_and_shapes(standings):
     """No script, no style of an element, no event, no address but places in the page: nothing to load, nothing to run."""
-    found = Reader(page(standings, "vi").decode())
+    found = Reader(render_page(standings, "vi").decode())
     names = {tag for tag, _ in found.tags}
     assert not names & {
         "script",
@@ -84,7 +84,7 @@ def test_the_page_is_made_of_text_and_shapes(standings):
 
 def test_the_policy_allows_the_style_sheet_alone(standings):
     """The page forbids everything but the style sheet with the very hash of its own."""
-    found = Reader(page(standings, "vi").decode())
+    found = Reader(render_page(standings, "vi").decode())
     (policy,) = [
         a["content"] for t, a in found.tags if a.get("http-equiv") == "Content-Security-Policy"
     ]
@@ -98,14 +98,14 @@ def test_the_policy_allows_the_style_sheet_alone(standings):
 @pytest.mark.bulk
 def test_the_same_result_gives_the_same_page(standings):
     """No time, no place, no order of chance: two pages of one result are the same bytes."""
-    assert page(standings, "vi") == page(standings, "vi")
+    assert render_page(standings, "vi") == render_page(standings, "vi")
 
 
 @pytest.mark.bulk
 def test_the_page_names_no_folder(hostile):
     """Of the files that warnings are about only the name is told."""
     bloc = cr.load(SPECS.parents[1] / "nam-dinh/noi-chinh/2023")
-    text = page(cr.score(bloc), "vi").decode()
+    text = render_page(cr.score(bloc), "vi").decode()
     assert ".yaml:" in text
     assert str(SPECS.parents[1]) not in text
 
@@ -113,7 +113,7 @@ def test_the_page_names_no_folder(hostile):
 @pytest.mark.slow
 def test_the_page_is_of_moderate_size():
     """The demo's page can be sent by mail."""
-    written = page(cr.score(cr.load(SPECS / "2017-illustration")), "vi")
+    written = render_page(cr.score(cr.load(SPECS / "2017-illustration")), "vi")
     assert 50_000 < len(written) < MODERATE
 
 
@@ -138,10 +138,10 @@ def test_spread_leaves_out_what_is_not_known(tmp_path):
 def test_stages_stand_side_by_side(tmp_path):
     """Unit d: 20 by itself, 8 + 9 = 17 in the end; it put itself 3 too high."""
     bloc = plain(tmp_path)
-    from covenant_rules.analysis.review import review
-    from covenant_rules.output.wording.review import Speaker
+    from covenant_rules.analysis.review import review_stages
+    from covenant_rules.output.wording.review import ReviewWording
 
-    speaker = Speaker(review(bloc))
+    speaker = ReviewWording(review_stages(bloc))
     total = speaker.found.units[-1].rows[0]
     assert [(points.vi, change and change.vi) for points, change in speaker.cells(total)] == [
         ("20,00", None),
@@ -158,7 +158,7 @@ def test_what_is_missing_says_where_and_why(tmp_path):
     )
     bloc = plain(tmp_path, sheet, reports)
     card, reported = cr.score(bloc, stage="final")["d"].card, bloc.at("final")
-    told = [(one.title.vi, one.where, one.why.vi) for one in missing(card, reported)]
+    told = [(one.title.vi, one.where, one.why.vi) for one in missing_items(card, reported)]
     assert told == [
         ("lời 1", ("1.1",), "báo cáo chưa có số liệu này"),
         ("lời 3", ("2.1",), "không được chấp nhận: chưa ký"),
@@ -172,7 +172,7 @@ def test_a_registration_without_a_day_says_so(tmp_path):
     assert late in sheet
     bloc = plain(tmp_path, sheet, "\n".join(one for one in REPORTS.split("\n") if ",m," not in one))
     card, reported = cr.score(bloc, stage="final")["d"].card, bloc.at("final")
-    told = [(one.title.vi, one.why.vi) for one in missing(card, reported)]
+    told = [(one.title.vi, one.why.vi) for one in missing_items(card, reported)]
     assert told == [
         (
             "Số ngày đăng ký trễ",
@@ -183,7 +183,7 @@ def test_a_registration_without_a_day_says_so(tmp_path):
 
 def test_one_unit_alone(standings):
     """A page about one unit holds its account and no other, and within it one criterion alone where that is asked."""
-    text = page(standings, "en", scope=Scope("b", "2")).decode()
+    text = render_page(standings, "en", scope=Scope("b", "2")).decode()
     assert 'id="unit-b"' in text
     assert 'id="unit-a"' not in text
     assert 'id="standings"' not in text
@@ -193,7 +193,7 @@ def test_one_unit_alone(standings):
 
 def test_a_bar_is_as_long_as_its_points(tmp_path):
     """Unit d has 8 + 9 of the 20 points that the best has: 400 and 450 of the 1000 that the longest bar is wide."""
-    text = page(cr.score(plain(tmp_path), stage="final"), "vi").decode()
+    text = render_page(cr.score(plain(tmp_path), stage="final"), "vi").decode()
     bars = re.findall(r'<div class="bar"><svg [^>]*aria-hidden="true">(.*?)</svg>', text)
     rects = re.findall(r'class="(\w+)" x="(\d+)" width="(\d+)"', bars[2])
     assert rects == [("c0", "0", "400"), ("c1", "400", "450")]
@@ -236,5 +236,5 @@ def test_many_best_units_are_counted(best, told):
     results = cr.score(cr.load(SPECS / "2017-illustration")).results
     first, last = results[0].card, results[-1].card
     cards = [last, *(evolve(first, unit=f"u{n}", title=Text.same(f"U{n}")) for n in range(best))]
-    _, behind = reasons_sections(reasons(cards, last.unit), {card.unit: card for card in cards})
+    _, behind = reasons_sections(find_loss_reasons(cards, last.unit), {card.unit: card for card in cards})
     assert told in behind.lines[0].en

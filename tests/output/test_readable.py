@@ -9,12 +9,12 @@ from tests.output.small_year import AGAINST_PLAN, per_case, small_year
 
 import covenant_rules as cr
 from covenant_rules.analysis.impact import impact
-from covenant_rules.analysis.review import review
-from covenant_rules.compiled.printed_numbers import percentages
+from covenant_rules.analysis.review import review_stages
+from covenant_rules.compiled.printed_numbers import rounded_percentages
 from covenant_rules.output.terminal.impact import print_impact
 from covenant_rules.output.terminal.review import print_review
 from covenant_rules.output.wording.awards import why_lines
-from covenant_rules.output.wording.standings import notes
+from covenant_rules.output.wording.standings import standings_notes
 
 FULL = {"award": "core.full"}
 RAW = re.compile(r"n_done|n_due|n_late|n_lost|xa-an|xa-binh|cong-viec|muc-1|core\.|@|≈|\d \d+/\d")
@@ -125,7 +125,7 @@ def test_an_awaited_figure_is_shown_by_title():
         "from": {"found": "n_done", "plan": {"bloc": "maximum", "of": "n_due"}},
     }
     standings = cr.score(small_year([line], [{"n_done": 1, "n_due": 2}, {"n_done": 1}]))
-    assert "wait for “Due” of: Bình" in [*notes(standings, with_advice=True)][-1].en
+    assert "wait for “Due” of: Bình" in [*standings_notes(standings, with_advice=True)][-1].en
 
 
 def test_a_reason_does_not_round_a_miss_into_a_hit():
@@ -151,10 +151,10 @@ def test_a_review_has_titles_and_shows_what_a_cap_took():
         for stage, late in (("self", 1), ("final", 9))
     ]
     bloc = small_year([FULL, per_case("n_late", 2)], rows, criterion={"limits": {"penalty": 10}})
-    text = printed(print_review, review(bloc), "en", "xa-an")
+    text = printed(print_review, review_stages(bloc), "en", "xa-an")
     assert re.search(r"line 2, penalty +−2.00 +−18.00", text)
     assert re.search(r"caps, scaling and rounding +0.00 +8.00", text)
-    assert not RAW.search(text + printed(print_review, review(bloc), "en", None))
+    assert not RAW.search(text + printed(print_review, review_stages(bloc), "en", None))
 
 
 def test_a_review_shows_agreed_points():
@@ -169,7 +169,7 @@ def test_a_review_shows_agreed_points():
         },
     ]
     text = printed(
-        print_review, review(small_year([FULL, per_case("n_late", 2)], rows)), "en", None
+        print_review, review_stages(small_year([FULL, per_case("n_late", 2)], rows)), "en", None
     )
     assert "points agreed for “Work”" in text
     assert "(−8.00)" in text
@@ -200,7 +200,7 @@ def test_a_difference_of_editions_has_titles():
 @pytest.mark.parametrize("counts", [(1, 1, 1), (1, 1, 1, 3), (1, 99_998), (7,)])
 def test_the_shares_of_scenarios_add_up_and_hide_none(counts):
     shares = [Fraction(count, sum(counts)) for count in counts]
-    rounded = percentages(shares)
+    rounded = rounded_percentages(shares)
     assert sum(rounded) == 100
     for percent, share in zip(rounded, shares, strict=True):
         assert percent > 0

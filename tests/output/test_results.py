@@ -15,7 +15,7 @@ from tests.forms import sheet
 
 from covenant_rules.files.loader import load
 from covenant_rules.office.docx.minutes import minutes
-from covenant_rules.office.xlsx.standings import workbook
+from covenant_rules.office.xlsx.standings import standings_workbook
 from covenant_rules.office.xlsx.writer import as_number
 from covenant_rules.scoring.score import score
 from covenant_rules.text.language import Text
@@ -43,7 +43,7 @@ def table(data: bytes, name: str) -> list[list]:
 
 def test_the_workbook_is_the_standings(completed):
     """Ranks, contents, bonuses, penalties and totals read back are those of the standings, as numbers."""
-    head, *rows = table(workbook(completed, "vi"), "Xếp hạng")
+    head, *rows = table(standings_workbook(completed, "vi"), "Xếp hạng")
     assert head == [
         "Hạng",
         "Đơn vị",
@@ -70,7 +70,7 @@ def test_a_content_has_a_row_for_every_unit_of_a_large_bloc(tmp_path):
         f"  - {{unit: u{n}, title: {{vi: Đơn vị {n}, en: Unit {n}}}}}\n" for n in range(101)
     )
     folder = sheet.write(tmp_path / "bloc", registrations=f"covenant: vi-du\nunits:\n{units}")
-    head, *rows = table(workbook(score(load(folder)), "vi"), "Nội dung 2")
+    head, *rows = table(standings_workbook(score(load(folder)), "vi"), "Nội dung 2")
     assert [row[1] for row in rows[:101]] == [f"Đơn vị {n}" for n in range(101)]
     assert dict(zip(head[2:], rows[100][2:], strict=True)) == {
         "2.1": "0–6",
@@ -82,7 +82,7 @@ def test_a_content_has_a_row_for_every_unit_of_a_large_bloc(tmp_path):
 @pytest.mark.slow
 def test_open_totals_are_text_and_no_number(printed):
     """Of a unit whose evidence is missing the workbook gives both ends, never one number."""
-    _, *rows = table(workbook(printed, "en"), "Standings")
+    _, *rows = table(standings_workbook(printed, "en"), "Standings")
     totals = {row[1]: row[6] for row in rows[:6]}
     assert all(isinstance(total, str) and "–" in total for total in totals.values())
     low, high = printed["cong-an-tinh"].card.total.low, printed["cong-an-tinh"].card.total.high
@@ -91,7 +91,7 @@ def test_open_totals_are_text_and_no_number(printed):
 
 def test_a_sheet_for_each_content_has_every_criterion(completed):
     """The criteria stand below each other, a column for each unit, and the content adds up under them."""
-    head, *rows = table(workbook(completed, "vi"), "Nội dung 2")
+    head, *rows = table(standings_workbook(completed, "vi"), "Nội dung 2")
     assert head[3:9] == [result.card.title.vi for result in completed]
     assert [row[0] for row in rows[:5]] == ["2.1", "2.2", "2.3", "2.4", "2"]
     for row in rows[:4]:
@@ -103,7 +103,7 @@ def test_a_sheet_for_each_content_has_every_criterion(completed):
 
 def test_an_account_for_each_unit_adds_up(completed):
     """The steps in the account of a unit sum to its total, to the cent."""
-    rows = table(workbook(completed, "vi"), "Bộ Chỉ huy Quân sự tỉnh Kiên Gi")[1:]
+    rows = table(standings_workbook(completed, "vi"), "Bộ Chỉ huy Quân sự tỉnh Kiên Gi")[1:]
     steps = [row[3] for row in rows[:-1] if row[0] not in ("1", "2", "3")]
     (total,) = [row[3] for row in rows if row[1] == "Tổng điểm"]
     assert round(sum(steps), 6) == total == 978.85
@@ -112,7 +112,7 @@ def test_an_account_for_each_unit_adds_up(completed):
 @pytest.mark.slow
 def test_awards_have_their_sheet(completed, printed):
     """Who is proposed and who is elected stands with the reasons, met and not met."""
-    rows = table(workbook(completed, "vi"), "Khen thưởng")[1:]
+    rows = table(standings_workbook(completed, "vi"), "Khen thưởng")[1:]
     given = [(row[0], row[1], row[2]) for row in rows if row[2] not in ("không", "chưa quyết định")]
     # the article names these four; the flag and the commendation follow from the places
     assert given == [
@@ -123,7 +123,7 @@ def test_awards_have_their_sheet(completed, printed):
     ]
     assert all(line[0] in "✓✗?" for row in rows for line in row[3].splitlines())
     without = score(evolve(printed.bloc, awards=None))
-    assert "Khen thưởng" not in openpyxl.load_workbook(BytesIO(workbook(without, "vi"))).sheetnames
+    assert "Khen thưởng" not in openpyxl.load_workbook(BytesIO(standings_workbook(without, "vi"))).sheetnames
 
 
 @pytest.fixture(scope="module")
@@ -136,7 +136,7 @@ def two_stages(tmp_path_factory):
 
 def test_stages_stand_side_by_side(two_stages):
     """With several stages the workbook shows each, what changed and why; with one it has no such sheet."""
-    head, *rows = table(workbook(score(two_stages), "vi"), "Các đợt chấm")
+    head, *rows = table(standings_workbook(score(two_stages), "vi"), "Các đợt chấm")
     assert head[2:5] == ["tự chấm", "tổng kết", "tổng kết so với tự chấm"]
     (row,) = [row for row in rows if row[0] == "2.1" and row[2] != ""]
     assert row[2:5] == [6, 3, -3]  # `tot` gives 6 points, `kha` 3
@@ -161,7 +161,7 @@ def with_words(bloc, words):
 )
 def test_no_text_becomes_a_formula_or_a_link(two_stages, words):
     """Whatever a title or a note begins with, the workbook holds it as text, unchanged."""
-    data = workbook(score(with_words(two_stages, words)), "vi")
+    data = standings_workbook(score(with_words(two_stages, words)), "vi")
     with zipfile.ZipFile(BytesIO(data)) as archive:
         parts = {n: archive.read(n).decode() for n in archive.namelist() if "worksheets/" in n}
         assert not any("<f>" in part or "<hyperlink" in part for part in parts.values())
@@ -173,7 +173,7 @@ def test_no_text_becomes_a_formula_or_a_link(two_stages, words):
 @pytest.mark.parametrize("language", ["vi", "en"])
 def test_every_sheet_prints_on_a4(completed, language):
     """Each sheet is A4, as wide as the page, with its head frozen and repeated, and a print area."""
-    book = openpyxl.load_workbook(BytesIO(workbook(completed, language)))
+    book = openpyxl.load_workbook(BytesIO(standings_workbook(completed, language)))
     for page in book.worksheets:
         assert page.page_setup.paperSize == 9
         assert page.sheet_properties.pageSetUpPr.fitToPage

@@ -13,7 +13,7 @@ from tests.output.provinces import bloc, indicator, prose, report, summary
 import covenant_rules as cr
 from covenant_rules import model
 from covenant_rules.cli import run
-from covenant_rules.text.stages import deciding_stage, in_order
+from covenant_rules.text.stages import deciding_stage, stages_in_order
 
 pytestmark = pytest.mark.bulk
 EXAMPLE = "specs/kien-giang/tinh/2018-tong-hop"
@@ -122,7 +122,7 @@ def test_the_order_of_reports_decides_nothing():
     year = ["half_year", "self", "cross", "second", "first"]
     corrects = {"first": "second", "second": "cross"}
     for stages in permutations(year):
-        assert in_order(stages, corrects) == year
+        assert stages_in_order(stages, corrects) == year
         assert deciding_stage(stages, corrects) == "first"
         assert deciding_stage(stages, {}) is None
 

@@ -10,8 +10,8 @@ from tests.support.folders import write as write_bloc
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.files.loader import load
 from covenant_rules.output.data.standings import awards_json, json_text
-from covenant_rules.output.html.page import page
-from covenant_rules.records.record import Record, RecordError, read, write
+from covenant_rules.output.html.page import render_page
+from covenant_rules.records.record import Record, RecordError, read, serialize_record
 from covenant_rules.records.replay import record, verify
 from covenant_rules.scoring.score import score
 
@@ -33,7 +33,7 @@ awards:
 PAPERS = {
     "json": json_text,
     "awards": lambda found: awards_json(conclude(found)),
-    "page": lambda found: page(found, "vi"),
+    "page": lambda found: render_page(found, "vi"),
 }
 
 
@@ -87,6 +87,6 @@ def test_a_record_in_which_each_of_a_tie_names_all_others_still_verifies(last, r
     named = [["xa-so-1", "xa-so-2"], ["xa-so-0", "xa-so-2"], ["xa-so-0", last]]
     pairs = zip(parts["results"]["units"], named, strict=True)
     units = [one | {"tied_with": tie} for one, tie in pairs]
-    older = write(Record({**parts, "results": {**parts["results"], "units": units}}))
+    older = serialize_record(Record({**parts, "results": {**parts["results"], "units": units}}))
     with nullcontext() if right else pytest.raises(RecordError, match="xa-so-9"):
         verify(older, registry=CORE)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from covenant_rules.rules.registry import ALLOWED, STRICT
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
 
 HERE = Path(__file__).parent
 SHEET = """\
@@ -68,7 +68,7 @@ class Environment:
 
     def run(self, *arguments, cwd=None, **variables):
         """Run the interpreter with only the neighbour and the plugins in *allowed* to be seen."""
-        known = {k: v for k, v in os.environ.items() if k not in {STRICT, "PYTHONHASHSEED"}}
+        known = {k: v for k, v in os.environ.items() if k not in {STRICT_VARIABLE, "PYTHONHASHSEED"}}
         known["PYTHONPATH"] = str(self.site)
         return subprocess.run(
             [sys.executable, *map(str, arguments)],
@@ -85,7 +85,7 @@ class Environment:
         """Return what a fresh process finds of the neighbour and of each of *sectors*; *commit* are those that are committed first."""
         bloc = self.folder / "bloc-of-this-probe"
         shutil.copytree(self.bloc, bloc, dirs_exist_ok=True)
-        allowed = {ALLOWED: ",".join(["parks", *sectors])}
+        allowed = {ALLOWED_PLUGINS_VARIABLE: ",".join(["parks", *sectors])}
         done = self.run(HERE / "probe.py", bloc, ",".join(commit), *sectors, **(allowed | variables))
         assert done.returncode == 0, done.stderr
         return json.loads(done.stdout)

@@ -53,7 +53,7 @@ def checked(sector, *, commit):
     try:
         if commit:
             kit.commit(subject(sector))
-        found = kit.run(sector)
+        found = kit.run_conformance_checks(sector)
     except ConformanceFailure as error:
         return {"refused": str(error)}
     return {

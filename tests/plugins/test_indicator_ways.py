@@ -10,8 +10,8 @@ import pytest
 from tests.support.one_criterion import covenant_of, points, scored
 
 import covenant_rules as cr
-from covenant_rules.rules.indicators import CHOICES, OF_THE_BONUS
-from covenant_rules.rules.ready import indicator_of, scored_by, shared_name
+from covenant_rules.rules.indicators import BONUS_SETTINGS, CHOICES
+from covenant_rules.rules.ready import common_setting_name, indicator_of, with_indicator_lines
 
 pytestmark = pytest.mark.slow
 
@@ -200,24 +200,24 @@ def own_settings(ready, target):
         plain = plain | {"each": 2}
         yield plain
     for name in ready.defaults:
-        for word in choices_of(ready, shared_name(ready, name)):
+        for word in choices_of(ready, common_setting_name(ready, name)):
             yield plain | {name: word}
 
 
 def spelled_out(ready, settings):
     """Return *settings* with every default written, and a bonus or a cap that cannot matter."""
-    shared = {shared_name(ready, name): value for name, value in settings.items()}
-    defaults = scored_by(ready, {}).defaults
+    shared = {common_setting_name(ready, name): value for name, value in settings.items()}
+    defaults = with_indicator_lines(ready, {}).defaults
     names = ["target", "below"]
     if ready.indicator or "each" not in ready.optional:
-        names += OF_THE_BONUS
+        names += BONUS_SETTINGS
         shared = {"each": 0, "most": 10**9} | shared
     return {name: defaults[name] for name in names if name in defaults} | shared
 
 
 def has_a_target(ready):
     """Say whether its own lines compare with a target; the steps of a decree do not."""
-    names = {shared_name(ready, name) for name in ready.settings}
+    names = {common_setting_name(ready, name) for name in ready.settings}
     return "target" in names or "target" in indicator_of(ready).defaults
 
 

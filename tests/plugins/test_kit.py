@@ -28,7 +28,7 @@ from covenant_rules.plugin import (
     ratio,
     when,
 )
-from covenant_rules.rules.registry import ALLOWED, STRICT, Registry
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import checks
@@ -54,7 +54,7 @@ def run_tests(environment, **modules):
         "-p",
         "no:cacheprovider",
     )
-    allowed = {ALLOWED: "parks,wrong_way,no_rules"}
+    allowed = {ALLOWED_PLUGINS_VARIABLE: "parks,wrong_way,no_rules"}
     return environment.run("-m", "pytest", *options, folder, cwd=folder, **allowed)
 
 
@@ -115,7 +115,7 @@ CLOSING = "{} 1.0: {} × 15 checks = {} run, {} passed, {} expected failures, {}
 
 def check(environment, sector, *options, **variables):
     """Run `covenant-rules plugins check` and return its exit code and its last line."""
-    allowed = {ALLOWED: f"parks,{sector}"} | variables
+    allowed = {ALLOWED_PLUGINS_VARIABLE: f"parks,{sector}"} | variables
     arguments = ("-m", "covenant_rules", "plugins", "check", sector, "--lang", "en", *options)
     done = environment.run(*arguments, **allowed)
     return done.returncode, (done.stdout.splitlines() or [""])[-1], done
@@ -145,7 +145,7 @@ def test_expected_failures_are_counted_apart(environment):
             found = kit.run("wrong_way", expected_failures=expected)
             print(found.passed, found.closing())
     """)
-    done = environment.run("-c", program, **{ALLOWED: "wrong_way"})
+    done = environment.run("-c", program, **{ALLOWED_PLUGINS_VARIABLE: "wrong_way"})
     assert done.stdout.splitlines() == [
         "True " + CLOSING.format("wrong_way", "1 rule", 15, 14, 1, 0),
         "False " + CLOSING.format("wrong_way", "1 rule", 15, 13, 0, 2),
@@ -177,7 +177,7 @@ def test_another_sector_behind_the_entry_point(environment):
 def test_strict_mode_and_a_faulty_neighbour(environment):
     """The kit of a healthy plugin passes beside a faulty one, even where programs want all plugins."""
     environment.install("imports_missing", FAULTY / "imports_missing.py")
-    strict = {STRICT: "1", ALLOWED: "parks,imports_missing"}
+    strict = {STRICT_VARIABLE: "1", ALLOWED_PLUGINS_VARIABLE: "parks,imports_missing"}
     assert check(environment, "parks", "--commit", **strict)[0] == 0
 
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from covenant_rules.cli.plugins import scaffold
-from covenant_rules.rules.registry import ALLOWED, STRICT
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE
 from covenant_rules.text.diagnostics import CovenantError
 
 pytestmark = pytest.mark.slow
@@ -23,7 +23,7 @@ QUIET = ("-q", "-p", "no:cacheprovider")
 
 def run(*command, cwd, **variables):
     """Run *command* and return what it leaves, with no plugin to be seen but the new one."""
-    unset = {STRICT, "PYTHONPATH", "COVENANT_RULES_LANG"}
+    unset = {STRICT_VARIABLE, "PYTHONPATH", "COVENANT_RULES_LANG"}
     known = {k: v for k, v in os.environ.items() if k not in unset}
     return subprocess.run(
         [*map(str, command)],
@@ -31,7 +31,7 @@ def run(*command, cwd, **variables):
         text=True,
         encoding="utf-8",
         cwd=cwd,
-        env=known | {ALLOWED: "tourism"} | variables,
+        env=known | {ALLOWED_PLUGINS_VARIABLE: "tourism"} | variables,
         timeout=300,
         check=False,
     )

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.rules.registry import ALLOWED
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import load_sector
 from covenant_rules.testing import ConformanceFailure, kit
@@ -116,7 +116,7 @@ SIGNED_TOTAL = 50
 @pytest.fixture
 def release(tmp_path, monkeypatch):
     """Return a function that makes a version of the plugin; all share one `fingerprints.json`."""
-    monkeypatch.setenv(ALLOWED, "works")
+    monkeypatch.setenv(ALLOWED_PLUGINS_VARIABLE, "works")
 
     def with_edits(edits, version="1.1"):
         source = FIRST

@@ -20,12 +20,12 @@ from tests.support.years import load_without_lints
 
 import covenant_rules as cr
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.files.year_files import Files
-from covenant_rules.office.covenant_xlsx.cell_syntax import plain
+from covenant_rules.office.covenant_xlsx.cell_syntax import to_plain_values
 from covenant_rules.office.xlsx.covenant import bloc_workbook
-from covenant_rules.scoring.possible_points import reach
+from covenant_rules.scoring.possible_points import possible_total_range
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.links import SOURCE_NAME
 from covenant_rules.testing.years.reports import existed
@@ -144,9 +144,9 @@ def values_are_validated(run, tape):
 
     One impossible value is put in: reported, merged, computed, agreed, or a part above its whole.
     """
-    possible = reach(run.bloc)
+    possible = possible_total_range(run.bloc)
     overruled = {row["unit"] for row in run.year.rows if row["measure"].startswith(("agreed:", "not_applicable:", "waiver:"))}
-    if not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year):  # `reach` assumes no decision and no forfeit
+    if not overruled and "posts" not in run.year.covenant and "'zero'" not in str(run.year):  # `possible_total_range` assumes no decision and no forfeit
         for result in run.standings:
             if result.card.is_classified:
                 assert result.card.total.within(possible), f"total outside the covenant: {result} {possible}"
@@ -279,7 +279,7 @@ def order_changes_nothing(run, tape):
     with TemporaryDirectory() as name:
         folder = year.write(Path(name))
         write_rows(folder / "reports" / tape.of(("a.csv", "z.csv")), rows[cut:])
-        bloc = inspect(Files.of(folder), year.registry, doubts=False).sound()
+        bloc = inspect_files(Files.of(folder), year.registry, doubts=False).require_bloc()
     assert_same(run.outcome, Run(year, bloc).outcome, "order decided")
 
 
@@ -389,7 +389,7 @@ def by_form(run, folder):
     form = folder / "form.xlsx"
     cr.write_form(run.bloc, form, prefill="final")
     files = Files.of(run.year.write(folder), reports=form)
-    bloc = inspect(files, run.year.registry, doubts=False).sound()
+    bloc = inspect_files(files, run.year.registry, doubts=False).require_bloc()
     assert_same(run.outcome, Run(run.year, bloc).outcome, "form differs")
 
 
@@ -397,10 +397,10 @@ def by_workbook(run, folder):
     year = run.year
     parts = {}
     for path in sorted(year.write(folder).glob("*.yaml")):
-        parts[path.name] = plain(parse_yaml(path.read_text(encoding="utf-8"), path.name).value)
+        parts[path.name] = to_plain_values(parse_yaml(path.read_text(encoding="utf-8"), path.name).value)
         path.unlink()
     (folder / "covenant.xlsx").write_bytes(bloc_workbook(parts, year.registry, "vi"))
-    bloc = inspect(Files.of(folder), year.registry, doubts=False).sound()
+    bloc = inspect_files(Files.of(folder), year.registry, doubts=False).require_bloc()
     assert_same(run.outcome, Run(year, bloc).outcome, "workbook differs")
 
 
@@ -573,7 +573,7 @@ def stages_stay_apart(run, tape):
     """
     year = run.year
     with TemporaryDirectory() as name:
-        written = inspect(Files.of(year.write(Path(name))), year.registry, doubts=False).sound()
+        written = inspect_files(Files.of(year.write(Path(name))), year.registry, doubts=False).require_bloc()
     for stage in run.bloc.stages:
         alone = Run(evolve(year, rows=of_stage(year.rows, stage), tasks=of_stage(year.tasks, stage)))
         assert_same(alone.outcome, Run(year, run.bloc, stage).outcome, "another stage counted")

@@ -10,8 +10,8 @@ from attrs import evolve
 import covenant_rules as cr
 from covenant_rules import evaluation
 from covenant_rules.files.reports import repeated_figures
-from covenant_rules.formula.quantity import IN_WORDS
-from covenant_rules.output.data.reports_csv import spelt
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
+from covenant_rules.output.data.reports_csv import report_value_text
 
 VARIATIONS = 6
 
@@ -59,8 +59,8 @@ def compare_ways(bloc, unit, series):
 
 
 def as_a_program_has(value, quantity):
-    if quantity.unit in IN_WORDS:
-        return spelt(value, quantity)
+    if quantity.unit in UNITS_IN_WORDS:
+        return report_value_text(value, quantity)
     return int(value) if value.denominator == 1 else float(value)
 
 
@@ -70,7 +70,7 @@ def varied(figures, bloc, random):
     quantity = bloc.covenant.measures[key.partition("@")[0]].quantity
     ends = [end for end in (quantity.range.low, quantity.range.high) if end is not None]
     choices = [as_a_program_has(end, quantity) for end in ends]
-    if quantity.unit not in IN_WORDS:
+    if quantity.unit not in UNITS_IN_WORDS:
         near = [
             Fraction(str(figures[key])) + step
             for step in (-1, 1, Fraction(1, 10), Fraction(1, 1000))
@@ -98,7 +98,7 @@ def by_names(run, _folder):
             key: run.bloc.covenant.measures[key.partition("@")[0]].quantity for key in report.values
         }
         if report == cr.Report(report.unit, report.stage, report.values, notes=report.notes):
-            exact = {key: spelt(value, quantities[key]) for key, value in report.values.items()}
+            exact = {key: report_value_text(value, quantities[key]) for key, value in report.values.items()}
             assert cr.evaluate(run.bloc, exact, unit=result.unit).range == result.card.total, (
                 "evaluate differs"
             )

@@ -12,14 +12,14 @@ from tests.support.years import core
 
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Content, Line
-from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import symbols
 from covenant_rules.model.terms import Combine, Stage, Unknown
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.whole import whole
+from covenant_rules.scoring.whole import build_whole_formula
 from covenant_rules.testing.years.covenant import ROUNDING_MODES
 from covenant_rules.testing.years.year import BlocYear
 
@@ -78,7 +78,7 @@ def completed(data, bloc, chance):
     def wanted():
         return data.draw(st.integers(1, chance)) == 1
 
-    keys = {at_period(k, p): q for p in bloc.covenant.period_ids for k, q in quantities.items()}
+    keys = {id_at_period(k, p): q for p in bloc.covenant.period_ids for k, q in quantities.items()}
     reports = []
     for report in bloc.reports:
         more = data.draw(some.valuations({k: q for k, q in keys.items() if k not in report.values}))
@@ -89,7 +89,7 @@ def completed(data, bloc, chance):
         targets = dict(registration.targets)
         for line in fill(bloc.covenant, registration).lines:
             for symbol in symbols(line.formula):
-                role, key = role_of(symbol.name)
+                role, key = split_variable_name(symbol.name)
                 if role is Role.TARGET and key not in targets and not _uses_facts(bloc) and wanted():
                     targets[key] = data.draw(some.values(evolve(symbol.quantity, decimals=None)))
         signed.append(evolve(registration, targets=targets))
@@ -158,7 +158,7 @@ def bounds_of(line, rounding):
 def award_of(card, bloc):
     """Return a unit's points before bonuses and penalties, which a scorecard does not show."""
     evidence = evidence_of(bloc, "final").of(card.unit)
-    formulas = Formulas([whole(card.filled, evidence.participation.stated).overall.award])
+    formulas = Formulas([build_whole_formula(card.filled, evidence.participation.stated).overall.award])
     (award,) = formulas.evaluate(evidence).values()
     return award.exact
 

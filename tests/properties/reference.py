@@ -16,8 +16,8 @@ from tests.differential.independent import FAR, RULES, both_combined, number, wi
 
 from covenant_rules.compiled.bloc import facts, fill
 from covenant_rules.compiled.covenant import Effect, Group
-from covenant_rules.compiled.switches import Role, at_period, role_of
-from covenant_rules.formula.labels import figure_at
+from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
+from covenant_rules.formula.labels import figure_label_of
 from covenant_rules.formula.tree import Constant, evaluate, rewrite, symbols
 from covenant_rules.model.terms import Combine, NotApplicable, Stage, Unknown
 
@@ -282,7 +282,7 @@ class Year:
         return rounded_at(self.sheet, Stage.LINE, points)
 
     def with_own_figure(self, node):
-        label = figure_at(node)
+        label = figure_label_of(node)
         if label is None:
             return node
         value = self.figure(label.id)
@@ -320,7 +320,7 @@ class Year:
         return True
 
     def value(self, name):
-        role, key = role_of(name)
+        role, key = split_variable_name(name)
         if role is Role.TARGET:
             return self.registration.targets[key]
         if role is None:
@@ -364,7 +364,7 @@ class Year:
             other.registration = registration
             value = other.figure(measure)
             return Fraction(self.measures[measure]["names"].index(value)) if isinstance(value, str) else value
-        return self.reports[registration.unit].values[at_period(measure, self.period)]
+        return self.reports[registration.unit].values[id_at_period(measure, self.period)]
 
 
 def as_read(written):

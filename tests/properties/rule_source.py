@@ -15,7 +15,7 @@ from covenant_rules.formula.direction import direction, tight_range
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Calculation, Constant, substitute
-from covenant_rules.rules.rule import Origin, build
+from covenant_rules.rules.rule import Origin, build_rule
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text
 
@@ -258,7 +258,7 @@ def judge(seed):
     source = writer.source()
     function = writer.function()
     try:
-        rule = build("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
+        rule = build_rule("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
     except CovenantError as error:
         problem = error.diagnostics[0]
         assert problem.span is not None, source

@@ -12,7 +12,7 @@ import covenant_rules as cr
 from covenant_rules.advice import search
 from covenant_rules.advice.requirements import requirement_of
 from covenant_rules.advice.rescoring import Bench
-from covenant_rules.analysis.gains import gains
+from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.plugin import Sector
 from covenant_rules.scoring.evidence import evidence_of
@@ -53,7 +53,7 @@ def follow_all_advice(bloc):
     count = 0
     for result in cr.score(bloc, stage=stage):
         card = result.card
-        for gain in gains(bloc, card).gains:
+        for gain in compute_gains(bloc, card).gains:
             after = followed(card.unit, {gain.measure: gain.after})
             assert after.unrounded.exact - card.unrounded.exact == gain.exact > 0
             assert set(after.vetoes) <= set(card.vetoes)

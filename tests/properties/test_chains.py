@@ -10,7 +10,7 @@ from tests.properties.rule_source import function_of
 import covenant_rules as cr
 from covenant_rules.formula.tree import Calculation, constant, substitute
 from covenant_rules.plugin import Sector
-from covenant_rules.wording.branches import plain
+from covenant_rules.wording.branches import simplify_formula
 
 HEADER = """\
 from typing import Annotated
@@ -44,7 +44,7 @@ def declared(function):
 
 def worded_formula(function):
     rule = cr.Registry.of(declared(function)[0])["office.rule"]
-    return plain(substitute(rule.reading.formula({}), {"points": constant(10)}))
+    return simplify_formula(substitute(rule.reading.formula({}), {"points": constant(10)}))
 
 
 def words_of(source, language="en"):

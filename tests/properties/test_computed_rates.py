@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 import covenant_rules as cr
 from covenant_rules import model as m
-from covenant_rules.formula.quantity import fitted
+from covenant_rules.formula.quantity import fit_to_quantity
 
 QUOTIENTS = st.integers(2, 5000).flatmap(lambda whole: st.tuples(st.integers(1, whole), st.just(whole)))
 
@@ -126,7 +126,7 @@ NOISE = st.integers(-3000, 3000).map(lambda count: Fraction(count, 10**15))
 def test_a_typed_number_is_never_moved(quantity, digits, decimals):
     typed = Fraction(digits, 10**decimals)
 
-    assert fitted(typed, quantity) == typed
+    assert fit_to_quantity(typed, quantity) == typed
 
 
 @given(QUANTITIES, FRACTIONS, st.lists(NOISE, min_size=2, max_size=6))
@@ -136,9 +136,9 @@ def test_a_typed_number_is_never_moved(quantity, digits, decimals):
 )
 def test_reading_keeps_the_order_and_is_final(quantity, fraction, noises):
     numbers = sorted([round(fraction, 9), *(round(fraction, 16) + noise for noise in noises)])
-    values = [fitted(number, quantity) for number in numbers]
+    values = [fit_to_quantity(number, quantity) for number in numbers]
 
-    assert [fitted(value, quantity) for value in values] == values
+    assert [fit_to_quantity(value, quantity) for value in values] == values
     # With ten decimals, a number beside one that fits is no figure at all.
     allowed = [value for value in values if quantity.decimals != 10 or round(value, 10) == value]
     assert allowed == sorted(allowed)

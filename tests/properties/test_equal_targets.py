@@ -12,7 +12,7 @@ from tests.properties.test_computed_rates import forms
 import covenant_rules as cr
 from covenant_rules import model as m
 from covenant_rules.compiled.targets import target_uses
-from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Unit
 from covenant_rules.formula.tree import Symbol
 
 
@@ -24,12 +24,12 @@ def targets_held_against_figures(rule):
         choices = dict(zip(options, words, strict=True))
         for target, use in target_uses(rule, choices, evidence):
             figure = use.plain_result
-            if isinstance(figure, Symbol) and figure.quantity.unit not in (*IN_WORDS, Unit.COUNT):
+            if isinstance(figure, Symbol) and figure.quantity.unit not in (*UNITS_IN_WORDS, Unit.COUNT):
                 yield choices, target, figure.name
 
 
 def finest_measure(quantity):
-    if quantity.unit in (*IN_WORDS, Unit.COUNT):
+    if quantity.unit in (*UNITS_IN_WORDS, Unit.COUNT):
         return cr.Measure(
             "Figure", quantity.unit, low=quantity.low, high=quantity.high, names=quantity.names
         )

@@ -48,10 +48,10 @@ from covenant_rules.formula.tree import (
     substitute,
     symbols,
 )
-from covenant_rules.formula.words import canonical, fingerprint
+from covenant_rules.formula.words import canonical_text, fingerprint
 from covenant_rules.plugin import Number, Points, Quantity, Shape, Signed, TableOver
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import Origin, build
+from covenant_rules.rules.rule import Origin, build_rule
 from covenant_rules.text.language import Text
 
 pytestmark = pytest.mark.slow
@@ -87,7 +87,7 @@ def words_of_tables(a: Any, b: Any, /, *, table: Annotated[Table, TableOver(Shap
 
 
 def _built(function):
-    return build("own.rule", function, title=Text.same("own"), origin=Origin("own", "1"))
+    return build_rule("own.rule", function, title=Text.same("own"), origin=Origin("own", "1"))
 
 
 OWN = [
@@ -242,7 +242,7 @@ def test_a_fingerprint_is_the_identity_of_a_tree(data):
     are the same tree."""
     formula = data.draw(some.formulas())
     other = _changed(data, formula) if data.draw(st.booleans()) else data.draw(some.formulas())
-    texts = canonical(formula), canonical(other)
+    texts = canonical_text(formula), canonical_text(other)
     assert (texts[0] == texts[1]) == (formula == other)
     assert (fingerprint(texts[0]) == fingerprint(texts[1])) == (texts[0] == texts[1])
 
@@ -251,9 +251,9 @@ def test_no_label_can_be_written_to_look_like_another_formula():
     """A label that holds the text of a node is still told apart from that node."""
     inner = Symbol("a")
     forged = Apply(Op.ADD, (Apply(Op.LABEL, (inner,), "x"), Apply(Op.LABEL, (inner,), "y")))
-    text = canonical(Apply(Op.LABEL, (inner,), "x] 0\nlabel [y"))
+    text = canonical_text(Apply(Op.LABEL, (inner,), "x] 0\nlabel [y"))
     assert len(text.splitlines()) == 2
-    assert not canonical(forged).startswith(text)
+    assert not canonical_text(forged).startswith(text)
 
 
 def test_fingerprints_do_not_depend_on_the_hash_seed():

@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies
 
-from covenant_rules.analysis.gains import Gain, gains
-from covenant_rules.analysis.goals import Goal, seek
-from covenant_rules.analysis.reasons import reasons
+from covenant_rules.analysis.gains import Gain, compute_gains
+from covenant_rules.analysis.goals import Goal, seek_goal
+from covenant_rules.analysis.reasons import find_loss_reasons
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.score import score
 
@@ -80,7 +80,7 @@ def test_a_claimed_gain_is_gained_and_by_no_smaller_change():
     @given(strategies.blocs(count=1, complete=True))
     def check(bloc):
         (card,) = score_units(bloc, bloc.stages[0])
-        found = gains(bloc, card)
+        found = compute_gains(bloc, card)
         claims.extend(found.gains)
         again = cache(lambda measure, value: rescored(bloc, card.unit, {measure: value}))
         for gain in found.gains:
@@ -115,7 +115,7 @@ def test_what_is_said_to_bring_nothing_brings_nothing():
     def check(bloc):
         (card,) = score_units(bloc, bloc.stages[0])
         again = cache(lambda measure, value: rescored(bloc, card.unit, {measure: value}))
-        for one in gains(bloc, card).stopped:
+        for one in compute_gains(bloc, card).stopped:
             stopped.append(one)
             quantity = bloc.covenant.measures[one.measure.partition("@")[0]].quantity
             for value in (quantity.low, quantity.high):
@@ -148,7 +148,7 @@ def test_ways_reach_their_goal():
         if place is not None and place > 1:
             goals.append(Goal(rank=place - 1))
         for goal in goals:
-            found = seek(standings, unit, goal)
+            found = seek_goal(standings, unit, goal)
             assert not (found.reached or found.open or (found.ways and found.combined))
             assert [w.cost for w in found.ways] == sorted(w.cost for w in found.ways)
             single.extend(found.ways)
@@ -170,7 +170,7 @@ def test_costs_add_up(bloc):
     cards = score_units(bloc, bloc.stages[0])
     standard = sum(content.points for content in bloc.covenant.contents)
     for card in cards:
-        found = reasons(cards, card.unit)
+        found = find_loss_reasons(cards, card.unit)
         if card.unrounded.exact is None:
             assert found.all == ()
             continue

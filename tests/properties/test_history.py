@@ -167,7 +167,7 @@ def test_a_year_is_the_same_after_one_with_another_plugin_of_that_name(differenc
 
 def test_signers_share_one_formula_and_keep_their_digests():
     registry = desk()
-    with patch.object(compiled, "whole", wraps=compiled.whole) as built:
+    with patch.object(compiled, "build_whole_formula", wraps=compiled.build_whole_formula) as built:
         blocs = [load(registry, unit) for unit in "abc"]
         totals = [result.total for bloc in blocs for result in cr.score(bloc)]
 
@@ -196,9 +196,9 @@ def test_a_criterion_is_built_once_for_all_choices_and_signers(built):
 
 def test_a_replay_neither_takes_nor_leaves_a_prepared_criterion(built):
     covenant = load(desk()).covenant
-    today = whole.whole(covenant).nodes["1.1"]
+    today = whole.build_whole_formula(covenant).nodes["1.1"]
     with undoing(["caps-see-rounded-points"]):
-        whole.whole(covenant)
+        whole.build_whole_formula(covenant)
 
     assert built() == ["1.1", "1.1"]
-    assert whole.whole(covenant).nodes["1.1"] is today
+    assert whole.build_whole_formula(covenant).nodes["1.1"] is today

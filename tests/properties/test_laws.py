@@ -33,7 +33,7 @@ from covenant_rules.formula.tree import evaluate
 from covenant_rules.model.caps import CAPS, Limits, Parts
 from covenant_rules.model.terms import Stage
 from covenant_rules.scoring.parts import limited
-from covenant_rules.scoring.whole import open_symbols, whole
+from covenant_rules.scoring.whole import build_whole_formula, open_symbols
 
 pytestmark = pytest.mark.slow
 
@@ -101,7 +101,7 @@ def test_every_cap_holds_in_the_points(data, name, size):
 def test_parts_add_up(covenant, data):
     """Until they are rounded, the points at every level are the award plus the bonus minus the penalty."""
     covenant = evolve(covenant, rounding=evolve(covenant.rounding, at=Stage.TOTAL))
-    formula = whole(covenant)
+    formula = build_whole_formula(covenant)
     values = data.draw(some.valuations({s.name: s.quantity for s in open_symbols(formula)}))
     for parts in (formula.overall, *formula.nodes.values()):
         points, award, bonus, penalty = evaluate([parts.points, parts.award, parts.bonus, parts.penalty], values)

@@ -26,8 +26,8 @@ from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.files.loader import with_frame
-from covenant_rules.files.reports.builder import take_reports
-from covenant_rules.formula.quantity import Unit, number_from_text, unmistakable_text
+from covenant_rules.files.reports.builder import attach_reports
+from covenant_rules.formula.quantity import Unit, number_from_text, unambiguous_text
 from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import Combine
 
@@ -145,7 +145,7 @@ def test_long_wide_and_frames_give_the_same_reports(bloc):
         csv.writer(out, lineterminator="\n").writerows(rows)
         found = []
         cells = cells_of(out.getvalue(), bloc, found)
-        taken = take_reports(evolve(bloc, reports=()), cells, found)
+        taken = attach_reports(evolve(bloc, reports=()), cells, found)
         assert not [problem for problem in found if problem.code.startswith("E")]
         return measured(taken)
 
@@ -175,6 +175,6 @@ def test_a_number_in_text_is_exact(digits, decimals):
     written = f"{Decimal(digits).scaleb(-decimals):f}"
     value = Fraction(digits, 10**decimals)
     assert number_from_text(written, decimals) == value
-    assert number_from_text(unmistakable_text(value)) == value
+    assert number_from_text(unambiguous_text(value)) == value
     plain = parse_yaml(f"x: {written}", "x").value["x"]
     assert plain.text == written

@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support.patience import SECONDS
 
-from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.loader import Loaded, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
@@ -205,14 +205,14 @@ NASTY = [
 
 
 def looked_into(files: Mapping[str, str], **changed: str | bytes) -> Loaded:
-    """Return what `inspect` finds in *files* with some of them changed; score what has no error."""
+    """Return what `inspect_files` finds in *files* with some of them changed; score what has no error."""
     with TemporaryDirectory() as name:
         folder = Path(name)
         for file, text in {**files, **changed}.items():
             data = text if isinstance(text, bytes) else text.encode("utf-8", "surrogatepass")
             (folder / file).write_bytes(data)
         began = time.process_time()
-        loaded = inspect(Files.of(folder), CORE)
+        loaded = inspect_files(Files.of(folder), CORE)
         assert time.process_time() - began < SECONDS
     for found in loaded.diagnostics:
         assert found.span is not None, found

@@ -18,7 +18,7 @@ from tests.properties.small_years import COVENANT, small_years
 
 import covenant_rules as cr
 from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.awards import lines
+from covenant_rules.output.wording.awards import conclusion_lines
 
 pytestmark = pytest.mark.slow
 
@@ -281,7 +281,7 @@ def test_a_unit_that_is_passed_over_is_told_why(subject, data):
     meeting, holders, papers = settled(data.draw(small_years(subject)))
     minutes = refusals_in([*papers.decisions("award"), *papers.decisions("election")])
 
-    assert refusals_in(lines(papers.conclusions, "en")) == minutes
+    assert refusals_in(conclusion_lines(papers.conclusions, "en")) == minutes
     for loser in losers(meeting, holders):
         title = papers.conclusions.policy.title(loser.rule["id"]).en
         told = causes_for(loser.name, title, minutes)
@@ -374,7 +374,7 @@ def test_only_a_violation_that_decides_is_published(year):
     """Without a published violation, the unit would have other awards, or would have been put to the vote."""
     papers = Year(cr.score(year.load()), "en")
     published = "\n".join(
-        [*lines(papers.conclusions, "en"), *papers.decisions("class"), *papers.decisions("award")]
+        [*conclusion_lines(papers.conclusions, "en"), *papers.decisions("class"), *papers.decisions("award")]
     )
     facts = year.policy["facts"]
 

@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 from tests.properties.effort import never_few, seeded
 
 from covenant_rules import model as m
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.plain_documents import plain_document
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.unstructuring import unstructure
@@ -22,7 +22,7 @@ VALUES = st.recursive(SINGLE, lambda inner: st.lists(inner, max_size=2) | st.dic
 
 
 def through_yaml(values):
-    return parse_yaml(written(values, default=unstructure), "covenant", in_paths=True)
+    return parse_yaml(to_yaml_text(values, default=unstructure), "covenant", in_paths=True)
 
 
 @seeded(never_few(6000))

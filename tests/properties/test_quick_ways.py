@@ -38,7 +38,7 @@ SHORTCUTS = {
     "plain_document",
     "cells_of_figures",
     "is_suspect",
-    "usual_number",
+    "parse_simple_number",
     "LongTable.__init__",
     "_Builder._take_bundle",
     "plain_figures",

@@ -16,8 +16,8 @@ from tests.properties.effort import examples
 
 from covenant_rules.files.loader import load
 from covenant_rules.records import signing
-from covenant_rules.records.record import Record, RecordError, read, write
-from covenant_rules.records.replay import make, recompute
+from covenant_rules.records.record import Record, RecordError, read, serialize_record
+from covenant_rules.records.replay import make_record, recompute
 from covenant_rules.rules.registry import Registry
 
 pytestmark = pytest.mark.slow
@@ -86,7 +86,7 @@ def record_of(files: dict[str, bytes]) -> Record:
     with TemporaryDirectory() as name:
         for file, data in files.items():
             (Path(name) / file).write_bytes(data)
-        return make(load(name, registry=CORE), CORE)
+        return make_record(load(name, registry=CORE), CORE)
 
 
 @settings(max_examples=examples(100), deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -94,9 +94,9 @@ def record_of(files: dict[str, bytes]) -> Record:
 def test_a_record_of_any_bloc_verifies(files: dict[str, bytes]) -> None:
     """Written, read and recomputed, a record gives the same; made twice, it has the same bytes."""
     record = record_of(files)
-    data = write(record)
+    data = serialize_record(record)
     assert recompute(read(data, "R.json"), CORE, "R.json").record.parts["results"]
-    assert write(record_of(files)) == data
+    assert serialize_record(record_of(files)) == data
     assert {name: record.parts[name].encode() for name in files} == files
 
 
@@ -124,7 +124,7 @@ def signed() -> bytes:
     first = record_of(FILES)
     second = evolve(first, parts={**first.parts, "previous": first.hash})
     private = signing.new_keys()[0]
-    return write(evolve(second, signature=signing.sign(second.hash, private, "KEY.pem")))
+    return serialize_record(evolve(second, signature=signing.sign(second.hash, private, "KEY.pem")))
 
 
 @cache

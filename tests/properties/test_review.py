@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from tests.properties.effort import examples
 from tests.support import strategies
 
-from covenant_rules.analysis.review import review
+from covenant_rules.analysis.review import review_stages
 from covenant_rules.formula.interval import Interval
 
 pytestmark = pytest.mark.slow
@@ -49,7 +49,7 @@ def rows(found):
 @given(staged(complete=True))
 def test_deltas_add_up_to_the_difference_of_the_ends(bloc):
     """With all evidence, the deltas of a total are together the last total less the first, exactly."""
-    for unit in review(bloc).units:
+    for unit in review_stages(bloc).units:
         total = unit.rows[0]
         if None in total.points:  # a unit with nothing to assess has no total
             continue
@@ -61,7 +61,7 @@ def test_deltas_add_up_to_the_difference_of_the_ends(bloc):
 @given(staged(complete=False))
 def test_open_deltas_lose_nothing(bloc):
     """Whatever missing evidence turns out to be, the points it leads to lie within the delta."""
-    for row in rows(review(bloc)):
+    for row in rows(review_stages(bloc)):
         for (before, after), delta in zip(pairwise(row.points), row.deltas, strict=True):
             if before is None or after is None:
                 assert delta is None
@@ -75,7 +75,7 @@ def test_open_deltas_lose_nothing(bloc):
 @given(staged(complete=False))
 def test_reversed_stages_negate_deltas(bloc):
     """Read backwards, every node loses what it gained, and every change runs the other way."""
-    there, back = review(bloc), review(bloc, STAGES[::-1])
+    there, back = review_stages(bloc), review_stages(bloc, STAGES[::-1])
     for row, turned in zip(rows(there), rows(back), strict=True):
         assert turned.points == row.points[::-1]
         assert turned.deltas == tuple(None if d is None else -d for d in reversed(row.deltas))
@@ -90,7 +90,7 @@ def test_reversed_stages_negate_deltas(bloc):
 def test_identical_reports_inflate_nothing(bloc):
     """Where the appraisal confirms every figure, no unit, criterion or bloc was inflated, and nothing changed."""
     confirmed = tuple(evolve(r, stage=stage) for stage in ("self", "appraised") for r in bloc.reports)
-    found = review(evolve(bloc, reports=confirmed))
+    found = review_stages(evolve(bloc, reports=confirmed))
     assert found.inflation
     assert {(one.mean, one.largest) for one in found.inflation} == {(NOTHING, NOTHING)}
     assert {delta for row in rows(found) for delta in row.deltas} <= {NOTHING, None}

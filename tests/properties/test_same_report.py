@@ -23,7 +23,7 @@ from tests.support.folders import HEAD, write
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import Report, Waiver
 from covenant_rules.files.loader import load
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.office.xlsx.form import form
@@ -204,7 +204,7 @@ def test_every_file_of_a_report_is_that_report(one, other):
     with tempfile.TemporaryDirectory() as name:
         for path in files(Path(name), full, units):
             found = []
-            again = take_reports(bloc, read_reports(path, bloc, found, {}), found)
+            again = attach_reports(bloc, read_reports(path, bloc, found, {}), found)
             told = doubts(found) if told is None else told
             assert (path.name, doubts(found)) == (path.name, told)
             filled = {unit: one for unit, one in again.at("final").items() if one != Report(unit, "final")}
@@ -218,7 +218,7 @@ def test_every_file_of_a_report_is_that_report(one, other):
             assert {one["unit"]: (Fraction(one["low"]), Fraction(one["high"])) for one in scores} == totals
             if path.suffix == ".parquet":
                 frame, found = pyarrow.parquet.read_table(path), []
-                assert take_reports(bloc, cells_of(frame, bloc, found), found).at("final") == reports
+                assert attach_reports(bloc, cells_of(frame, bloc, found), found).at("final") == reports
                 assert pyarrow.table(cr.score(bloc, frame)).select(["unit", "low", "high"]).to_pylist() == scores
 
 

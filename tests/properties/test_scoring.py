@@ -27,7 +27,7 @@ from covenant_rules.compiled.covenant import Criterion, Effect, Line
 from covenant_rules.formula import tree
 from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import Combine, NotApplicable, Stage, Unknown
-from covenant_rules.rules.rule import bind
+from covenant_rules.rules.rule import bind_rule
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.testing.years.strategy import draw_year, seeded_tape
 from covenant_rules.text.language import Text
@@ -138,7 +138,7 @@ def test_splitting_a_content_keeps_the_total(data):
 
 def _full(name, points):
     rule = core()["core.full"]
-    formula = bind(rule, {}, {"points": tree.constant(points)})
+    formula = bind_rule(rule, {}, {"points": tree.constant(points)})
     return Line(name, Text.same(name), rule, Effect.AWARD, formula, Fraction(points), Unknown.PENDING)
 
 

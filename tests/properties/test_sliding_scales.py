@@ -8,7 +8,7 @@ import pytest
 from tests.properties.rule_source import function_of
 
 from covenant_rules.formula.tree import Calculation
-from covenant_rules.rules.rule import Origin, build
+from covenant_rules.rules.rule import Origin, build_rule
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text
 
@@ -72,7 +72,7 @@ def function_with(body, result="Points"):
 
 
 def rule_of(function):
-    return build("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
+    return build_rule("own.rule", function, title=Text.same("Rule"), origin=Origin("own", "1"))
 
 
 def drawn_scale(chance):

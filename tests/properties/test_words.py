@@ -13,7 +13,7 @@ from tests.support.years import load_without_lints, year_of
 import covenant_rules as cr
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.printed_numbers import is_named, rounded_beside
+from covenant_rules.compiled.printed_numbers import has_named_values, round_without_crossing
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, arrange, evaluate, symbols
@@ -232,7 +232,7 @@ def test_a_reader_of_the_words_alone_finds_the_points(covenants):
         answers = {
             symbol.quantity.format(Fraction(number), "en"): number
             for symbol in names
-            if is_named(symbol.quantity)
+            if has_named_values(symbol.quantity)
             for number in range(len(symbol.quantity.names) or 2)
         }
 
@@ -286,7 +286,7 @@ def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants, is_sho
     equations = 0
     for line, rule, values, points in trials(covenants):
         told = list(rule.figures) if is_short else []
-        working = Working(rule, names_of(rule), values, line.effect, "en", rounded_beside, told=told)
+        working = Working(rule, names_of(rule), values, line.effect, "en", round_without_crossing, told=told)
         text = plain_numbers(working.text())
         figures = {name: values[symbol] for symbol, name in names_of(rule).items()}
         for pattern, test in BANDS[:6]:

@@ -7,7 +7,7 @@ from fractions import Fraction
 from itertools import product
 
 from covenant_rules.compiled.covenant import Effect, Group
-from covenant_rules.compiled.switches import Role, role_of, switch
+from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit, day_text
 from covenant_rules.formula.reading import ParameterKind, Shape
@@ -15,7 +15,7 @@ from covenant_rules.formula.table import EVERYTHING, Table
 from covenant_rules.formula.tree import Apply, Constant, Op, Symbol, arrange
 from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.rules.rule import POINTS_SETTING, bind
+from covenant_rules.rules.rule import POINTS_SETTING, bind_rule
 from covenant_rules.text.language import Text, exact_text
 
 
@@ -158,7 +158,7 @@ def item(found, measures):
 def source(found, measures):
     node = found.node
     if isinstance(node, Symbol):
-        role, key = role_of(node.name)
+        role, key = split_variable_name(node.name)
         if role is Role.BLOC:
             return {"bloc": key[0], "of": key[1]}
         known = measures.get(node.name)
@@ -208,13 +208,13 @@ def _words(line, tables):
     bound = {POINTS_SETTING: tree.constant(line.points)}
     for p in line.rule.settings:
         if p.kind is ParameterKind.NUMBER:
-            opened = [s for s in arrange([line.formula]) if isinstance(s, Symbol) and s.name == switch(Role.TARGET, line.id, p.name).name]
+            opened = [s for s in arrange([line.formula]) if isinstance(s, Symbol) and s.name == switch_symbol(Role.TARGET, line.id, p.name).name]
             bound[p.name] = Constant(line.settings[p.name]) if p.name in line.settings else (opened or [Symbol(p.name)])[0]
         if p.kind is ParameterKind.TABLE:
             bound[p.name] = tables[0]
     for words in product(*(p.choices for p in choices)):
         chosen = dict(zip((p.name for p in choices), words, strict=True))
-        if bind(line.rule, evidence, {**bound, **chosen}) == line.formula:
+        if bind_rule(line.rule, evidence, {**bound, **chosen}) == line.formula:
             return chosen
     raise AssertionError(line)
 

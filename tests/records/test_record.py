@@ -19,7 +19,7 @@ from covenant_rules.records.record import (
     LARGEST,
     Record,
     RecordError,
-    broken_link,
+    broken_link_error,
     canonical,
     continuing,
     cut,
@@ -27,9 +27,9 @@ from covenant_rules.records.record import (
     first_difference,
     plain,
     read,
-    write,
+    serialize_record,
 )
-from covenant_rules.records.replay import make, recompute
+from covenant_rules.records.replay import make_record, recompute
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, SpecError
 
@@ -66,12 +66,12 @@ def folder(tmp_path):
 @pytest.fixture
 def record(folder):
     """Its record."""
-    return make(load(folder, registry=CORE), CORE)
+    return make_record(load(folder, registry=CORE), CORE)
 
 
 def changed(record, **parts):
     """Return the record that a forger would write: other parts, every hash made anew."""
-    return read(write(evolve(record, parts={**record.parts, **parts})), "R.json")
+    return read(serialize_record(evolve(record, parts={**record.parts, **parts})), "R.json")
 
 
 def in_format_1(record):
@@ -146,12 +146,12 @@ def test_a_record_holds_the_files_and_the_results(folder, record):
     def refuse(text):
         raise AssertionError(text)
 
-    json.loads(write(record), parse_int=refuse, parse_float=refuse)
+    json.loads(serialize_record(record), parse_int=refuse, parse_float=refuse)
 
 
 def test_reading_gives_back_what_was_written(record):
     """read(write(r)) == r, and the recomputation of a fresh record is the same."""
-    assert read(write(record), "R.json") == record
+    assert read(serialize_record(record), "R.json") == record
     verdict = recompute(record, CORE, "R.json")
     assert (len(verdict.standings), verdict.rules) == (2, 1)
 
@@ -161,7 +161,7 @@ def test_files_are_kept_byte_for_byte(folder, mark):
     """A report saved by a spreadsheet, with CRLF and decomposed letters, is embedded as it is."""
     text = mark + "unit,stage,measure,value,note\r\na,final,n,1,vu\u0323\r\nb,final,n,3,\r\n"
     (folder / "reports.csv").write_bytes(text.encode())
-    record = read(write(make(load(folder, registry=CORE), CORE)), "R.json")
+    record = read(serialize_record(make_record(load(folder, registry=CORE), CORE)), "R.json")
     assert record.parts["reports.csv"] == text
     assert problems(record, CORE) == ()
 
@@ -170,7 +170,7 @@ def test_awards_are_embedded_when_they_exist(folder):
     """The policies of the year belong to what was decided on."""
     text = "covenant: thu\ncompare: exact\nawards: []\n"
     (folder / "awards.yaml").write_bytes(text.encode())
-    record = make(load(folder, registry=CORE), CORE)
+    record = make_record(load(folder, registry=CORE), CORE)
     assert record.parts["awards.yaml"] == text
     assert problems(record, CORE) == ()
 
@@ -179,7 +179,7 @@ def test_nothing_is_recorded_of_files_with_errors(folder):
     """A bloc-year that cannot be scored has no record; the error stands in the folder's own file."""
     (folder / "reports.csv").write_text("unit,measure,value\nx,n,1\n", encoding="utf-8")
     with pytest.raises(SpecError) as caught:
-        make(load(folder, registry=CORE), CORE)
+        make_record(load(folder, registry=CORE), CORE)
     (found,) = caught.value.diagnostics
     assert (found.code, found.span.file) == ("E510", str(folder / "reports.csv"))
 
@@ -187,7 +187,7 @@ def test_nothing_is_recorded_of_files_with_errors(folder):
 def test_a_report_in_another_encoding_is_embedded_as_text(folder):
     """Windows-1258 writes â as the byte E2."""
     (folder / "reports.csv").write_bytes(b"unit,measure,value,note\na,n,1,d\xe2n\n")
-    record = make(load(folder, registry=CORE), CORE)
+    record = make_record(load(folder, registry=CORE), CORE)
     assert "a,final,n,1,dân" in record.parts["reports.csv"]
     assert problems(record, CORE) == ()
 
@@ -295,7 +295,7 @@ def old(tmp_path):
     """A record made while the rule had edition 1 only; its sheet names no edition."""
     units = "units:\n      - {unit: a, title: {vi: A, en: A}}\n"
     folder = write_bloc(tmp_path / "old", TRIAL, units, "a,final,m,15,\n")
-    record = make(load(folder, registry=trial(e1=first)), trial(e1=first))
+    record = make_record(load(folder, registry=trial(e1=first)), trial(e1=first))
     assert record.parts["results"]["units"][0]["total"] == "5"
     assert list(record.parts["rules"]) == ["trial.reply@1"]
     assert record.parts["plugins"]["trial"] == f"{trial.__module__.partition('.')[0]} ?"  # who declared it
@@ -305,7 +305,7 @@ def old(tmp_path):
 def test_an_older_edition_is_recomputed_with_that_edition(old, tmp_path):
     """A sector that keeps edition 1 beside 2 recomputes the old record, though it now scores 6.67."""
     both = trial(e1=first, e2=second)
-    now = make(load(tmp_path / "old", registry=both), both)
+    now = make_record(load(tmp_path / "old", registry=both), both)
     assert now.parts["results"]["units"][0]["total"] == "6.67"
     assert list(now.parts["rules"]) == ["trial.reply@2"]
     for record in (old, now):
@@ -317,7 +317,7 @@ def test_a_sheet_may_ask_for_an_older_edition(tmp_path):
     units = "units:\n      - {unit: a, title: {vi: A, en: A}}\n"
     sheet = TRIAL.replace("rule: trial.reply,", 'rule: "trial.reply@1",')
     folder = write_bloc(tmp_path / "pinned", sheet, units, "a,final,m,15,\n")
-    record = make(load(folder, registry=trial(e1=first, e2=second)), trial(e1=first, e2=second))
+    record = make_record(load(folder, registry=trial(e1=first, e2=second)), trial(e1=first, e2=second))
     assert record.parts["results"]["units"][0]["total"] == "5"
     assert list(record.parts["rules"]) == ["trial.reply@1"]
     assert problems(record, trial(e1=first)) == ()
@@ -367,12 +367,12 @@ def test_a_rule_declared_twice_in_one_edition_is_refused():
 def test_a_chain_names_the_link_that_breaks(folder, record):
     """Each record continues the one before; a lost, reordered or replaced one is named."""
     bloc = load(folder, registry=CORE)
-    second_one = make(bloc, CORE, previous=record)
-    third = make(bloc, CORE, previous=second_one)
+    second_one = make_record(bloc, CORE, previous=record)
+    third = make_record(bloc, CORE, previous=second_one)
     one, two, three = ("1.json", record), ("2.json", second_one), ("3.json", third)
 
     def broken(*chain):
-        found = [broken_link(chain, number) for number in range(len(chain))]
+        found = [broken_link_error(chain, number) for number in range(len(chain))]
         return [(d.code, d.values["record"].en) for d in found if d is not None]
 
     assert broken(one, two, three) == []
@@ -383,7 +383,7 @@ def test_a_chain_names_the_link_that_breaks(folder, record):
 
 def test_another_record_before_is_another_record(record, folder):
     """The chain is part of what the hash of the whole covers."""
-    other = make(load(folder, registry=CORE), CORE, previous=record)
+    other = make_record(load(folder, registry=CORE), CORE, previous=record)
     assert other.hash != record.hash
     assert other.previous == record.hash
 
@@ -411,7 +411,7 @@ def test_a_signature_survives_the_file_and_leaves_the_hash(record):
     """Signing adds to the file, outside what is hashed."""
     private, public = keys()
     signed = evolve(record, signature=signing.sign(record.hash, private, "KEY.pem"))
-    again = read(write(signed), "R.json")
+    again = read(serialize_record(signed), "R.json")
     assert again.hash == record.hash
     assert public.check(again.hash, again.signature, "R.json") is None
 
@@ -419,7 +419,7 @@ def test_a_signature_survives_the_file_and_leaves_the_hash(record):
 def test_what_is_wrong_with_a_signature_has_its_own_code(record, folder):
     """No signature E721, another key E722, the signature of another record E723."""
     private, public = keys()
-    other = make(load(folder, registry=CORE), CORE, previous=record)
+    other = make_record(load(folder, registry=CORE), CORE, previous=record)
     borrowed = signing.sign(other.hash, private, "KEY.pem")
     foreign = signing.sign(record.hash, keys()[0], "KEY.pem")
     rubbish = {**foreign, "key": borrowed["key"], "value": "no hex"}
@@ -487,7 +487,7 @@ def test_without_the_extra_it_is_named(monkeypatch, use):
 
 def test_what_is_no_record_says_why(record):
     """Not JSON, numbers, deep nesting, keys twice, other shapes: each is told, none is a traceback."""
-    good = json.loads(write(record))
+    good = json.loads(serialize_record(record))
 
     def other(**values):
         return json.dumps({**good, **values})
@@ -549,20 +549,20 @@ def test_a_file_too_large_is_not_even_parsed():
 )
 def test_a_part_with_the_right_hash_and_the_wrong_kind_is_refused(record, name, value):
     """Hashes prove nothing about shape: what no engine writes is refused before it is used."""
-    found = refusal(write(evolve(record, parts={**record.parts, name: value})))
+    found = refusal(serialize_record(evolve(record, parts={**record.parts, name: value})))
     assert found.code == "E701"
     assert f"part `{name}`" in found.message("en")
 
 
 def test_a_signature_of_another_shape_is_refused(record):
     """A signature has its algorithm, key and value."""
-    found = refusal(write(evolve(record, signature={"value": "x"})))
+    found = refusal(serialize_record(evolve(record, signature={"value": "x"})))
     assert (found.code, "part `signature`" in found.message("en")) == ("E701", True)
 
 
 def test_the_same_json_in_other_spacing_is_another_file(record):
     """A record reformatted by an editor is refused at the first place that moved."""
-    data = write(record)
+    data = serialize_record(record)
     found = refusal(json.dumps(json.loads(data), ensure_ascii=False, indent=4, sort_keys=True))
     assert (found.code, found.span.line, found.span.column) == ("E704", 2, 3)
     assert refusal(data + b"\n").code == "E704"
@@ -571,7 +571,7 @@ def test_the_same_json_in_other_spacing_is_another_file(record):
 
 def test_a_part_changed_with_its_hash_breaks_the_whole(record):
     """The hash of the whole holds the hashes of the parts together."""
-    document = json.loads(write(record))
+    document = json.loads(serialize_record(record))
     document["parts"]["engine"] = {"sha256": digest("x"), "value": "x"}
     text = json.dumps(document, ensure_ascii=False, indent=2, sort_keys=True) + "\n"
     found = refusal(text)
@@ -581,7 +581,7 @@ def test_a_part_changed_with_its_hash_breaks_the_whole(record):
 
 def test_every_changed_part_is_named_with_both_hashes(record):
     """Two changed parts give two diagnostics, each with the stated and the true hash."""
-    document = json.loads(write(record))
+    document = json.loads(serialize_record(record))
     document["parts"]["engine"]["value"] = "x"
     document["parts"]["previous"]["sha256"] = "sha256:0"
     with pytest.raises(RecordError) as caught:
@@ -643,7 +643,7 @@ def test_the_file_of_a_record_has_one_form():
         f'  "signature": {sealed("null", "null").replace("    }", "  }").replace("      ", "    ")}\n'
         "}\n"
     )
-    assert write(found).decode() == expected
+    assert serialize_record(found).decode() == expected
 
 
 def test_a_record_can_be_put_after_another():
@@ -671,7 +671,7 @@ def test_a_broken_link_says_what_stands_before_and_what_was_wanted():
     third = Record({"rules": "3", "previous": second.hash})
     stray = Record({"rules": "4", "previous": "x" * 90})
     chain = [("1", first), ("3", third), ("2", second), ("4", stray), ("1", first)]
-    found = [broken_link(chain, number) for number in range(5)]
+    found = [broken_link_error(chain, number) for number in range(5)]
     said = [None if f is None else (f.code, {name: text.en for name, text in f.values.items()}) for f in found]
     assert said == [
         None,

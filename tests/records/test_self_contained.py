@@ -13,7 +13,7 @@ import covenant_rules as cr
 from covenant_rules import plugin
 from covenant_rules.cli import run
 from covenant_rules.records import signing
-from covenant_rules.records.record import Record, read, write
+from covenant_rules.records.record import Record, read, serialize_record
 from covenant_rules.records.sectors import restore_sectors, store_sectors
 
 BLOC_OF_2017 = Path(__file__).parents[2] / "specs/kien-giang/khoi-1/2017-illustration"
@@ -40,7 +40,7 @@ def small(tmp_path):
 
 def refusal_codes(record, registry=BARE, **options):
     with pytest.raises(cr.CovenantError) as caught:
-        cr.verify(write(record), registry=registry, **options)
+        cr.verify(serialize_record(record), registry=registry, **options)
     return {problem.code for problem in caught.value.diagnostics}
 
 
@@ -115,7 +115,7 @@ def test_a_measure_or_profile_may_differ_only_in_another_version():
     assert refusal_codes(record, cr.Registry.discover()) == {"E732"}
 
     record.parts["plugins"]["police"] = "covenant-rules-police 0.0.1"
-    assert [warning.code for warning in cr.verify(write(record)).warnings] == ["W732", "W732"]
+    assert [warning.code for warning in cr.verify(serialize_record(record)).warnings] == ["W732", "W732"]
 
 
 @pytest.mark.slow
@@ -212,14 +212,14 @@ def test_format_2_cannot_claim_the_semantics_of_format_1(small):
 
 def test_a_record_of_a_later_release_asks_for_an_update_where_it_differs(small):
     small.parts["semantics"] = "99"
-    assert cr.verify(write(small)).standings["a"].total == 9.5
+    assert cr.verify(serialize_record(small)).standings["a"].total == 9.5
 
     raise_a_total(small.parts)
     assert refusal_codes(small) == {"E715", "W734"}
 
 
 def verify_on_screen(record, folder, capsys, *options):
-    (folder / "R.json").write_bytes(write(record))
+    (folder / "R.json").write_bytes(serialize_record(record))
     code = run(["verify", str(folder / "R.json"), "--lang", "en", *options])
     return code, capsys.readouterr().out
 

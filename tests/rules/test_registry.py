@@ -13,7 +13,7 @@ from tests.support.folders import load_bloc
 from covenant_rules.cli import run
 from covenant_rules.plugin import Points, Sector
 from covenant_rules.rules.loading import PluginStatus
-from covenant_rules.rules.registry import ALLOWED, STRICT, Registry
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
 from covenant_rules.text.diagnostics import PluginError, SpecError, UnknownRuleError
 
 HEALTHY = """
@@ -376,13 +376,13 @@ def test_allow_list(install, monkeypatch):
     """With COVENANT_RULES_PLUGINS only the named sectors are imported, the others are `disabled`."""
     install("parks", HEALTHY.format(id="parks"))
     install("wards", "raise RuntimeError('no')")
-    monkeypatch.setenv(ALLOWED, " parks , ")
+    monkeypatch.setenv(ALLOWED_PLUGINS_VARIABLE, " parks , ")
     registry = Registry.discover(strict=True)
     assert plugin("parks", registry).status is PluginStatus.LOADED
     assert plugin("wards", registry).status is PluginStatus.DISABLED
     assert "COVENANT_RULES_PLUGINS" in plugin("wards", registry).reasons[0].help("vi")
     assert "core" in registry.sectors
-    monkeypatch.setenv(ALLOWED, "")
+    monkeypatch.setenv(ALLOWED_PLUGINS_VARIABLE, "")
     assert plugin("parks").status is PluginStatus.DISABLED
 
 
@@ -392,7 +392,7 @@ def test_strict_mode_raises_all_reasons(by, install, monkeypatch):
     install("parks", "import no_such_module_zz")
     install("wards", HEALTHY.format(id="wards").replace("api=1", "api=99"))
     if by == "environment":
-        monkeypatch.setenv(STRICT, "1")
+        monkeypatch.setenv(STRICT_VARIABLE, "1")
     with pytest.raises(PluginError) as caught:
         Registry.discover(strict=True if by == "argument" else None)
     assert {"P143", "P145"} <= {d.code for d in caught.value.diagnostics}

@@ -20,7 +20,7 @@ from covenant_rules.plugin import (
     clamp,
 )
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import Better, Origin, build, keeps
+from covenant_rules.rules.rule import Better, Origin, build_rule, fits_declared_result
 from covenant_rules.text.diagnostics import NumberError, RuleError, UnknownRuleError
 from covenant_rules.text.language import Text
 
@@ -35,7 +35,7 @@ def response_time(actual: Minutes, /, *, target: Goal, points: Points) -> Points
 
 def rule_of(function, **given):
     """Read and prove *function*."""
-    return build("test.rule", function, title=Text.same("t"), origin=Origin("p", "1"), **given)
+    return build_rule("test.rule", function, title=Text.same("t"), origin=Origin("p", "1"), **given)
 
 
 REGISTRY = Registry.of()
@@ -116,7 +116,7 @@ def test_points_of_a_decision_table():
 )
 def test_promises(promise, low, high, kept):
     """Points lie from zero to the standard; an amount is never negative; signed points are free."""
-    assert keeps(promise, Interval(low, high), Fraction(10)) is kept
+    assert fits_declared_result(promise, Interval(low, high), Fraction(10)) is kept
 
 
 def test_an_open_table_is_not_yet_proved():

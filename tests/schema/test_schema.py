@@ -24,9 +24,9 @@ from tests.support.diagnostic_cases import CASES
 
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
-from covenant_rules.compiler.policy.builder import policy
+from covenant_rules.compiler.policy.builder import compile_policy
 from covenant_rules.files.json_schema import document_schema
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.model.values import Scalar
 from covenant_rules.rules.registry import Registry
@@ -124,7 +124,7 @@ def test_what_is_wrong_in_shape_is_refused_and_nothing_else(name: str, tmp_path:
 
 def loads(folder: Path, sheet: str) -> set[str]:
     folder.joinpath("covenant.yaml").write_text(sheet, encoding="utf-8")
-    found = inspect(Files.of(folder), Registry.of())
+    found = inspect_files(Files.of(folder), Registry.of())
     return {one.code for one in found.errors}
 
 
@@ -187,14 +187,14 @@ def test_schema_and_loader_judge_a_changed_sheet_alike(tmp_path, covenant, data)
 @cache
 def bloc():
     with TemporaryDirectory() as folder:
-        return inspect(Files.of(sheet.write(Path(folder))), Registry.of()).bloc
+        return inspect_files(Files.of(sheet.write(Path(folder))), Registry.of()).bloc
 
 
 def judged(value):
     """Return the codes that the loader finds in a policy, and what the schema says of it."""
     document = parse_yaml(writing.text(value).lstrip("\n"), "awards.yaml")
     problems = Problems(document.places)
-    policy(document, bloc(), problems)
+    compile_policy(document, bloc(), problems)
     codes = {one.code for one in problems.found if one.code.startswith("E")}
     return codes, said("awards", as_json(document.value), core=True)
 

@@ -9,7 +9,7 @@ import pytest
 from benchmarks.drawn_blocs import draw_bloc
 
 import covenant_rules as cr
-from covenant_rules.compiler.covenant.builder import MOST_LINES
+from covenant_rules.compiler.covenant.builder import MAX_LINES
 from covenant_rules.files.compiled_definition import RECENT_DEFINITIONS
 
 LINKED_YEAR = next(Path("specs").rglob("links.yaml")).parent
@@ -22,7 +22,7 @@ YEARS = {
 
 @pytest.mark.slow
 def test_the_best_of_the_most_lines_is_scored():
-    names = [f"m{number}" for number in range(MOST_LINES)]
+    names = [f"m{number}" for number in range(MAX_LINES)]
     lines = [{"award": "core.percentage", "from": {"value": name}} for name in names]
     criterion = {"id": "a", "title": "Best", "points": 10, "combine": "best_of", "lines": lines}
     covenant = draw_bloc(0).arguments["path"] | {

@@ -10,7 +10,7 @@ import pytest
 from rich.console import Console
 
 import covenant_rules as cr
-from covenant_rules.account.awaited import awaited
+from covenant_rules.account.awaited import awaited_data_notes
 from covenant_rules.formula.interval import Interval
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.output.data.standings_csv import csv_text
@@ -92,7 +92,7 @@ def test_an_exempt_or_rejected_figure_sets_no_standard(mark):
 
 def test_the_unit_whose_figure_is_awaited_is_named():
     standings = score(covenant(criterion(source=OF_BEST)), {"a": {"rate": 40}, "b": {}})
-    (note,) = awaited(standings.bloc, [standings["a"].card])
+    (note,) = awaited_data_notes(standings.bloc, [standings["a"].card])
     assert note.en.endswith("of: Xã b")
 
 
@@ -227,7 +227,7 @@ def test_an_empty_slot_without_bounds_may_give_anything():
     standings = score(covenant(criterion(registered={"unfilled": "pending"})), {"a": {}})
     card = standings["a"].card
     assert (card.total, card.open_vetoes) == (Interval(None, None), ("1.1",))
-    assert "`bounded: true`" in next(awaited(standings.bloc, [card])).en
+    assert "`bounded: true`" in next(awaited_data_notes(standings.bloc, [card])).en
 
 
 def test_a_card_is_pickled_whole_before_anybody_read_it():

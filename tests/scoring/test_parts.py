@@ -7,15 +7,15 @@ import pytest
 from covenant_rules.compiled.covenant import Effect, Group
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Constant
-from covenant_rules.model.caps import Limits, Parts, limit_steps
+from covenant_rules.model.caps import Limits, Parts, apply_caps_stepwise
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.scoring.parts import (
     NOTHING,
     Child,
     Gone,
     chosen,
+    combine_lines,
     combined,
-    grouped,
     limited,
     mean,
     mean_of,
@@ -102,10 +102,10 @@ def test_a_cap_takes_from_the_part_that_caused_it(cap, before, after):
 def test_caps_apply_in_their_order():
     """Bonus and penalty first, then their difference, then the points of the node."""
     every = limits(floor=1, ceiling=11, net_low=-2, net_high=4, penalty=5, bonus=6)
-    names = [name for name, _ in limit_steps(parts(10, 9, 0), every)]
+    names = [name for name, _ in apply_caps_stepwise(parts(10, 9, 0), every)]
     assert names == ["bonus", "penalty", "net_high", "net_low", "ceiling", "floor"]
     # 9 of bonus become 6, then 4, then 1 below the ceiling.
-    assert [numbers(p)[1] for _, p in limit_steps(parts(10, 9, 0), every)] == [6, 6, 4, 4, 1, 1]
+    assert [numbers(p)[1] for _, p in apply_caps_stepwise(parts(10, 9, 0), every)] == [6, 6, 4, 4, 1, 1]
 
 
 def test_caps_leave_open_whether_a_node_applies():
@@ -113,7 +113,7 @@ def test_caps_leave_open_whether_a_node_applies():
     assert limited(parts(10, 5, 0, applies=0), limits(bonus=1, floor=2)).applies == ZERO
     same = parts(10, 5)
     assert limited(same, Limits()) is same
-    assert list(limit_steps(same, Limits())) == []
+    assert list(apply_caps_stepwise(same, Limits())) == []
 
 
 # Means
@@ -160,13 +160,13 @@ def test_lines_are_put_together(combine, counting, expected):
     values = [tree.constant(n) for n in (3, -5, 8)]
     items = [group(), group(), group(2)]
     on = {id(item): tree.constant(n) for item, n in zip(items, counting, strict=True)}
-    assert grouped(values, items, combine, lambda item: on[id(item)]) == tree.constant(expected)
+    assert combine_lines(values, items, combine, lambda item: on[id(item)]) == tree.constant(expected)
 
 
 @pytest.mark.parametrize("combine", Combine)
 def test_no_lines_are_worth_nothing(combine):
     """A criterion without awards has none, however they would be put together."""
-    assert grouped([], [], combine, lambda item: ONE) == ZERO
+    assert combine_lines([], [], combine, lambda item: ONE) == ZERO
 
 
 # Children
@@ -254,6 +254,6 @@ def test_one_that_does_not_count_leaves_the_best_so_far():
     values = [tree.constant(n) for n in (8, 9, 3)]
     items = [group(), group(), group()]
     on = {id(item): tree.constant(n) for item, n in zip(items, (1, 0, 1), strict=True)}
-    assert grouped(values, items, Combine.BEST_OF, lambda item: on[id(item)]) == tree.constant(8)
+    assert combine_lines(values, items, Combine.BEST_OF, lambda item: on[id(item)]) == tree.constant(8)
     children = [child(8), child(0, applies=0, treatment=NotApplicable.DROP), child(3)]
     assert numbers(combined(children, Combine.BEST_OF)) == (8, 0, 0, 8)

@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from covenant_rules import conclude, load, score
-from covenant_rules.files.loader import check, inspect
+from covenant_rules.files.loader import check, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.scorecard import Status
@@ -73,7 +73,7 @@ def refusals(form: str, sheet: str, folder: Path | None = None) -> list[tuple[st
             found.code,
             set(found.values["value"].en.split("; ")) if "value" in found.values else set(),
         )
-        for found in inspect(files, CORE_ONLY).errors
+        for found in inspect_files(files, CORE_ONLY).errors
     ]
 
 

@@ -11,7 +11,7 @@ from tests.support.years import load_without_lints, year_of
 
 import covenant_rules as cr
 from covenant_rules.formula import tree
-from covenant_rules.formula.program import BeyondError
+from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.straight_line import compile_formulas
 from covenant_rules.formula.tree import Symbol, symbols
@@ -37,7 +37,7 @@ def test_figures_on_every_edge_get_the_numbers_of_the_fold(seed):
     inputs = symbols(*roots)
     try:
         function = compile_formulas(roots, inputs, {})
-    except BeyondError:
+    except UnsupportedFormulaError:
         return
     calculation = tree.Calculation.of(roots)
     for row in zip(*map(case.known.ranges, inputs), strict=True):
@@ -56,7 +56,7 @@ def test_units_of_the_shared_strategy_get_the_numbers_of_the_fold():
             formulas = compile_covenant(evidence.covenant, evidence.participation.stated).points
             try:
                 numbers = StraightLine(formulas.roots, evidence).numbers(evidence)
-            except BeyondError:
+            except UnsupportedFormulaError:
                 continue
             if numbers is not None:
                 compiled_units += 1

@@ -30,7 +30,13 @@ from covenant_rules.model.terms import (
     Stage,
     Unknown,
 )
-from covenant_rules.scoring.whole import OVERALL, Step, open_symbols, step_symbols, whole
+from covenant_rules.scoring.whole import (
+    OVERALL,
+    Step,
+    build_whole_formula,
+    open_symbols,
+    step_symbols,
+)
 from covenant_rules.text.language import Text
 
 TEXT = Text.same("x")
@@ -85,7 +91,7 @@ def valued(found, **values):
 def one(*items, limits_=None, values, **more):
     """Return award, bonus, penalty and points of a criterion of *items*."""
     covenant = sheet(content("c", criterion("n", *items, limits=limits_ or Limits(), **more)))
-    found = whole(covenant)
+    found = build_whole_formula(covenant)
     return valued(found, **values)(*found.nodes["n"].numbers)
 
 
@@ -96,7 +102,7 @@ def way(found, *key, **values):
 
 
 def total(covenant, stated=frozenset(), **values):
-    found = whole(covenant, stated)
+    found = build_whole_formula(covenant, stated)
     return valued(found, **values)(found.total)[0]
 
 
@@ -130,7 +136,7 @@ def test_groups_count_as_one(effect, combine, at_most, expected):
 
 def test_each_line_of_a_group_has_its_own_points():
     """The points of the lines of a group are known beside those of the group."""
-    found = whole(sheet(content("c", criterion("n", group("g", line("a"), line("b")), group("h", line("d", BONUS), line("e", BONUS))))))
+    found = build_whole_formula(sheet(content("c", criterion("n", group("g", line("a"), line("b")), group("h", line("d", BONUS), line("e", BONUS))))))
     of = valued(found, a=5, b=3, d=2, e=1)
     assert list(found.lines) == ["a", "b", "d", "e"]
     assert of(*found.lines.values()) == (5, 3, 2, 1)
@@ -185,7 +191,7 @@ def test_a_line_may_wait_for_a_sibling(sibling, value, counts):
 def test_vetoes_have_gates_and_groups(gate, a, strikes):
     """A veto, alone or in a group, strikes where its gate is open; it is no line with points."""
     for items in ((line("v", VETO, only_if=gate),), (group("g", line("v", VETO, only_if=gate), line("w", VETO)),)):
-        found = whole(sheet(content("c", criterion("n", line("a"), *items))))
+        found = build_whole_formula(sheet(content("c", criterion("n", line("a"), *items))))
         of = valued(found, a=a, v=3)
         assert of(found.vetoes["v"]) == ((3,) if strikes else (0,))
         assert list(found.lines) == ["a"]
@@ -198,7 +204,7 @@ def test_vetoes_have_gates_and_groups(gate, a, strikes):
 def test_every_step_of_a_line():
     """Its rule, then missing evidence, a waiver, its cap, its dates, rounding, its gate: in this order."""
     full = line("p", PENALTY, when_missing=Unknown.ZERO, at_most=5, valid=HALF_YEAR, only_if="full")
-    found = whole(sheet(content("c", criterion("n", line("a"), full)), decimals=0, at=Stage.LINE))
+    found = build_whole_formula(sheet(content("c", criterion("n", line("a"), full)), decimals=0, at=Stage.LINE))
     kinds = ["rule", "absent", "waived", "cap", "out_of_force", "rounding", "gate"]
     assert way(found, "line", "p", a=10, p="4.4") == list(zip(kinds, [Fraction("4.4")] * 5 + [4, 4], strict=True))
     assert [v for _, v in way(found, "line", "p", a=10, p="7.4")] == [Fraction("7.4")] * 3 + [5] * 4
@@ -224,13 +230,13 @@ def test_every_step_of_a_line():
 )
 def test_a_line_has_the_steps_that_its_sheet_asks_for(more, kinds):
     """Only what the sheet says of a line is a step of its way."""
-    found = whole(sheet(content("c", criterion("n", line("a", **more)))))
+    found = build_whole_formula(sheet(content("c", criterion("n", line("a", **more)))))
     assert [step.kind for step in found.steps["line", "a"]] == kinds
 
 
 def test_a_waived_veto_does_not_strike():
     """A competent authority may lift a veto as it lifts a penalty."""
-    found = whole(sheet(content("c", criterion("n", line("v", VETO)))))
+    found = build_whole_formula(sheet(content("c", criterion("n", line("v", VETO)))))
     assert valued(found, v=1)(found.vetoes["v"]) == (1,)
     assert valued(found, v=1, waived__v=1)(found.vetoes["v"]) == (0,)
 
@@ -340,7 +346,7 @@ def test_stated_points_stand_for_all_that_is_inside():
     covenant = sheet(two(NotApplicable.RESCALE_SHEET), content("d", criterion("r", line("d"))))
     assert total(covenant, frozenset({"q"}), a=8, d=4, points__q=21) == 33
     assert total(covenant, frozenset({"c"}), a=8, d=4, points__c=17, applies__q=0) == 21
-    found = whole(covenant, frozenset({"c"}))
+    found = build_whole_formula(covenant, frozenset({"c"}))
     assert [s.kind for s in found.steps["node", "c"]] == ["stated"]
     of = valued(found, a=8, points__c=17)
     assert of(*found.nodes["c"].numbers) == (17, 0, 0, 17)
@@ -361,7 +367,7 @@ def test_the_way_of_a_criterion():
     items = (line("a"), line("b"), line("c", BONUS), line("d", PENALTY), line("v", VETO))
     caps = limits(bonus=3, penalty=2, net_high=2, net_low=-1, ceiling=9, floor=1)
     node = criterion("n", *items, combine=Combine.BEST_OF, limits=caps, not_applicable=NotApplicable.FULL)
-    found = whole(sheet(content("c", node), at=Stage.CRITERION))
+    found = build_whole_formula(sheet(content("c", node), at=Stage.CRITERION))
     values = {"a": "7.4", "b": 2, "c": 5, "d": 4, "v": 1}
     assert way(found, "node", "n", **values) == [
         ("parts", Fraction("10.4")),  # 7.4 + 2 + 5 - 4
@@ -378,11 +384,11 @@ def test_the_way_of_a_criterion():
 def test_the_way_of_a_content():
     """Its criteria added, combined, scaled, capped, rounded."""
     node = two(NotApplicable.RESCALE, limits=limits(ceiling=30))
-    found = whole(sheet(node, at=Stage.CONTENT))
+    found = build_whole_formula(sheet(node, at=Stage.CONTENT))
     assert way(found, "node", "c", a="7.4", b=20, applies__q=0) == [
         ("parts", Fraction("7.4")), ("combine", Fraction("7.4")), ("rescale", Fraction("29.6")), ("ceiling", Fraction("29.6")), ("rounding", 30),
     ]
-    mean = whole(sheet(two(combine=Combine.MEAN)))
+    mean = build_whole_formula(sheet(two(combine=Combine.MEAN)))
     assert way(mean, "node", "c", a=8, b=20) == [("parts", 28), ("combine", 17)]
 
 
@@ -390,11 +396,11 @@ def test_the_way_of_the_sheet():
     """Contents added, combined, scaled, capped, rounded at the total."""
     other = content("d", criterion("r", line("d")), not_applicable=NotApplicable.RESCALE)
     covenant = sheet(content("c", criterion("p", line("a"))), other, limits=limits(ceiling=15))
-    found = whole(covenant)
+    found = build_whole_formula(covenant)
     assert way(found, *OVERALL, a="7.4", d=3, applies__d=0) == [
         ("parts", Fraction("7.4")), ("combine", Fraction("7.4")), ("rescale", Fraction("14.8")), ("ceiling", Fraction("14.8")), ("rounding", 15),
     ]
-    mean = whole(sheet(content("c", criterion("p", line("a"))), other, combine=Combine.MEAN, at=Stage.LINE))
+    mean = build_whole_formula(sheet(content("c", criterion("p", line("a"))), other, combine=Combine.MEAN, at=Stage.LINE))
     assert way(mean, *OVERALL, a=8, d=3) == [("parts", 11), ("combine", Fraction("5.5"))]
     assert set(mean.steps) == {OVERALL, *(("line", n) for n in "ad"), *(("node", n) for n in "cpdr")}
 
@@ -407,7 +413,7 @@ def test_rounding_happens_at_one_stage(at, points):
     """Thirds to one decimal: three lines of 0.3, or 0.7 + 0.3, or 1. Bonus and penalty stay exact,
     so the parts add up to the points within the rounding."""
     nodes = criterion("p", line("a"), line("b", BONUS), line("x", PENALTY)), criterion("q", line("d"))
-    found = whole(sheet(content("c", *nodes), decimals=1, at=at))
+    found = build_whole_formula(sheet(content("c", *nodes), decimals=1, at=at))
     of = valued(found, a="1/3", b="1/3", d="1/3")
     assert of(found.total) == (Fraction(points),)
     for node in found.nodes.values():
@@ -421,7 +427,7 @@ def test_rounding_happens_at_one_stage(at, points):
 
 def test_rounding_keeps_bonus_and_penalty():
     """Rounded at the criterion, 7.4 + 3 - 1 become 9 points of which 3 are bonus and 1 is penalty."""
-    found = whole(sheet(content("c", criterion("n", line("a"), line("b", BONUS), line("x", PENALTY))), at=Stage.CRITERION))
+    found = build_whole_formula(sheet(content("c", criterion("n", line("a"), line("b", BONUS), line("x", PENALTY))), at=Stage.CRITERION))
     assert valued(found, a="7.4", b=3, x=1)(*found.nodes["n"].numbers) == (7, 3, 1, 9)
 
 
@@ -433,7 +439,7 @@ def test_a_slot_that_is_not_filled(unfilled):
     """It may still give an award up to the standard, a bonus and a penalty up to their caps, within the
     caps of the criterion; or it is worth nothing."""
     caps = limits(bonus=4, penalty=3, ceiling=12)
-    found = whole(sheet(content("c", criterion("n", limits=caps, slot=Slot(unfilled)))))
+    found = build_whole_formula(sheet(content("c", criterion("n", limits=caps, slot=Slot(unfilled)))))
     assert [s.kind for s in found.steps["node", "n"]] == ["slot"]
     if unfilled is Unknown.ZERO:
         assert found.nodes["n"].numbers == (ZERO,) * 4
@@ -446,7 +452,7 @@ def test_a_slot_that_is_not_filled(unfilled):
 
 def test_an_open_slot_without_caps_may_give_or_take_anything():
     """Where the sheet caps no bonus and no penalty of a slot there are none to come."""
-    found = whole(sheet(content("c", criterion("n", slot=Slot(Unknown.PENDING)))))
+    found = build_whole_formula(sheet(content("c", criterion("n", slot=Slot(Unknown.PENDING)))))
     assert {s.name for s in open_symbols(found)} == {"slot:n:award", "slot:n:bonus", "slot:n:penalty"}
     assert valued(found, slot__n__award=7)(*found.nodes["n"].numbers) == (7, 0, 0, 7)
 
@@ -470,7 +476,7 @@ def test_a_year_is_the_weighted_mean_of_its_periods():
     """Each measure is asked for each period; nodes, lines, steps and the sheet are weighted means, vetoes
     of all periods are added, rounding is of the year."""
     items = (line("a"), line("b", BONUS), line("v", VETO))
-    found = whole(sheet(content("c", criterion("n", *items, limits=limits(bonus=3))), periods=periods(1, 2)))
+    found = build_whole_formula(sheet(content("c", criterion("n", *items, limits=limits(bonus=3))), periods=periods(1, 2)))
     of = valued(found, a_at_h1=4, a_at_h2=10, b_at_h1=6, v_at_h1=1, v_at_h2=2)
     assert {s.name for s in open_symbols(found) if ":" not in s.name} == {f"{m}@h{n}" for m in "abv" for n in (1, 2)}
     assert of(*found.nodes["n"].numbers) == (8, 1, 0, 9)
@@ -485,11 +491,11 @@ def test_aggregates_are_asked_for_each_period_and_targets_are_not():
     """What the bloc did belongs to a period; a target and a switch are of the year."""
     target, bloc = Symbol("target:a:t"), Symbol("bloc:sum:m", Symbol("x").quantity.within(0, 5))
     own = Line("a", TEXT, None, AWARD, tree.add(target, bloc, Symbol("m")), Fraction(10), Unknown.PENDING)
-    found = whole(sheet(content("c", criterion("n", own)), periods=periods(1, 1)))
+    found = build_whole_formula(sheet(content("c", criterion("n", own)), periods=periods(1, 1)))
     symbols = {s.name: s.quantity for s in open_symbols(found)}
     assert set(symbols) == {"target:a:t", "bloc:sum:m@h1", "bloc:sum:m@h2", "m@h1", "m@h2"}
     assert symbols["bloc:sum:m@h1"] == bloc.quantity
-    alone = whole(sheet(content("c", criterion("n", own))))
+    alone = build_whole_formula(sheet(content("c", criterion("n", own))))
     assert {s.name for s in open_symbols(alone)} == {"target:a:t", "bloc:sum:m", "m"}
 
 
@@ -499,17 +505,17 @@ def test_aggregates_are_asked_for_each_period_and_targets_are_not():
 def test_a_factor_weighs_a_node():
     """What a scenario weighs otherwise is multiplied after its own caps and before those above it."""
     node = content("c", criterion("n", line("a"), limits=limits(ceiling=6)), limits=limits(ceiling=10))
-    found = whole(sheet(node), factors={"n": tree.constant(2)})
+    found = build_whole_formula(sheet(node), factors={"n": tree.constant(2)})
     of = valued(found, a=8)
     assert of(*found.nodes["n"].numbers) == (12, 0, 0, 12)
     assert of(found.total) == (10,)
     assert found.steps["node", "n"][-1] == Step("factor", found.nodes["n"].points)
-    assert whole(sheet(node)) == whole(sheet(node), frozenset(), {})
+    assert build_whole_formula(sheet(node)) == build_whole_formula(sheet(node), frozenset(), {})
 
 
 def test_symbols_of_a_formula_and_of_its_steps():
     """A cap of zero leaves a line without effect on the total: its evidence is a symbol of the steps."""
-    found = whole(sheet(content("c", criterion("n", line("a"), line("v", VETO), weight=0), combine=Combine.MEAN)))
+    found = build_whole_formula(sheet(content("c", criterion("n", line("a"), line("v", VETO), weight=0), combine=Combine.MEAN)))
     assert {s.name for s in open_symbols(found)} >= {"a", "v", "waived:v"}
     assert {s.name for s in step_symbols(found)} >= {"a", "v"}
     assert ALWAYS.meets(HALF_YEAR)
@@ -535,9 +541,9 @@ def test_a_sheet_looks_at_every_content_for_what_was_removed():
 def test_what_is_always_in_force_needs_no_switch():
     """Lines without dates ask for their evidence only, in a choice, a group and a criterion that may not apply."""
     items = (line("a"), group("g", line("b"), line("d"), combine=Combine.BEST_OF))
-    found = whole(sheet(content("c", criterion("n", *items, combine=Combine.BEST_OF, not_applicable=NotApplicable.ZERO))))
+    found = build_whole_formula(sheet(content("c", criterion("n", *items, combine=Combine.BEST_OF, not_applicable=NotApplicable.ZERO))))
     assert {s.name for s in open_symbols(found)} == {"a", "b", "d", "applies:n"}
-    dated = whole(sheet(content("c", criterion("n", line("a", valid=HALF_YEAR), combine=Combine.BEST_OF))))
+    dated = build_whole_formula(sheet(content("c", criterion("n", line("a", valid=HALF_YEAR), combine=Combine.BEST_OF))))
     assert {s.name for s in open_symbols(dated)} == {"a", "in_force:a"}
 
 
@@ -545,5 +551,5 @@ def test_what_stated_points_replace_is_still_asked_for():
     """Lines under stated points, and whether a criterion inside them applies, are symbols too: what was
     reported beside the points is compared with them."""
     covenant = sheet(two(NotApplicable.RESCALE))
-    assert {s.name for s in open_symbols(whole(covenant, frozenset({"q"})))} >= {"a", "b", "points:q"}
-    assert {s.name for s in open_symbols(whole(covenant, frozenset({"c"})))} >= {"a", "b", "points:c", "applies:q"}
+    assert {s.name for s in open_symbols(build_whole_formula(covenant, frozenset({"q"})))} >= {"a", "b", "points:q"}
+    assert {s.name for s in open_symbols(build_whole_formula(covenant, frozenset({"c"})))} >= {"a", "b", "points:c", "applies:q"}

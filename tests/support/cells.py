@@ -2,10 +2,10 @@
 
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files.reports.readers import read_reports
-from covenant_rules.files.tabular.cells import unbundled
+from covenant_rules.files.tabular.cells import expand_bundles
 
 
 def cells_of(source, bloc, problems):
     """Return the cells of *source*, which is the text of a CSV file or a frame."""
     content = source.encode() if isinstance(source, str) else source
-    return list(unbundled(read_reports(Given("reports.csv", content), bloc, problems, {})))
+    return list(expand_bundles(read_reports(Given("reports.csv", content), bloc, problems, {})))

@@ -8,7 +8,7 @@ from contextlib import ExitStack, contextmanager
 from unittest.mock import patch
 
 from covenant_rules.formula.direction import tight_ranges
-from covenant_rules.formula.open_ranges import point
+from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.text.semantics import undoing
 
 
@@ -19,14 +19,14 @@ def declines(*_arguments):
 def plain_ranges(open_ranges, places, numbers, narrowed):
     remaining = open_ranges.calculation.remaining(places, numbers)
     ranges = tight_ranges([remaining[place] for place in places if numbers[place] is None], narrowed)
-    return [point(numbers[place]) if numbers[place] else ranges[remaining[place]] for place in places]
+    return [point_interval(numbers[place]) if numbers[place] else ranges[remaining[place]] for place in places]
 
 
 OFF = {
     "scoring.cards.quick_totals": lambda evidence, otherwise: otherwise(evidence),
     "scoring._shortcuts.generated_code.GeneratedCode.numbers": declines,
     "formula.open_ranges.OpenRanges.at": plain_ranges,
-    "formula.quantity.usual_number": declines,
+    "formula.quantity.parse_simple_number": declines,
     "files.year_parts.plain_document": declines,
     "files.reports.failed_checks.is_suspect": lambda _evidence: True,
     # Without a quick parser no row becomes a bundle either.

@@ -21,27 +21,27 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Node
 from covenant_rules.rules.rule import Rule
 from covenant_rules.testing import samples
-from covenant_rules.testing.samples import Tape, drawn
+from covenant_rules.testing.samples import Tape, tape_strategy
 
 
 def numbers(low: int | Fraction = 0, high: int | Fraction = 10) -> st.SearchStrategy[Fraction]:
     """Return decimal numbers from *low* to *high*, often whole ones."""
-    return drawn(lambda tape: tape.number(low, high))
+    return tape_strategy(lambda tape: tape.number(low, high))
 
 
 def quantities(*, open_ends: bool = True) -> st.SearchStrategy[Quantity]:
     """Return quantities of every unit; with *open_ends* some without limits."""
-    return drawn(lambda tape: trees.quantity(tape, open_ends=open_ends))
+    return tape_strategy(lambda tape: trees.quantity(tape, open_ends=open_ends))
 
 
 def values(quantity: Quantity) -> st.SearchStrategy[Fraction]:
     """Return values that *quantity* allows: within its limits, on its decimals and its step."""
-    return drawn(lambda tape: tape.value(quantity))
+    return tape_strategy(lambda tape: tape.value(quantity))
 
 
 def valuations(given: Mapping[str, Quantity]) -> st.SearchStrategy[dict[str, Fraction]]:
     """Return a value for every name in *given*, each allowed by its quantity."""
-    return drawn(lambda tape: {name: tape.value(quantity) for name, quantity in given.items()})
+    return tape_strategy(lambda tape: {name: tape.value(quantity) for name, quantity in given.items()})
 
 
 def tables(
@@ -57,31 +57,31 @@ def tables(
 
     def make(tape: Tape) -> Table:
         over = columns or {"value": trees.quantity(tape, open_ends=True)}
-        return samples.table(tape, over, points, shape)
+        return samples.draw_table(tape, over, points, shape)
 
-    return drawn(make)
+    return tape_strategy(make)
 
 
 def formulas(*, open_ends: bool = True) -> st.SearchStrategy[Node]:
     """Return trees over the whole algebra, of the symbols `a` and `b`, total by construction."""
-    return drawn(lambda tape: trees.formula(tape, open_ends=open_ends))
+    return tape_strategy(lambda tape: trees.formula(tape, open_ends=open_ends))
 
 
 def settings(rule: Rule) -> st.SearchStrategy[dict[str, samples.Setting]]:
     """Return settings with which *rule* can be called, its standard points among them."""
-    return drawn(lambda tape: samples.settings(tape, rule))
+    return tape_strategy(lambda tape: samples.settings(tape, rule))
 
 
 def evidence(
     rule: Rule, given: Mapping[str, samples.Setting] | None = None
 ) -> st.SearchStrategy[tuple[Fraction, ...]]:
     """Return evidence for *rule*; with the settings *given*, mostly at or beside a threshold."""
-    return drawn(lambda tape: samples.evidence(tape, rule, given or {}))
+    return tape_strategy(lambda tape: samples.evidence(tape, rule, given or {}))
 
 
 def covenants(*, largest: int = 2) -> st.SearchStrategy[Covenant]:
     """Return sheets with up to *largest* contents of up to *largest* criteria each."""
-    return drawn(lambda tape: plain_covenant(tape, largest))
+    return tape_strategy(lambda tape: plain_covenant(tape, largest))
 
 
 def blocs(*, count: int = 2, largest: int = 2, complete: bool = False) -> st.SearchStrategy[Bloc]:
@@ -89,4 +89,4 @@ def blocs(*, count: int = 2, largest: int = 2, complete: bool = False) -> st.Sea
 
     With *complete*, nothing is missing or rejected: every slot is filled, every target registered.
     """
-    return drawn(lambda tape: plain_bloc(tape, count, largest, complete=complete))
+    return tape_strategy(lambda tape: plain_bloc(tape, count, largest, complete=complete))

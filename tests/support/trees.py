@@ -7,7 +7,7 @@ from fractions import Fraction
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
-from covenant_rules.testing.samples import LEVELS, QUARTER, Tape, table
+from covenant_rules.testing.samples import LEVELS, QUARTER, Tape, draw_table
 
 DEEPEST = 3
 _COLUMNS = {"one": Quantity("any", -5, 5), "two": Quantity("any", 0, 3)}
@@ -53,7 +53,7 @@ def _tree(tape: Tape, known: list[Symbol], depth: int) -> Node:
     if op is Op.TABLE:
         columns = dict(list(_COLUMNS.items())[: 1 + tape.below(2)])
         args = tuple(_tree(tape, known, depth - 1) for _ in columns)
-        return Apply(op, args, table(tape, columns, (-3, 3), None))
+        return Apply(op, args, draw_table(tape, columns, (-3, 3), None))
     count = _COUNT.get(op) or 1 + tape.below(3)
     args = tuple(_tree(tape, known, depth - 1) for _ in range(count))
     match op:

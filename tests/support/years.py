@@ -7,7 +7,7 @@ from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.plugin import Quantity, Sector
 from covenant_rules.rules.registry import Registry
@@ -42,7 +42,7 @@ def load_without_lints(year):
     parts = {name: getattr(year, name) for name in ("covenant", "registrations", "reports", "awards", "links")}
     sources = {name: load_without_lints(source) for name, source in year.sources.items()}
     files = Files(**{name: Given(name, part) for name, part in parts.items() if part}, sources=sources)
-    return inspect(files, year.registry, doubts=False).sound()
+    return inspect_files(files, year.registry, doubts=False).require_bloc()
 
 
 def plain_year(tape, units, largest=2, *, complete=True):

@@ -4,7 +4,7 @@ import tomllib
 
 import pytest
 
-from covenant_rules.model.caps import CAPS, OF_MEASURES, TIE_BREAKERS
+from covenant_rules.model.caps import CAPS, MEASURE_TIE_BREAKERS, TIE_BREAKERS
 from covenant_rules.text.diagnostics import catalogue
 from covenant_rules.text.language import CATALOGUE
 
@@ -18,7 +18,7 @@ def test_a_cap_has_its_four_words(cap):
     assert {cap, f"{cap}_told", f"{cap}_took"} - entries("caps").keys() == set()
 
 
-@pytest.mark.parametrize("kind", [*TIE_BREAKERS, *OF_MEASURES])
+@pytest.mark.parametrize("kind", [*TIE_BREAKERS, *MEASURE_TIE_BREAKERS])
 def test_a_tie_breaker_has_its_words(kind):
     needed = {f"by_{kind}_of"}
     if kind in TIE_BREAKERS and kind != "points":  # it may also be said of the whole covenant

@@ -4,7 +4,13 @@ from fractions import Fraction
 
 import pytest
 
-from covenant_rules.text.language import Text, decimal_places, exact_text, number_text, unmarked
+from covenant_rules.text.language import (
+    Text,
+    decimal_places,
+    exact_text,
+    fold_for_search,
+    number_text,
+)
 
 
 def test_titles_are_compared_in_nfc():
@@ -74,4 +80,4 @@ def test_number_for_a_reader(value, language, decimals, text):
 
 def test_names_are_searched_without_their_marks():
     """Small and capital letters, marks, and the two places of a tone mark make no difference to a search."""
-    assert unmarked("Toà án Đà Nẵng") == unmarked("tòa án đà nẵng") == "toa an da nang"
+    assert fold_for_search("Toà án Đà Nẵng") == fold_for_search("tòa án đà nẵng") == "toa an da nang"

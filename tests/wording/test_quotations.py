@@ -6,7 +6,7 @@ import zipfile
 import pytest
 
 import covenant_rules as cr
-from covenant_rules.files.reports.form_layout import pages
+from covenant_rules.files.reports.form_layout import form_pages
 
 PARAGRAPH = "Các chỉ tiêu được chấm theo mức độ hoàn thành, trên số liệu do hội đồng thẩm định."
 
@@ -22,7 +22,7 @@ def bloc_of(ids):
 def test_later_rows_refer_to_the_first(ids, reference):
     bloc = bloc_of(ids)
     standings = cr.score(bloc)
-    rows = [row for page in pages(bloc, ["a", "b"], "vi", {}) for row in page.rows]
+    rows = [row for page in form_pages(bloc, ["a", "b"], "vi", {}) for row in page.rows]
     forms = [" ".join(row.how for row in rows if row.unit == unit) for unit in "ab"]
     paper = zipfile.ZipFile(io.BytesIO(cr.papers(standings, warnings=[])["giao-uoc.docx"])).read("word/document.xml").decode()
 

@@ -7,8 +7,8 @@ from fractions import Fraction
 from covenant_rules.account.phrases import figure_title, lower_first
 from covenant_rules.advice.requirements import Requirement
 from covenant_rules.compiled.covenant import Criterion, Effect
-from covenant_rules.compiled.printed_numbers import format_figure, rounded_beside
-from covenant_rules.formula.quantity import IN_WORDS, POINTS
+from covenant_rules.compiled.printed_numbers import format_figure, round_without_crossing
+from covenant_rules.formula.quantity import POINTS, UNITS_IN_WORDS
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.language import Language, say
@@ -25,7 +25,7 @@ def must_sentence(
         _change(name, needed, criterion, evidence, language)
         for name, needed in requirement.values.items()
     )
-    points = rounded_beside(requirement.points, criterion.points, Fraction(0))
+    points = round_without_crossing(requirement.points, criterion.points, Fraction(0))
     aim = format_figure(points, POINTS, language)
     has_bonus = any(line.effect is Effect.BONUS for line in criterion.lines)
     if points > criterion.points and has_bonus:
@@ -47,7 +47,7 @@ def _change(
     key = "needs.more" if needed > evidence.report.values[name] else "needs.less"
     title = figure_title(evidence.covenant, measure, language)
     figures = {source.node for line in criterion.lines for source in line.sources.values()}
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         key = "needs.answer"
     elif figures == {Symbol(measure, quantity)}:
         title = say("clauses.result", language)

@@ -21,7 +21,7 @@ class AccountRow:
     heading: bool = False
 
 
-def table(
+def render_html_table(
     kind: str,
     caption: str,
     rows: Iterable[AccountRow],

@@ -11,14 +11,14 @@ from itertools import pairwise
 from attrs import field, frozen
 
 from covenant_rules.account import render
-from covenant_rules.compiled.bloc import FACTS, Bloc
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.printed_numbers import format_figure, printed_ends
-from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import ENDLESS_FIGURE
+from covenant_rules.formula.quantity import UNBOUNDED_FIGURE
 from covenant_rules.formula.tree import Calculation, Symbol, arrange, symbols
-from covenant_rules.formula.words import arithmetic
+from covenant_rules.formula.words import arithmetic_steps
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import DEFAULT_EDITION
 from covenant_rules.rules.ready import Ready
@@ -26,8 +26,8 @@ from covenant_rules.scoring.evaluation import values_of
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.subtotals import criteria_of, subtotals
-from covenant_rules.scoring.whole import OVERALL, Step, whole
-from covenant_rules.text.added_fields import AddedFields, DeferredField, defer
+from covenant_rules.scoring.whole import OVERALL, Step, build_whole_formula
+from covenant_rules.text.added_fields import AddedFields, DeferredField, defer_field
 from covenant_rules.text.language import Language, Text, environment_language, word
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import UnitKey, key_text
@@ -188,7 +188,7 @@ class Ledger(AddedFields):
         return tuple(entry for entry in self.entries if entry.of[: len(path)] in paths)
 
 
-def explain(bloc: Bloc, card: Scorecard) -> Ledger:
+def build_ledger(bloc: Bloc, card: Scorecard) -> Ledger:
     """Return the account of the unit that *card* is about.
 
     Raises:
@@ -224,17 +224,17 @@ def _steps(covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -
 
 
 def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
-    """Return the lines and criteria that count in other periods only, as `whole` names them."""
+    """Return the lines and criteria that count in other periods only, as `build_whole_formula` names them."""
     derived = {
         period: {line.id for criterion in criteria for line in criterion.lines}
         for period, criteria in evidence.participation.derived.items()
     }
     ever = set[str]().union(*derived.values())
-    silent = {at_period(line, period) for period in derived for line in ever - derived[period]}
+    silent = {id_at_period(line, period) for period in derived for line in ever - derived[period]}
     for criterion in evidence.covenant.criteria:
         for period in evidence.participation.overridden.get(criterion.id, ()):
-            silent.add(at_period(f"node:{criterion.id}", period))
-            silent.update(at_period(line.id, period) for line in criterion.lines)
+            silent.add(id_at_period(f"node:{criterion.id}", period))
+            silent.update(id_at_period(line.id, period) for line in criterion.lines)
     return frozenset(silent)
 
 
@@ -243,7 +243,7 @@ class _Steps:
 
     def __init__(self, covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> None:
         self.covenant = covenant
-        self.ways = whole(covenant, stated, silent=silent).steps
+        self.ways = build_whole_formula(covenant, stated, silent=silent).steps
         self.roots = tuple(dict.fromkeys(step.points for way in self.ways.values() for step in way))
         self.symbols, self.calculation = symbols(*self.roots), Calculation.of(self.roots)
         self.orders = {
@@ -263,14 +263,14 @@ class _Steps:
         periods = {str(one.id): one.title for one in self.covenant.periods}
         for period in self.covenant.period_ids:
             for symbol in symbols(line.formula):
-                role, key = role_of(symbol.name)
-                name = symbol.name if role is Role.TARGET else at_period(symbol.name, period)
+                role, key = split_variable_name(symbol.name)
+                name = symbol.name if role is Role.TARGET else id_at_period(symbol.name, period)
                 if name in told or name not in used:
                     continue
                 told.add(name)
                 if role is None:
-                    title = (measures.get(key[0]) or FACTS[key[0]]).title
-                    if period is not None and key[0] not in FACTS:
+                    title = (measures.get(key[0]) or BUILT_IN_MEASURES[key[0]]).title
+                    if period is not None and key[0] not in BUILT_IN_MEASURES:
                         title = Text.same("{}, {}").filled(title, periods[period])
                 elif role is Role.TARGET:
                     title = word("ledger.target")
@@ -286,7 +286,7 @@ class _Steps:
         """Return the arithmetic of a line, its symbols having *values*."""
         order = self.orders[line]
         names = (node.name for node in order if isinstance(node, Symbol))
-        return arithmetic(order, dict(zip(names, values, strict=True)))
+        return arithmetic_steps(order, dict(zip(names, values, strict=True)))
 
 
 def _called(line: Line, criterion: Criterion) -> Text:
@@ -393,7 +393,7 @@ class _Writer:
         known = tuple(self.known[node.name].exact for node in order if isinstance(node, Symbol))
         if None not in known:
             # The arithmetic is a quarter of the work of an account, and is printed only on request.
-            defer(entry, "steps", partial(self.prepared.worked, line.id, known))
+            defer_field(entry, "steps", partial(self.prepared.worked, line.id, known))
         yield entry
         for step, change in _changes(way, values):
             if change is not NOTHING or (step.kind == "waived" and line.id in self.report.waivers):
@@ -411,7 +411,7 @@ class _Writer:
             elif role is None:
                 place = self.report.places.get(fact.name)
             elif role is Role.TARGET:
-                _, (of, setting) = role_of(fact.name)
+                _, (of, setting) = split_variable_name(fact.name)
                 place = self.registration.places.get((of, setting))
             value = self.prepared.value_text(self.known[fact.name], symbol)
             yield Figure(fact.name, fact.title, value, place, fact.target)
@@ -447,7 +447,7 @@ class _Writer:
         """Return the reasons of the marks on *name*, each after its period where it has one."""
         reasons = [Text.same(marks[name])] if marks.get(name) else []
         for period in self.covenant.periods:
-            reason = marks.get(at_period(name, period.id))
+            reason = marks.get(id_at_period(name, period.id))
             if reason:
                 reasons.append(Text.same("{}: {}").filled(period.title, reason))
             elif reason is not None:
@@ -466,7 +466,7 @@ def _value_text(value: Interval, symbol: Symbol) -> Text:
     quantity = symbol.quantity
 
     def one(language: Language) -> str:
-        ends = [value.exact] if value.exact is not None else printed_ends(value, ENDLESS_FIGURE)
+        ends = [value.exact] if value.exact is not None else printed_ends(value, UNBOUNDED_FIGURE)
         return "–".join("…" if e is None else format_figure(e, quantity, language) for e in ends)
 
     return Text.each(one)

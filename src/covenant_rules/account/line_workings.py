@@ -8,17 +8,17 @@ from functools import partial
 
 from covenant_rules.account.outcomes import value_at
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.computed_figures import applications_in
+from covenant_rules.compiled.computed_figures import computed_figure_lines
 from covenant_rules.compiled.covenant import Criterion, Effect, Line, Source
 from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
-    is_named,
+    has_named_values,
     printed_points,
-    rounded_beside,
+    round_without_crossing,
 )
-from covenant_rules.compiled.switches import Role, at_period
-from covenant_rules.compiled.titles import line_titles, with_period
+from covenant_rules.compiled.switches import Role, id_at_period
+from covenant_rules.compiled.titles import line_titles, title_with_period
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import POINTS, Quantity
 from covenant_rules.formula.rounding import round_exact
@@ -28,12 +28,16 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, Text, decimal_places, say
-from covenant_rules.wording.clauses import Amount, Cases, Corner, Each, Limit, points_of
-from covenant_rules.wording.conditions import Compared, holds, value_of
-from covenant_rules.wording.figure_names import FigureNames, bloc_name, computed_under
+from covenant_rules.wording.clauses import Amount, Cases, CornerCase, Each, Limit, points_of
+from covenant_rules.wording.conditions import FigureComparison, condition_holds, value_of
+from covenant_rules.wording.figure_names import (
+    FigureNames,
+    bloc_figure_name,
+    walk_computed_measures,
+)
 from covenant_rules.wording.idle_gates import RELATIVE_BONUS
 from covenant_rules.wording.indicators import Basis
-from covenant_rules.wording.line_clauses import GRADED, LineClause, clause_in
+from covenant_rules.wording.line_clauses import GRADED, LineClause, line_clause_of
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.workings import Working
 
@@ -74,7 +78,7 @@ def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
     line = {line.id: line for line in covenant.lines}.get(name)
     texts = []
     if line is not None and any(line.title == criterion.title for criterion in covenant.criteria):
-        rule = clause_in(covenant, line)
+        rule = line_clause_of(covenant, line)
         names = FigureNames(covenant, language, in_full=False)
         for period in evidence.participation.counting:
             values = _values(rule, evidence, period)
@@ -84,8 +88,8 @@ def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
             for symbol, source in rule.figures.items():
                 value = values[symbol]
                 if decimal_places(value) is None:
-                    value = rounded_beside(value, *rule.limits)
-                title = with_period(covenant, Text.same(names.name(source)), period or "")
+                    value = round_without_crossing(value, *rule.limits)
+                title = title_with_period(covenant, Text.same(names.name(source)), period or "")
                 figure = format_figure(value, symbol.quantity, language)
                 figures.append(f"{title.in_(language)}: {figure}")
             text = ", ".join(figures)
@@ -99,14 +103,14 @@ def _computed_workings(
 ) -> Iterator[str]:
     """Yield how rules compute the figures of *lines*, and each sum that has weights or is not shown."""
     covenant = evidence.covenant
-    for line in reversed(list(applications_in(lines, covenant))):
+    for line in reversed(list(computed_figure_lines(lines, covenant))):
         figure = covenant.computed[line.id]
         text = _working(line, evidence, period, language, gives=figure.source.quantity)
         if text:
             yield f"{say('clauses.working_value', language, figure.title)}: {text}"
     sources = [source for line in lines for source in line.sources.values()]
     shown = {source.clamped for source in sources}
-    for figure in computed_under(sources, covenant):
+    for figure in walk_computed_measures(sources, covenant):
         making = figure.source.making
         if making is None or making.kind != "sum":
             continue
@@ -128,7 +132,7 @@ def _computed_workings(
 
 
 def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
-    is_waived = evidence.of_symbol(Role.WAIVED, (at_period(line.id, period),)) == ON
+    is_waived = evidence.symbol_value(Role.WAIVED, (id_at_period(line.id, period),)) == ON
     return evidence.participation.in_force(line.valid) and not is_waived
 
 
@@ -145,7 +149,7 @@ def _headed_working(
         return ""
     heading = say(f"clauses.working_{line.effect}", language)
     if has_twin:
-        rule = clause_in(covenant, line)
+        rule = line_clause_of(covenant, line)
         if rule.subject is not None:
             name = FigureNames(covenant, language, in_full=False).name(rule.figures[rule.subject])
             heading = say("clauses.working_of", language, heading, name)
@@ -191,7 +195,7 @@ def _working(
 ) -> str:
     """Return the working of *line*. If *is_result*, its one figure is called so; a bare one follows its figures."""
     covenant = evidence.covenant
-    rule = clause_in(covenant, line)
+    rule = line_clause_of(covenant, line)
     values = _values(rule, evidence, period)
     if values is None and value_at(line.formula, evidence, period) is None:
         return "; ".join(_awaited(rule, evidence, period, language))
@@ -220,7 +224,11 @@ def _working(
     working = partial(
         Working, rule, names, values, line.effect, language, told=told, divisions=divisions
     )
-    rounded = partial(_printed, line.points, covenant.rounding) if gives is None else rounded_beside
+    rounded = (
+        partial(_printed, line.points, covenant.rounding)
+        if gives is None
+        else round_without_crossing
+    )
     if line.round_to is None:
         return working(rounded, gives).text()
     mode = covenant.rounding.mode
@@ -228,7 +236,7 @@ def _working(
     multiple = line.round_to * round_exact(points / line.round_to, 0, mode)
     # Neither may the points seem to lie on the step, nor half way to the next.
     edges = [multiple + line.round_to * halves / 2 for halves in range(-2, 3)]
-    text = working(lambda exact: rounded_beside(exact, *edges)).text()
+    text = working(lambda exact: round_without_crossing(exact, *edges)).text()
     if multiple == points:
         return text
     step = format_figure(line.round_to, POINTS, language)
@@ -247,7 +255,7 @@ def _awaited(
         for source in rule.figures.values()
         if value_at(source.node, evidence, period) is None
     ]
-    if all(bloc_name(source.node, language) for source in waiting):
+    if all(bloc_figure_name(source.node, language) for source in waiting):
         for source in waiting:
             yield say("sentences.figure_open", language, _name(source, evidence, period, language))
 
@@ -288,7 +296,7 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
     points = points_of(clause, values)
     if line.round_to is not None and points % line.round_to:
         return False
-    while isinstance(clause, Corner) and not clause.applies(values):
+    while isinstance(clause, CornerCase) and not clause.applies(values):
         clause = clause.clause
     while isinstance(clause, Limit) and points_of(clause.clause, values) == points:
         clause = clause.clause
@@ -302,13 +310,13 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
         return True
     if isinstance(clause, Each) and clause.start is None and not value_of(clause.figure, values):
         return True
-    if not others and is_named(figure.quantity):
+    if not others and has_named_values(figure.quantity):
         return True
     if isinstance(clause, Each):
         clause = clause.spelt_out
     if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
         return False
-    applying = next(case.clause for case in clause.cases if holds(case.condition, values))
+    applying = next(case.clause for case in clause.cases if condition_holds(case.condition, values))
     is_fixed = isinstance(applying, Amount) and isinstance(applying.formula, Constant)
     return is_fixed and _only_limit_is_target(rule)
 
@@ -318,7 +326,7 @@ def _only_limit_is_target(rule: LineClause) -> bool:
     targets = [result.reference for result in rule.indicators if result.basis is Basis.TARGET]
     if len(targets) != 1 or rule.subject is None:
         return False
-    others = {part.other for part in rule.comparisons if isinstance(part, Compared)}
+    others = {part.other for part in rule.comparisons if isinstance(part, FigureComparison)}
     compared = {
         rule.figures[other].node if isinstance(other, Symbol) else other for other in others
     }
@@ -329,5 +337,5 @@ def _printed(standard: Fraction, rounding: Rounding, points: Fraction) -> Fracti
     """Return points as the ledger prints them, unless they would then seem to be the standard, or nothing."""
     printed = printed_points(Interval.point(points), rounding).exact
     if printed is None or printed in (standard, 0):
-        return rounded_beside(points, standard, Fraction(0))
+        return round_without_crossing(points, standard, Fraction(0))
     return printed

@@ -9,17 +9,17 @@ from covenant_rules.account.sums import exact_sum
 from covenant_rules.advice.requirements import period_points
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiled.printed_numbers import format_figure, format_number, printed_points
-from covenant_rules.compiled.titles import numbered
+from covenant_rules.compiled.titles import numbered_title
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, POINTS
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.evidence import UnitEvidence
-from covenant_rules.scoring.parts import STAYS
+from covenant_rules.scoring.parts import KEEPS_STANDARD_POINTS
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.conditions import value_of
-from covenant_rules.wording.equations import worked_out
+from covenant_rules.wording.equations import equation_text
 
 
 def mean_working(
@@ -42,7 +42,7 @@ def mean_working(
     if len({points[period.id] for period in periods}) == 1:
         each = printed_points(Interval.point(total), covenant.rounding).exact or Fraction(0)
         return say("clauses.working_same_periods", language, format_figure(each, POINTS, language))
-    working = worked_out(mean, known, covenant.rounding, language)
+    working = equation_text(mean, known, covenant.rounding, language)
     return say("clauses.working_periods", language, working)
 
 
@@ -59,7 +59,9 @@ def weights_text(
         node.criteria if isinstance(node, Content) else node.contents
     )
     counted = [
-        part for part in parts if part.not_applicable in STAYS or card.score(part.id).applies
+        part
+        for part in parts
+        if part.not_applicable in KEEPS_STANDARD_POINTS or card.score(part.id).applies
     ]
     known: dict[Node, Fraction] = {}
     for part in counted:
@@ -72,12 +74,12 @@ def weights_text(
         if value_of(mean, known) == exact_sum(
             [change, *(card.score(part.id).points for part in parts)]
         ):
-            working = worked_out(mean, known, card.filled.rounding, language)
+            working = equation_text(mean, known, card.filled.rounding, language)
             return [say("sentences.mean_working", language, working)]
 
     weights = []
     for part in counted:
-        title = numbered(part.id, part.title).in_(language)
+        title = numbered_title(part.id, part.title).in_(language)
         weight = format_number(part.weight, language, exactly=True)
         weights.append(say("clauses.period_weight", language, title, weight))
     return [say("sentences.mean_weights", language, "; ".join(weights))]

@@ -15,6 +15,6 @@ def mid_year_notice(stage: str, *, themed: bool) -> Text | None:
     return word("standings.mid_year")
 
 
-def provisional(title: Text, stage: str) -> Text:
+def title_at_stage(title: Text, stage: str) -> Text:
     """Return the *title* of a class, an award or an account as it is printed at *stage*."""
     return word("standings.provisional").filled(title) if is_half_year(stage) else title

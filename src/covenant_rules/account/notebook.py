@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from covenant_rules.account.html_table import AccountRow, table
-from covenant_rules.account.sums import adjustment
+from covenant_rules.account.html_table import AccountRow, render_html_table
+from covenant_rules.account.sums import total_adjustment
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import content_number
 from covenant_rules.formula.interval import Interval
@@ -21,7 +21,7 @@ def scorecard_table(card: Scorecard, language: Language) -> str:
     for content in card.filled.contents:
         title = f"{content_number(card.filled, content.id)} {content.title.in_(language)}"
         rows.append(AccountRow((title, _points(card, card.contents[content.id].points, language))))
-    change = adjustment(card)
+    change = total_adjustment(card)
     if change:
         amount = format_points(change, language, signed=True)
         rows.append(AccountRow((say("papers.adjusted", language), amount)))
@@ -30,7 +30,7 @@ def scorecard_table(card: Scorecard, language: Language) -> str:
     reason = card.status_reason
     if reason is not None:
         rows.append(AccountRow((reason.in_(language), "")))
-    return table("scorecard", card.title.in_(language), rows, language)
+    return render_html_table("scorecard", card.title.in_(language), rows, language)
 
 
 def _points(card: Scorecard, points: Interval, language: Language) -> str:

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.compiled.covenant import Covenant, Criterion, measures_behind
+from covenant_rules.compiled.covenant import Covenant, Criterion, underlying_measures
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.text.language import Text
 
 if TYPE_CHECKING:
@@ -44,11 +44,11 @@ def figure_notes(ledger: Ledger) -> Iterator[FigureNote]:
 def _figures(criterion: Criterion, covenant: Covenant) -> Iterator[tuple[str, Text]]:
     """Yield the key and the title of each reported figure behind *criterion*."""
     used = [name for line in criterion.lines for name in line.measures]
-    reported = [name for figure in used for name in measures_behind(figure, covenant)]
+    reported = [name for figure in used for name in underlying_measures(figure, covenant)]
     for name in reported:
         if name not in covenant.measures:
             continue  # a fact of the registration
         title = covenant.measures[name].title
         yield name, title
         for period in covenant.periods:
-            yield at_period(name, period.id), Text.same("{}, {}").filled(title, period.title)
+            yield id_at_period(name, period.id), Text.same("{}, {}").filled(title, period.title)

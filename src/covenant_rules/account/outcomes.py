@@ -7,14 +7,14 @@ from fractions import Fraction
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.computed_figures import applications_in
+from covenant_rules.compiled.computed_figures import computed_figure_lines
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.indicators import Basis, Indicator
-from covenant_rules.wording.line_clauses import clause_in
+from covenant_rules.wording.line_clauses import line_clause_of
 
 
 @frozen
@@ -63,7 +63,7 @@ def outcomes_behind(
     covenant = evidence.covenant
     if not covenant.computed:
         return []
-    return _outcomes(applications_in(lines, covenant), evidence, period)
+    return _outcomes(computed_figure_lines(lines, covenant), evidence, period)
 
 
 def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None) -> list[Outcome]:
@@ -72,7 +72,7 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
     for line in sorted(lines, key=lambda line: line.effect is not Effect.AWARD):
         if not evidence.participation.in_force(line.valid):
             continue
-        rule = clause_in(evidence.covenant, line)
+        rule = line_clause_of(evidence.covenant, line)
         limits = rule.limits
         for indicator in _with_values(rule.indicators, evidence, period):
             reference = value_at(indicator.reference, evidence, period)
@@ -90,7 +90,7 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
             figures = {
                 symbol: value_at(symbol, evidence, period)
                 for symbol in symbols(indicator.result)
-                if role_of(symbol.name)[0] in (None, Role.BLOC)
+                if split_variable_name(symbol.name)[0] in (None, Role.BLOC)
                 and not evidence.is_excused(symbol.name, period)
             }
             result = value_at(indicator.result, evidence, period)
@@ -117,7 +117,7 @@ def _with_values(
     for indicator in indicators:
         if any(value_at(whole, evidence, period) == 0 for whole in indicator.wholes):
             for symbol in symbols(indicator.result):
-                if role_of(symbol.name)[0] is None:
+                if split_variable_name(symbol.name)[0] is None:
                     yield Indicator(symbol, symbol.quantity)
         else:
             yield indicator
@@ -154,7 +154,7 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
     for place, name in calculation.symbols:
         symbol = calculation.nodes[place]
         assert isinstance(symbol, Symbol)
-        value = (evidence.of_symbol(*role_of(name)) or symbol.quantity.range).exact
+        value = (evidence.symbol_value(*split_variable_name(name)) or symbol.quantity.range).exact
         numbers[place] = None if value is None else value.as_integer_ratio()
     try:
         calculation.run(numbers, has_gaps=True)
@@ -168,4 +168,4 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
 
 @once_per_value
 def _calculation(_covenant: Covenant, node: Node, period: str | None) -> Calculation:
-    return Calculation.of([in_period(node, period)])
+    return Calculation.of([formula_in_period(node, period)])

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any
 from attrs import Attribute, asdict
 
 from covenant_rules.account.applying_standards import reduced_standards
-from covenant_rules.account.html_table import AccountRow, table
-from covenant_rules.account.mid_year import provisional
+from covenant_rules.account.html_table import AccountRow, render_html_table
+from covenant_rules.account.mid_year import title_at_stage
 from covenant_rules.account.notes import FigureNote, figure_notes
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import points_number, points_text
@@ -29,7 +29,7 @@ def _rows(
     ledger: Ledger, language: Language, named: UnitKey | None, *, arithmetic: bool, notes: bool
 ) -> Iterator[AccountRow]:
     """Yield a sentence for each criterion, or else the arithmetic of every line."""
-    from covenant_rules.account.rows import statement  # noqa: PLC0415  (ranks need no words)
+    from covenant_rules.account.rows import statement_rows  # noqa: PLC0415  (ranks need no words)
 
     if named is not None:
         named = key_text(named)
@@ -37,7 +37,7 @@ def _rows(
     if arithmetic:
         yield from _arithmetic_rows(ledger, language, named, noted)
         return
-    for row in statement(ledger, language, named):
+    for row in statement_rows(ledger, language, named):
         amount = row.amount(language)
         if row.standard and row.points is not None:
             amount = say("ledger.of", language, amount, points_number(row.standard, language))
@@ -147,7 +147,7 @@ WIDTH = 80
 
 
 def _title(ledger: Ledger, language: Language) -> str:
-    return provisional(ledger.title, ledger.card.stage).in_(language)
+    return title_at_stage(ledger.title, ledger.card.stage).in_(language)
 
 
 def text(
@@ -214,7 +214,7 @@ def html(
     rows = list(_rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes))
     if criterion is None:
         rows.insert(0, rows.pop())
-    return table("ledger", caption, rows, language)
+    return render_html_table("ledger", caption, rows, language)
 
 
 def data(
@@ -252,10 +252,10 @@ def data(
 
 
 def _row_data(ledger: Ledger, language: Language, *, notes: bool) -> Iterator[dict[str, Any]]:
-    from covenant_rules.account.rows import statement  # noqa: PLC0415  (ranks need no words)
+    from covenant_rules.account.rows import statement_rows  # noqa: PLC0415  (ranks need no words)
 
     noted = list(figure_notes(ledger)) if notes else []
-    for row in statement(ledger, language):
+    for row in statement_rows(ledger, language):
         yield {
             "kind": str(row.kind),
             "id": row.id,

@@ -11,7 +11,13 @@ from attrs import evolve, frozen
 from covenant_rules.account.applying_standards import reduced_standards
 from covenant_rules.account.means import weights_text
 from covenant_rules.account.sentences import Sentences
-from covenant_rules.account.sums import RowKind, applies, balance, exact_sum, printed_subtotal
+from covenant_rules.account.sums import (
+    RowKind,
+    applies_to_unit,
+    balancing_steps,
+    exact_sum,
+    printed_subtotal,
+)
 from covenant_rules.advice.requirements import Requirement, requirement_of
 from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiled.printed_numbers import format_number, format_points, printed_points
@@ -23,7 +29,7 @@ from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.language import Language, say
-from covenant_rules.wording.equations import worked_out
+from covenant_rules.wording.equations import equation_text
 from covenant_rules.wording.quotations import Quotations
 
 if TYPE_CHECKING:
@@ -84,7 +90,7 @@ def _ready_notes(ready: Ready | None, language: Language) -> list[str]:
     return [] if ready.reading is None else [say("ready.reading", language, ready.reading)]
 
 
-def statement(
+def statement_rows(
     ledger: Ledger,
     language: Language,
     named: str | None = None,
@@ -132,7 +138,7 @@ def _with_standard(row: StatementRow, reduced: Mapping[str, Fraction]) -> Statem
 
 def _points(card: Scorecard, node: str) -> Interval | None:
     points = card.score(node).points
-    if points.exact == 0 and not applies(card, node):
+    if points.exact == 0 and not applies_to_unit(card, node):
         return None
     return printed_points(points, card.filled.rounding)
 
@@ -218,7 +224,9 @@ def _step_rows(
 ) -> Iterator[StatementRow]:
     # A ledger has one entry for the whole where a cap or a weight makes open parts irrelevant.
     steps = {entry.kind: entry.points for entry in entries if entry.kind != "settled"}
-    for kind, change in balance(parts, steps, total, sentences.card.filled.rounding).items():
+    for kind, change in balancing_steps(
+        parts, steps, total, sentences.card.filled.rounding
+    ).items():
         title = upper_first(sentences.step(kind, node, entries))
         if kind == "rescale":
             title += _scaling(sentences, node, steps[kind])
@@ -244,7 +252,7 @@ def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) ->
         return ""
     base = Symbol("earned", ANY)
     scaled = Apply(Op.DIVIDE, (Apply(Op.MULTIPLY, (base, Constant(removed))), Constant(kept)))
-    return f" ({worked_out(scaled, {base: earned}, card.filled.rounding, sentences.language)})"
+    return f" ({equation_text(scaled, {base: earned}, card.filled.rounding, sentences.language)})"
 
 
 def _total(card: Scorecard, language: Language) -> StatementRow:

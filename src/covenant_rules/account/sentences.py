@@ -15,7 +15,7 @@ from covenant_rules.account.advice_sentence import must_sentence
 from covenant_rules.account.line_workings import workings_of
 from covenant_rules.account.means import mean_working
 from covenant_rules.account.phrases import Phrases, figure_title
-from covenant_rules.account.sums import ROUNDING, balance, step_title
+from covenant_rules.account.sums import ROUNDING, balancing_steps, step_title
 from covenant_rules.compiled.covenant import (
     Content,
     Covenant,
@@ -31,7 +31,7 @@ from covenant_rules.compiled.printed_numbers import (
     format_number,
     format_points,
     printed_points,
-    rounded_beside,
+    round_without_crossing,
 )
 from covenant_rules.compiled.titles import line_title, upper_first
 from covenant_rules.formula.interval import Interval
@@ -97,14 +97,16 @@ class Sentences:
         printed = printed_points(points, self.card.filled.rounding).exact
         if points.exact is None or not points.exact < node.points == printed:
             return ""
-        unrounded = format_points(rounded_beside(points.exact, node.points), self.language)
+        unrounded = format_points(round_without_crossing(points.exact, node.points), self.language)
         return say("clauses.before_rounding", self.language, unrounded)
 
     def workings(
         self, criterion: Criterion, entries: Sequence[Entry], period: str | None = None
     ) -> Iterator[str]:
         """Yield how the rules of *criterion* gave its points in *period*, or in a year that is scored as one."""
-        if self.evidence is not None and self.evidence.participation.derives(criterion, period):
+        if self.evidence is not None and self.evidence.participation.is_scored_from_evidence(
+            criterion, period
+        ):
             failed = {entry.of[-1] for entry in entries if entry.kind == "gate"}
             passed = {entry.id for entry in entries} - failed
             yield from workings_of(criterion, self.evidence, period, self.language, passed)
@@ -133,13 +135,15 @@ class Sentences:
             return
         participation = evidence.participation
         periods = self.card.filled.periods
-        if not any(participation.derives(criterion, period.id) for period in periods):
+        if not any(
+            participation.is_scored_from_evidence(criterion, period.id) for period in periods
+        ):
             return
 
         def results(period: str) -> str:
             if period not in participation.counting:
                 return ""
-            if participation.derives(criterion, period):
+            if participation.is_scored_from_evidence(criterion, period):
                 text = Phrases(evidence, period, self.language).of(criterion, brief=True)
                 return ". ".join([text, *self.workings(criterion, entries, period)])
             if any(other.id == criterion.id for other in participation.applying[period]):
@@ -193,7 +197,10 @@ class Sentences:
                 for fact in facts
             )
         derived = self.evidence.participation.derived
-        if not any(self.evidence.participation.derives(criterion, period) for period in derived):
+        if not any(
+            self.evidence.participation.is_scored_from_evidence(criterion, period)
+            for period in derived
+        ):
             return ""
         if self.card.filled.periods:
             return self._say("mean_of_periods", len(derived)) if len(derived) > 1 else ""
@@ -213,7 +220,9 @@ class Sentences:
             return
         steps = {entry.kind: entry.points for entry in own}
         terms = list(self._terms(criterion, entries, steps))
-        changes = balance((points for points, _ in terms), steps, total, self.card.filled.rounding)
+        changes = balancing_steps(
+            (points for points, _ in terms), steps, total, self.card.filled.rounding
+        )
         clauses = [text for _, text in terms]
         for kind, change in changes.items():
             amount = format_points(abs(change), self.language)

@@ -15,7 +15,7 @@ from covenant_rules.compiled.printed_numbers import format_points, printed_point
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Rounding
-from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
@@ -40,13 +40,13 @@ class RowKind(StrEnum):
     TOTAL = "total"
 
 
-def applies(card: Scorecard, node: str) -> bool:
+def applies_to_unit(card: Scorecard, node: str) -> bool:
     """Say whether a criterion applies to a unit, or something of a content does."""
     earned = card.score(node)
     if earned.stated or not earned.applies or earned.points.exact != 0 or node not in card.contents:
         return earned.stated or earned.applies
     content = next(content for content in card.filled.contents if content.id == node)
-    return any(applies(card, criterion.id) for criterion in content.criteria)
+    return any(applies_to_unit(card, criterion.id) for criterion in content.criteria)
 
 
 def printed_subtotal(card: Scorecard, content: Content, heading: Heading) -> Interval:
@@ -67,7 +67,7 @@ def exact_sum(parts: Iterable[Interval]) -> Fraction | None:
     return total
 
 
-def balance(
+def balancing_steps(
     parts: Iterable[Interval], steps: Mapping[str, Interval], total: Interval, rounding: Rounding
 ) -> dict[str, Fraction]:
     """Return the printed *steps* that lead from the printed *parts* to the printed *total*, by kind.
@@ -89,17 +89,17 @@ def balance(
     return changes
 
 
-def adjustment(card: Scorecard) -> Fraction:
+def total_adjustment(card: Scorecard) -> Fraction:
     """Return all that stands between the printed contents of a unit and its printed total, as one number."""
     parts = (earned.points for earned in card.contents.values())
-    return sum(balance(parts, {}, card.total, card.filled.rounding).values(), Fraction(0))
+    return sum(balancing_steps(parts, {}, card.total, card.filled.rounding).values(), Fraction(0))
 
 
-def steps_of(evidence: UnitEvidence, content: Content | None) -> dict[str, Interval]:
+def changes_by_step(evidence: UnitEvidence, content: Content | None) -> dict[str, Interval]:
     """Return what each step of a content, or of the whole covenant, changes; cheaper than a ledger."""
     key = OVERALL if content is None else ("node", content.id)
     kinds, formulas = _running_points(evidence.covenant, evidence.participation.stated, key)
-    values = evaluate_often(formulas, evidence).values()
+    values = evaluate_with_generated_code(formulas, evidence).values()
     return dict(zip(kinds[1:], (after - before for before, after in pairwise(values)), strict=True))
 
 

@@ -10,11 +10,11 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from attrs import frozen
 
-from covenant_rules.compiled.computed_figures import applications_in
+from covenant_rules.compiled.computed_figures import computed_figure_lines
 from covenant_rules.compiled.covenant import Covenant, Effect, Line
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Unit
 from covenant_rules.formula.tree import (
     CONDITIONS,
     Apply,
@@ -82,7 +82,7 @@ def _standards(covenant: Covenant) -> frozenset[str]:
     """Return the measures that say what a unit is held against, in any line of the covenant."""
     standards: set[str] = set()
     lines = list(covenant.lines)
-    for line in (*lines, *applications_in(lines, covenant)):
+    for line in (*lines, *computed_figure_lines(lines, covenant)):
         settings = _measures(*(node for node in line.bound.values() if isinstance(node, Node)))
         # A target such as "the result of the year, less 5 %" does not make the result a target.
         standards |= settings - _measures(*(source.node for source in line.sources.values()))
@@ -129,7 +129,7 @@ def _kinds_of_unit(line: Line) -> Iterator[str]:
 
 def _has_amounts(*nodes: Node) -> bool:
     units = {symbol.quantity.unit for symbol in symbols(*nodes)}
-    return Unit.DATE in units or not units.issubset(IN_WORDS)
+    return Unit.DATE in units or not units.issubset(UNITS_IN_WORDS)
 
 
 def _divisors(line: Line, standards: frozenset[str]) -> set[str]:
@@ -208,4 +208,6 @@ def _compared_days(line: Line) -> set[str]:
 
 
 def _measures(*nodes: Node) -> set[str]:
-    return {symbol.name for symbol in symbols(*nodes) if role_of(symbol.name)[0] is None}
+    return {
+        symbol.name for symbol in symbols(*nodes) if split_variable_name(symbol.name)[0] is None
+    }

@@ -15,7 +15,7 @@ from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.tree import symbols
-from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
@@ -119,7 +119,7 @@ class _CriterionSearch:
         """Return the periods in which the unit's figures give less than the standard, the worst first."""
         if self._measures <= self._judged:
             return []
-        derives = evidence.participation.derives
+        derives = evidence.participation.is_scored_from_evidence
         periods = [period for period in self._periods if derives(self._criterion, period)]
         if len(self._periods) == 1:
             return periods
@@ -133,7 +133,7 @@ class _CriterionSearch:
 
     def period_points(self, evidence: UnitEvidence) -> dict[str | None, Fraction]:
         """Return the points of each period in which they are known."""
-        numbers = evaluate_often(self._points, evidence).results
+        numbers = evaluate_with_generated_code(self._points, evidence).results
         known = zip(self._periods, numbers, strict=True)
         return {period: Fraction(*number) for period, number in known if number}
 

@@ -15,9 +15,9 @@ from attrs import evolve, frozen
 
 from covenant_rules.advice.given_figures import restrictions_of
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Covenant, Effect, Line, measures_behind
+from covenant_rules.compiled.covenant import Covenant, Effect, Line, underlying_measures
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules.formula import rationals
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -106,7 +106,9 @@ class Frame:
         for name in self.measures:
             measure, _, period = name.partition("@")
             if measure in self.restrictions.merits:
-                self._merits[name] = in_period(self.restrictions.merits[measure], period or None)
+                self._merits[name] = formula_in_period(
+                    self.restrictions.merits[measure], period or None
+                )
         figures = [Symbol(name, self.quantity(name)) for name in self.measures]
         checked = [check.node for checks in self._checks.values() for check in checks]
         self.formulas = Formulas([*roots, *more, *checked, *self._merits.values(), *figures])
@@ -121,9 +123,9 @@ class Frame:
 
     def _measures_under(self, root: Node) -> Iterator[str]:
         for symbol in symbols(root):
-            role, key = role_of(symbol.name)
+            role, key = split_variable_name(symbol.name)
             if role in (None, Role.BLOC):
-                names = measures_behind(key[-1], self.covenant)
+                names = underlying_measures(key[-1], self.covenant)
                 yield from (
                     figure for figure in names if figure.partition("@")[0] in self.covenant.measures
                 )
@@ -182,9 +184,9 @@ class Frame:
     def _aggregates(self) -> Mapping[str, list[tuple[int, str, str]]]:
         aggregates = defaultdict(list)
         for place, name in self.calculation.symbols:
-            role, key = role_of(name)
+            role, key = split_variable_name(name)
             if role is Role.BLOC:
-                for measure in measures_behind(key[1], self.covenant):
+                for measure in underlying_measures(key[1], self.covenant):
                     aggregates[measure].append((place, key[0], key[1]))
         return aggregates
 
@@ -219,8 +221,8 @@ def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence
     ]
     checks = defaultdict(list)
     for check in (*checks_of(covenant)[0], *vetoes):
-        names = (role_of(symbol.name)[1][-1] for symbol in symbols(check.node))
-        for measure in {behind for name in names for behind in measures_behind(name, covenant)}:
+        names = (split_variable_name(symbol.name)[1][-1] for symbol in symbols(check.node))
+        for measure in {behind for name in names for behind in underlying_measures(name, covenant)}:
             checks[measure].append(check)
     return checks
 
@@ -307,7 +309,7 @@ class Bench:
                     places.add(place)
         return places
 
-    def is_given(self, name: str) -> bool:
+    def is_fixed_input(self, name: str) -> bool:
         """Say whether a measure is a plan, a whole or the like, which the unit does not choose."""
         return name.partition("@")[0] in self.frame.restrictions.fixed
 
@@ -423,7 +425,7 @@ def _compared_values(
 
 def aggregated_measures(nodes: Iterable[Node]) -> set[str]:
     """Return the measures, reported or computed, of which *nodes* take an aggregate over the bloc."""
-    roles = (role_of(symbol.name) for symbol in symbols(*nodes))
+    roles = (split_variable_name(symbol.name) for symbol in symbols(*nodes))
     return {key[1] for role, key in roles if role is Role.BLOC}
 
 
@@ -432,4 +434,4 @@ def _compared_twice(covenant: Covenant) -> set[str]:
     """Return the measures behind an aggregate of figures that are themselves computed from an aggregate."""
     outer = aggregated_measures(line.formula for line in covenant.lines) & covenant.computed.keys()
     inner = aggregated_measures(covenant.computed[name].source.node for name in outer)
-    return {measure for name in inner for measure in measures_behind(name, covenant)}
+    return {measure for name in inner for measure in underlying_measures(name, covenant)}

@@ -14,12 +14,12 @@ from math import ceil, floor, gcd
 from typing import NamedTuple
 
 from covenant_rules.advice.rescoring import Bench
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.quantity import IN_WORDS, PLAIN_DECIMALS, Unit
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
+from covenant_rules.formula.quantity import PLAIN_DECIMALS, UNITS_IN_WORDS, Unit
 from covenant_rules.formula.rationals import Pair
 
 FINEST = Fraction(1, 100)  # the grain of a figure that may have any decimals
-UNDECLARED_GRAIN = Fraction(1, 10**SURE_DIGITS)  # of a figure without a declared measure
+UNDECLARED_GRAIN = Fraction(1, 10**RELIABLE_FLOAT_DIGITS)  # of a figure without a declared measure
 FAR = 10**6  # times its own size is how far a figure without a limit is moved
 NEAR = 16  # a change by up to this part of a figure is tried before larger ones
 LARGEST_AIM = 100  # a limit up to this, such as 100 % or 12 months, is one that a unit can reach
@@ -120,7 +120,7 @@ class Lever:
 
     def is_at_far_end(self, value: Fraction) -> bool:
         """Say whether *value* is only the limit that keeps a figure finite, which no unit aims at."""
-        if self.quantity.unit in IN_WORDS and self.quantity.unit is not Unit.DATE:
+        if self.quantity.unit in UNITS_IN_WORDS and self.quantity.unit is not Unit.DATE:
             return False
         is_end = value / self._grain in (self._lowest, self._highest)
         return is_end and abs(value) > LARGEST_AIM
@@ -186,7 +186,7 @@ class Lever:
         remainder = position % self.stride
         if not remainder or position in (self._lowest, self._below, self._highest):
             return [position]
-        if position % 10 ** (SURE_DIGITS - PLAIN_DECIMALS) == 0:
+        if position % 10 ** (RELIABLE_FLOAT_DIGITS - PLAIN_DECIMALS) == 0:
             return [position]
         below = position - remainder
         return self._within_limits(below, below + self.stride)
@@ -269,7 +269,7 @@ def levers_of(bench: Bench) -> Iterator[Lever]:
     """Yield a lever for each measure that the unit may be advised to change."""
     for name in bench.measures:
         if bench.is_known and not (
-            bench.is_given(name) or bench.is_stated(name) or bench.moves_others(name)
+            bench.is_fixed_input(name) or bench.is_stated(name) or bench.moves_others(name)
         ):
             yield Lever(bench, name)
 

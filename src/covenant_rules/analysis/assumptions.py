@@ -17,11 +17,11 @@ from attrs import evolve, field, frozen
 from attrs.converters import optional
 
 from covenant_rules.analysis.thresholds import as_choices, first_bad_move, limits_of
-from covenant_rules.compiled.bloc import Bloc, fill, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, fill, unknown_unit_error
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Group, Line
 from covenant_rules.compiled.no_work import line_formula
-from covenant_rules.compiled.one_target import by_line, setting_names
-from covenant_rules.compiled.switches import Role, at_period, role_of
+from covenant_rules.compiled.one_target import setting_names, settings_by_line
+from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
 from covenant_rules.compiled.targets import targets_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
@@ -31,7 +31,7 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
 from covenant_rules.model.caps import CAPS
 from covenant_rules.model.terms import Combine
-from covenant_rules.rules.rule import POINTS_SETTING, keeps, needs_enough_points
+from covenant_rules.rules.rule import POINTS_SETTING, fits_declared_result, needs_enough_points
 from covenant_rules.text.diagnostics import (
     CovenantError,
     Diagnostic,
@@ -208,7 +208,7 @@ def _with_settings_by_line(covenant: Covenant, given: Named) -> Named:
     numbers = {(one.where, one.name): symbol for one, symbol in given.items() if one.kind in kinds}
     spread = {one: symbol for one, symbol in given.items() if one.kind not in kinds}
     lines = {line.id: line for line in covenant.lines}
-    for (line, setting), symbol in by_line(covenant, numbers).items():
+    for (line, setting), symbol in settings_by_line(covenant, numbers).items():
         if setting in lines[line].settings or (line, setting) in numbers:
             spread[Assumption(Assumed.SETTING, line, (), setting)] = symbol
     return spread
@@ -272,7 +272,9 @@ def _with_thresholds(formula: Node, given: Named) -> Node:
 # What is wrong with assumptions
 
 
-def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int, str, Diagnostic]]:
+def assumption_errors(
+    bloc: Bloc, assumptions: Sequence[Assumption]
+) -> Iterator[tuple[int, str, Diagnostic]]:
     """Yield the first thing that is wrong with each of *assumptions*: its number, its field, and what."""
     signed = {r.unit: fill(bloc.covenant, r) for r in bloc.registrations}
     titles = {r.unit: r.title for r in bloc.registrations}
@@ -282,7 +284,7 @@ def faults(bloc: Bloc, assumptions: Sequence[Assumption]) -> Iterator[tuple[int,
         if not one.values:
             yield number, "values", diagnostic("E841")
         elif one.unit is not None and one.unit not in titles:
-            yield number, "unit", unknown_unit(one.unit, titles)
+            yield number, "unit", unknown_unit_error(one.unit, titles)
         elif evolve(one, values=()) in seen:
             yield number, "of", diagnostic("E842", title=one.title)
         else:
@@ -327,7 +329,7 @@ def _faults(one: Assumption, covenants: Sequence[Covenant]) -> Iterator[tuple[st
 
 
 def _lines_meant(assumption: Assumption, covenant: Covenant) -> list[Line]:
-    meant = by_line(covenant, {(assumption.where, assumption.name): assumption})
+    meant = settings_by_line(covenant, {(assumption.where, assumption.name): assumption})
     ids = {assumption.where, *(line for line, _ in meant)}
     return [line for line in covenant.lines if line.id in ids]
 
@@ -339,7 +341,7 @@ def _numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quan
         case Assumed.EVIDENCE:
             for name, measure in covenant.measures.items():
                 for period in covenant.period_ids:
-                    yield at_period(name, period), "", measure.quantity
+                    yield id_at_period(name, period), "", measure.quantity
         case Assumed.CAP:
             for node in nodes:
                 yield from ((node.id, k, _any_of(CAPS[k].allowed)) for k, _ in node.limits)
@@ -375,7 +377,7 @@ def _of_line(kind: Assumed, line: Line) -> Iterator[tuple[str, Quantity]]:
                 yield setting.name, setting.quantity
     elif kind is Assumed.TARGET:
         for symbol in symbols(line.formula):
-            role, key = role_of(symbol.name)
+            role, key = split_variable_name(symbol.name)
             if role is Role.TARGET:
                 yield key[1], symbol.quantity
     elif _table(line) is not None:
@@ -402,7 +404,7 @@ def _line_faults(one: Assumption, line: Line) -> Iterator[tuple[str, Diagnostic]
     except CovenantError:
         yield "values", diagnostic("E834", id=line.id, range=one.range)
         return
-    kept = keeps(line.rule.reading.promise, found, line.points)
+    kept = fits_declared_result(line.rule.reading.promise, found, line.points)
     if not kept or (line.effect is not Effect.AWARD and (found.low or 0) < 0):
         yield "values", diagnostic("E835", id=line.id, range=one.range, points=found)
 
@@ -423,7 +425,7 @@ def _standard_faults(
                 except CovenantError:
                     yield "values", diagnostic("E834", id=line.id, range=assumption.range)
                     return
-                if not keeps(line.rule.reading.promise, found, standard):
+                if not fits_declared_result(line.rule.reading.promise, found, standard):
                     problem = diagnostic("E835", id=line.id, range=assumption.range, points=found)
                     yield "values", problem
 

@@ -25,11 +25,11 @@ from covenant_rules.compiled.covenant import (
     TieBreaker,
 )
 from covenant_rules.compiled.no_work import line_formula
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.quantity import Measure, Quantity
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import Apply, Constant, Symbol, symbols
-from covenant_rules.formula.words import band_text, describe
+from covenant_rules.formula.words import band_text, describe_formula
 from covenant_rules.model.caps import Limits
 from covenant_rules.model.terms import Dates, Period, Rounding, Slot
 from covenant_rules.rules.rule import Rule
@@ -280,7 +280,7 @@ def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Tex
         case Source(node, quantity) | Computed(source=Source(node, quantity)):
             return Text.same("{} ({})").filled(value_text(node, name_of), quantity.range_text)
         case Constant() | Symbol() | Apply():
-            return Text.each(lambda language: describe(value, language, name_of))
+            return Text.each(lambda language: describe_formula(value, language, name_of))
         case Rule():
             return Text.same(value.id)
         case Dates(first, last):
@@ -388,7 +388,7 @@ def prepared(old: Bloc, new: Bloc) -> Bloc:
     def own(signed: Registration) -> Registration:
         other = later.get(signed.unit, signed)
         every = symbols(*(line.formula for line in fill(old.covenant, signed).lines))
-        asked = {role_of(symbol.name) for symbol in every}
+        asked = {split_variable_name(symbol.name) for symbol in every}
         slots = {key: filling for key, filling in other.slots.items() if key not in known}
         targets = {k: v for k, v in other.targets.items() if (Role.TARGET, k) not in asked}
         return evolve(

@@ -9,11 +9,11 @@ from operator import attrgetter, truediv
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant, Effect
-from covenant_rules.compiled.switches import in_period
-from covenant_rules.compiled.targets import QUOTIENTS, TARGET_NAMES, Target, targets_of
+from covenant_rules.compiled.switches import formula_in_period
+from covenant_rules.compiled.targets import DIVISION_OPS, TARGET_NAMES, Target, targets_of
 from covenant_rules.files.reports.far_results import own_targets
 from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Node, Op
 from covenant_rules.scoring.evaluation import Formulas
@@ -97,13 +97,15 @@ def _promises(covenant: Covenant) -> tuple[list[tuple[Target, str | None]], Form
         figure = tree.rewrite(target.figure, _without_failing)
         for period in covenant.period_ids:
             promises.append((target, period))
-            nodes += [in_period(node, period) for node in (figure, target.node, _divisors(figure))]
+            nodes += [
+                formula_in_period(node, period) for node in (figure, target.node, _divisors(figure))
+            ]
     return promises, Formulas(nodes)
 
 
 def _is_aimed_at(target: Target) -> bool:
     """Say whether a result is expected near *target*, unlike the ends of a scale or the threshold of a penalty."""
-    if target.quantity.unit in IN_WORDS:
+    if target.quantity.unit in UNITS_IN_WORDS:
         return False
     if target.setting in TARGET_NAMES:
         return True
@@ -123,6 +125,6 @@ def _divisors(figure: Node) -> Node:
     """Return the product of all that *figure* divides by."""
     product: Node = ONE
     for node in tree.arrange([figure]):
-        if isinstance(node, Apply) and node.op in QUOTIENTS:
+        if isinstance(node, Apply) and node.op in DIVISION_OPS:
             product = tree.multiply(product, node.args[1])
     return product

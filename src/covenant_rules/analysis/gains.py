@@ -18,7 +18,7 @@ from covenant_rules.advice.rescoring import Bench, Frame
 from covenant_rules.advice.search import Holds, Lever
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiler.thresholds import held_as_fractions
+from covenant_rules.compiler.thresholds import fraction_scale_warnings
 from covenant_rules.files.reports.outliers import find_outliers
 from covenant_rules.formula import rationals
 from covenant_rules.formula.direction import Direction, direction
@@ -123,7 +123,7 @@ class Gains:
     unproved: Mapping[str, tuple[Text, Unproved]] = {}
 
 
-def gains(bloc: Bloc, card: Scorecard) -> Gains:
+def compute_gains(bloc: Bloc, card: Scorecard) -> Gains:
     """Return what each measure could bring the unit of *card*, all other evidence unchanged."""
     if card.unrounded.exact is None or card.total.exact is None:
         return Gains(card.unit, card.stage, None)
@@ -177,7 +177,7 @@ def title_of(bench: Bench, measure: str) -> Text:
 def _why_untried(bench: Bench, measure: str) -> Unproved | None:
     if not bench.is_known:
         return Unproved.MISSING
-    if bench.is_given(measure):
+    if bench.is_fixed_input(measure):
         return Unproved.GIVEN
     if bench.moves_others(measure):
         return Unproved.COMPARED
@@ -276,7 +276,7 @@ def _is_doubted(lever: Lever, value: Fraction) -> bool:
         report.values[lever.measure] for report in others if report.values.get(lever.measure, 0) > 1
     ]
     small = [(value, evidence.report.unit, Span("", 1, 1))]
-    return any(held_as_fractions(lever.measure, lever.quantity.high, small, large))
+    return any(fraction_scale_warnings(lever.measure, lever.quantity.high, small, large))
 
 
 def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> Bloc:

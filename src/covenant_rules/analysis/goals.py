@@ -18,11 +18,11 @@ from covenant_rules.advice.rescoring import Bench, aggregated_measures
 from covenant_rules.advice.search import Lever, levers_of
 from covenant_rules.analysis.gains import bench_of, first_undoubted, title_of, with_figures
 from covenant_rules.compiled.bloc import Bloc, fill
-from covenant_rules.compiled.covenant import measures_behind
+from covenant_rules.compiled.covenant import underlying_measures
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Method
 from covenant_rules.scoring.ranking import rank
-from covenant_rules.scoring.score import ranked, score
+from covenant_rules.scoring.score import rank_cards, score
 from covenant_rules.scoring.standing import Position, Result, Standings
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ class Way:
 
 
 @frozen
-class Seeking:
+class GoalSearchResult:
     """What was found for a goal.
 
     Attributes:
@@ -87,12 +87,12 @@ class Seeking:
     combined: Way | None = None
 
 
-def seek(standings: Standings, unit: str, goal: Goal) -> Seeking:
+def seek_goal(standings: Standings, unit: str, goal: Goal) -> GoalSearchResult:
     """Return how *unit* reaches *goal*, the reports of all other units unchanged."""
     policy, own = standings.bloc.awards, standings[unit]
     known = () if policy is None or goal.class_id is None else policy.classes
     last = [str(one.id) for one in known].index(goal.class_id) if goal.class_id else 0
-    found = Seeking(unit, goal)
+    found = GoalSearchResult(unit, goal)
     if goal.rank is not None and own.position.worst is not None and own.position.worst <= goal.rank:
         return evolve(found, reached=True)
     if own.card.total.exact is None or (goal.rank is not None and own.position.rank is None):
@@ -111,7 +111,7 @@ def _compared(bloc: Bloc) -> set[str]:
     filled = (fill(bloc.covenant, registration) for registration in bloc.registrations)
     covenants = {id(covenant): covenant for covenant in filled}.values()
     names = aggregated_measures(line.formula for covenant in covenants for line in covenant.lines)
-    return {measure for name in names for measure in measures_behind(name, bloc.covenant)}
+    return {measure for name in names for measure in underlying_measures(name, bloc.covenant)}
 
 
 @frozen(eq=False)
@@ -141,7 +141,7 @@ class _Seeker:
     def _rivals(self) -> Sequence[Scorecard]:
         """The other units, best first; where places are dense, one for each place."""
         others = [one.card for one in self.standings if one.unit != self.unit]
-        found = [one for one in ranked(self.standings.bloc, others) if one.rank is not None]
+        found = [one for one in rank_cards(self.standings.bloc, others) if one.rank is not None]
         if self.standings.covenant.ranking.method is Method.DENSE:
             found = list({one.rank: one for one in found}.values())
         return [one.card for one in found]

@@ -15,7 +15,7 @@ from math import floor
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
@@ -115,7 +115,7 @@ class Trial:
     def of(cls, bloc: Bloc, registration: Registration) -> Trial:
         """Return the trial of a registered unit."""
         declared = product(bloc.covenant.measures.values(), bloc.covenant.period_ids)
-        measures = {at_period(one.id, period): one.quantity for one, period in declared}
+        measures = {id_at_period(one.id, period): one.quantity for one, period in declared}
         least = {name: quantity.range.low or ZERO.value for name, quantity in measures.items()}
         report = Report(registration.unit, "final", least)
         compiled, found = compiled_for(bloc, registration, report, frozenset())

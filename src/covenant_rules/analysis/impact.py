@@ -29,7 +29,7 @@ from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.scoring.report_checks import choose_stage, matching_stage
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text, word
 
@@ -56,7 +56,7 @@ class Move:
         return self.low if self.low == self.high else None
 
     @property
-    def is_nothing(self) -> bool:
+    def is_unchanged(self) -> bool:
         """Whether nothing moved that is known."""
         return not self.low and not self.high and not self.places
 
@@ -102,7 +102,7 @@ class Impact:
         return _moves(self.old, self.new)
 
 
-def outcomes(found: Impact) -> Mapping[str, AwardsChange]:
+def award_changes(found: Impact) -> Mapping[str, AwardsChange]:
     """Return by unit what class and awards it gains or loses; nothing unless both editions have a policy."""
     if found.old.bloc.awards is None or found.new.bloc.awards is None:
         return {}
@@ -141,8 +141,8 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     >>> len(cr.compare_editions(old, new).steps)
     1
     """
-    expect(old, Bloc, "old")
-    expect(new, Bloc, "new")
+    require_type(old, Bloc, "old")
+    require_type(new, Bloc, "new")
     chosen = choose_stage(new, stage)
     first = score(old, stage=matching_stage(old, new, chosen))
     last = score(new, stage=chosen)
@@ -169,7 +169,7 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
 
 def _other(moves: Mapping[str, Move], change: CovenantChange = ()) -> Iterator[Attribution]:
     """Yield what no named change moved, so that nothing is ever left out."""
-    if change or not all(move.is_nothing for move in moves.values()):
+    if change or not all(move.is_unchanged for move in moves.values()):
         name = word("changes.other_changes")
         yield Attribution(change or (Difference("", "other", name),), moves)
 

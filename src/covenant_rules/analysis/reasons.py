@@ -69,7 +69,7 @@ class Reasons:
         return tuple(r for behind, r in sorted(costs, key=lambda cost: -cost[0]) if behind > 0)
 
 
-def reasons(cards: Sequence[Scorecard], unit: str) -> Reasons:
+def find_loss_reasons(cards: Sequence[Scorecard], unit: str) -> Reasons:
     """Return where *unit*, one of *cards*, lost its points.
 
     Raises:

@@ -16,14 +16,14 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
-from covenant_rules.compiled.covenant import Covenant, Effect, measures_behind
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.covenant import Covenant, Effect, underlying_measures
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.interval import Interval, maximum
 from covenant_rules.formula.tree import symbols
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.report_checks import choose_stage, matching_stage
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.text.stages import SELF, in_order, is_half_year
+from covenant_rules.text.stages import SELF, is_half_year, stages_in_order
 
 if TYPE_CHECKING:
     from covenant_rules.text.language import Text
@@ -191,27 +191,27 @@ class Review:
     inflation: tuple[Inflation, ...]
 
 
-def review(bloc: Bloc, stages: Sequence[str] | None = None) -> Review:
+def review_stages(bloc: Bloc, stages: Sequence[str] | None = None) -> Review:
     """Return the stages of *bloc* side by side, in the order named or else in that of the year.
 
     Raises:
         ReportError: no report has one of the stages.
     """
-    named = in_order(bloc.stages, bloc.covenant.corrects) or [choose_stage(bloc, None)]
+    named = stages_in_order(bloc.stages, bloc.covenant.corrects) or [choose_stage(bloc, None)]
     if stages:
         named = list(dict.fromkeys(choose_stage(bloc, stage) for stage in stages))
     return _compare([View(stage, bloc, stage) for stage in named])
 
 
-def review_behind(bloc: Bloc, stage: str) -> Review:
+def review_for_stage(bloc: Bloc, stage: str) -> Review:
     """Return the review that goes with the results of *stage*."""
     if is_half_year(stage) and tuple(bloc.stages) == (SELF, stage):
         # The server keeps a mid-year round so: these self-scores are of six months, and come first.
-        return review(bloc, bloc.stages)
-    return review(bloc)
+        return review_stages(bloc, bloc.stages)
+    return review_stages(bloc)
 
 
-def review_against(bloc: Bloc, earlier: Bloc, stage: str | None = None) -> Review:
+def review_against_earlier(bloc: Bloc, earlier: Bloc, stage: str | None = None) -> Review:
     """Return one stage of *bloc* beside the same stage of *earlier*, the same covenant with other reports.
 
     Raises:
@@ -230,10 +230,10 @@ def _compare(views: Sequence[View]) -> Review:
         _unit(registration, [of_view[place] for of_view in cards], reports)
         for place, registration in enumerate(bloc.registrations)
     )
-    return review_of(views, units)
+    return build_review(views, units)
 
 
-def review_of(views: Sequence[View], units: tuple[UnitReview, ...]) -> Review:
+def build_review(views: Sequence[View], units: tuple[UnitReview, ...]) -> Review:
     """Return the review that holds *units*, with the inflation that their points give."""
     bloc = views[0].bloc
     names = [view.name for view in views]
@@ -356,9 +356,11 @@ def _places(covenant: Covenant) -> Mapping[tuple[str, str], tuple[dict[str, None
             found[NODE, criterion.id][0].update(around)
             for line in criterion.lines:
                 # What is taken over the whole bloc counts too.
-                roles = (role_of(symbol.name) for symbol in symbols(line.formula))
+                roles = (split_variable_name(symbol.name) for symbol in symbols(line.formula))
                 named = {k[-1].partition("@")[0] for role, k in roles if role in (None, Role.BLOC)}
-                needed = {measure for name in named for measure in measures_behind(name, covenant)}
+                needed = {
+                    measure for name in named for measure in underlying_measures(name, covenant)
+                }
                 for key in ((LINE, line.id), *((MEASURE, measure) for measure in needed)):
                     found[key][0].update(around)
                     found[key][1].append(line.id)

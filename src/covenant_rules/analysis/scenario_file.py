@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.analysis.assumptions import Assumed, Assumption, Draws, faults, steps
+from covenant_rules.analysis.assumptions import Assumed, Assumption, Draws, assumption_errors, steps
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.compiler.documents.yaml_parser import read_yaml
 from covenant_rules.compiler.structuring import structure
@@ -102,7 +102,7 @@ def read_scenarios(
     found = [_assumption(one, ("assume", n), problems) for n, one in enumerate(shape.assume)]
     assumptions = tuple(one for one in found if one is not None)
     if len(assumptions) == len(found):
-        for number, field, told in faults(bloc, assumptions):
+        for number, field, told in assumption_errors(bloc, assumptions):
             place = _place(assumptions[number].kind, field, shape.assume[number])
             problems.take(SpecError(told), ("assume", number, place))
     draws = None

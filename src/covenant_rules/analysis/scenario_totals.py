@@ -22,19 +22,19 @@ from covenant_rules.analysis.assumptions import (
 )
 from covenant_rules.compiled.bloc import BELOW_FLOOR, Bloc, Filling, Registration, Report, fill
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.one_target import Key, by_line
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.one_target import Key, settings_by_line
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.open_ranges import point
+from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, Symbol
-from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules.scoring.cards import score_units
 from covenant_rules.scoring.evaluation import Formulas, values_of
 from covenant_rules.scoring.evidence import BlocEvidence, UnitEvidence, evidence_of, known_values
 from covenant_rules.scoring.scorecard import Scorecard, Status
-from covenant_rules.scoring.whole import whole
+from covenant_rules.scoring.whole import build_whole_formula
 
 # The unrounded total, the rounded one, the one that ranks compare, and the tie-breakers: all exact, or all ranges.
 Totals = tuple[Pair, ...] | tuple[Interval, ...]
@@ -45,7 +45,7 @@ _ASSUMED = "?"
 
 def as_intervals(totals: Totals) -> list[Interval]:
     """Return the numbers of *totals* as a card holds them."""
-    return [total if isinstance(total, Interval) else point(total) for total in totals]
+    return [total if isinstance(total, Interval) else point_interval(total) for total in totals]
 
 
 @frozen(eq=False)
@@ -109,7 +109,7 @@ class _Unit:
         self.evidence = evidence
         self.form = form
         self.numbers = list(form.rest.start)
-        fixed = evaluate_often(form.fixed, evidence).results
+        fixed = evaluate_with_generated_code(form.fixed, evidence).results
         for number, pair in enumerate(fixed):
             self.numbers[form.places[f"{_FIXED}{number}"]] = pair
         self.has_gaps = bool(form.changing) or None in fixed
@@ -121,7 +121,7 @@ class _Unit:
         for place, number in form.assumed:
             numbers[place] = values[number]
         for name in form.changing:
-            known = every.of(self.card.unit).of_symbol(*role_of(name))
+            known = every.of(self.card.unit).symbol_value(*split_variable_name(name))
             if known is not None and known.exact is not None:
                 numbers[form.places[name]] = known.exact.as_integer_ratio()
         form.rest.run(numbers, has_gaps=self.has_gaps)
@@ -134,7 +134,9 @@ class _Unit:
         calculation = self._open_calculation
         symbols = [node for node in calculation.nodes if isinstance(node, Symbol)]
         known = known_values(self.card.filled, symbols, every.of(self.card.unit))
-        known |= {f"{_ASSUMED}{number}": point(value) for number, value in enumerate(values)}
+        known |= {
+            f"{_ASSUMED}{number}": point_interval(value) for number, value in enumerate(values)
+        }
         ranges = values_of(self.formulas, calculation, known)
         return tuple(ranges[root] for root in self.formulas)
 
@@ -195,7 +197,7 @@ class ScenarioTotals:
             for number, assumption in enumerate(self._assumptions)
             if assumption.kind is Assumed.TARGET and assumption.unit in (None, registration.unit)
         }
-        return by_line(fill(self._bloc.covenant, registration), numbers) if numbers else {}
+        return settings_by_line(fill(self._bloc.covenant, registration), numbers) if numbers else {}
 
     def _form(self, evidence: UnitEvidence) -> _Form:
         targets = self._targets.get(evidence.registration.unit, {})
@@ -217,7 +219,9 @@ class ScenarioTotals:
         for (line, setting), number in targets.items():
             target = Assumption(Assumed.TARGET, line, (), setting)
             given[target] = symbol_of(number, self._assumptions[number])
-        formula = whole(symbolic(covenant, given), stated, factors(covenant, self._given))
+        formula = build_whole_formula(
+            symbolic(covenant, given), stated, factors(covenant, self._given)
+        )
         ranking = covenant.ranking
         compared = formula.total if ranking.rounded else formula.overall.points
         if ranking.decimals is not None:
@@ -270,7 +274,7 @@ def _unshared(registration: Registration) -> Registration:
 
 
 def _rests_on(symbol: str, moved: frozenset[str]) -> bool:
-    role, key = role_of(symbol)
+    role, key = split_variable_name(symbol)
     if role is None and key[0].partition("@")[0] == BELOW_FLOOR:
         return BELOW_FLOOR in moved
     return f"{role}:" in moved or not moved.isdisjoint(key)

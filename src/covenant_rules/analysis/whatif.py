@@ -14,9 +14,9 @@ from typing import Any, TypeVar
 
 from attrs import astuple, frozen
 
-from covenant_rules.analysis.assumptions import Assumption, Draws, faults, steps
+from covenant_rules.analysis.assumptions import Assumption, Draws, assumption_errors, steps
 from covenant_rules.analysis.scenario_totals import COMPARED, ScenarioTotals, Totals, as_intervals
-from covenant_rules.compiled.bloc import Bloc, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, unknown_unit_error
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.table import Band
@@ -26,8 +26,8 @@ from covenant_rules.scoring.ranking import Place, decided_places, rank
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import Position
-from covenant_rules.text.arguments import expect
-from covenant_rules.text.diagnostics import SpecError, UnknownUnitError, diagnostic, from_extra
+from covenant_rules.text.arguments import require_type
+from covenant_rules.text.diagnostics import SpecError, UnknownUnitError, diagnostic, importing_extra
 from covenant_rules.text.language import exact_text
 from covenant_rules.text.names import UnitKey, unit_id
 
@@ -122,7 +122,7 @@ class Scenarios:
         unit = unit_id(unit)
         if unit not in found:
             titles = {one.unit: one.title for one in self.bloc.registrations if one.unit in found}
-            raise UnknownUnitError(unknown_unit(unit, titles))
+            raise UnknownUnitError(unknown_unit_error(unit, titles))
         return found[unit]
 
     def _class_of(self, card: Scorecard) -> str | None:
@@ -142,7 +142,7 @@ class Scenarios:
         It has the values assumed, the rank (null while it is not decided), the places still possible,
         the class and the total. Numbers are decimals where all of a column are, and else text like `1/3`.
         """
-        with from_extra("columns"):
+        with importing_extra("columns"):
             import polars as pl  # noqa: PLC0415  (only who asks for a table needs it)
 
         rows = [(number, unit) for number in range(len(self)) for unit in self.units]
@@ -204,12 +204,12 @@ def what_if(
     >>> cr.what_if(bloc, [figure]).shares("don-vi-b")  # first in every scenario
     {1: Fraction(1, 1)}
     """
-    expect(bloc, Bloc, "bloc")
+    require_type(bloc, Bloc, "bloc")
     for one in assumptions:
-        expect(one, Assumption, "assumptions[…]")
+        require_type(one, Assumption, "assumptions[…]")
     if draws is not None:
-        expect(draws, Draws, "draws")
-    wrong = [told for _, _, told in faults(bloc, assumptions)]
+        require_type(draws, Draws, "draws")
+    wrong = [told for _, _, told in assumption_errors(bloc, assumptions)]
     if wrong:
         raise SpecError(wrong)
     at = choose_stage(bloc, stage)

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.awards.evaluate import Evaluator, meaning, outside, striking
-from covenant_rules.awards.subjects import is_read_of_the_unit
+from covenant_rules.awards.evaluate import Evaluator, expand_named_conditions, outside, striking
+from covenant_rules.awards.subjects import is_unit_level_condition
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, OfUnit
 from covenant_rules.model.policy import AwardRule, ClassRule
@@ -75,7 +75,7 @@ class Chain:
     def _infer(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
         facts = self.evaluator.facts
         subjects = facts.subjects(people=people)
-        if people and is_read_of_the_unit(asked):
+        if people and is_unit_level_condition(asked):
             asked = OfUnit(asked)
         match asked:
             case Not(inner):
@@ -85,7 +85,9 @@ class Chain:
                 by_unit = dict(zip(facts.subjects(people=False), kept, strict=True))
                 return [by_unit[facts.units[who]] for who in subjects]
             case Marked("holds"):
-                return self.kept(meaning(facts.policy, asked), "", people=people, holds=holds)
+                return self.kept(
+                    expand_named_conditions(facts.policy, asked), "", people=people, holds=holds
+                )
             case Marked("veto"):
                 strikes = striking(facts.policy, asked, people=people)
                 return self.kept(strikes, "", people=people, holds=holds)

@@ -21,7 +21,7 @@ EVERYBODY = frozenset(To)
 EXEMPT = "exempt"  # the sort of the fact that nothing of a part applies to a unit
 
 
-def is_read_of_the_unit(condition: Condition) -> bool:
+def is_unit_level_condition(condition: Condition) -> bool:
     """Say whether *condition* tests points, figures or a class, which for a person are those of their unit."""
     is_class = isinstance(condition, Marked) and condition.what == "class"
     is_result = is_class or isinstance(condition, Measured)

@@ -6,10 +6,10 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import opened, show_warnings
-from covenant_rules.compiled.bloc import called, unknown_unit
+from covenant_rules.compiled.bloc import resolve_title_to_id, unknown_unit_error
 from covenant_rules.files.year_files import Files
 from covenant_rules.output.data.standings import awards_json
-from covenant_rules.output.wording.awards import lines, why_lines
+from covenant_rules.output.wording.awards import conclusion_lines, why_lines
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 
@@ -43,7 +43,11 @@ def awards_command(
     if format == "json":
         screen.write(awards_json(found, chosen))
     else:
-        told = lines(found, language) if chosen is None else why_lines(found, chosen, language)
+        told = (
+            conclusion_lines(found, language)
+            if chosen is None
+            else why_lines(found, chosen, language)
+        )
         screen.write(screen.fitted("\n".join(told) + "\n"))
     show_warnings(found.warnings, language)
     return screen.CLEAN
@@ -58,11 +62,11 @@ def _asked(found: Conclusions, unit: str, award: str) -> Verdict:
     named = {result.card.unit: result.card.title for result in found.standings}
     named |= {person.person: person.title for person in found.policy.year.people}
     subjects = {one.who: named[one.who] for one in found.verdicts}
-    unit = called(unit, subjects)
+    unit = resolve_title_to_id(unit, subjects)
     if unit not in subjects:
-        raise ReportError(unknown_unit(unit, subjects))
+        raise ReportError(unknown_unit_error(unit, subjects))
     names = [one.name for one in found.verdicts if one.who == unit]
-    award = called(award, {name: found.policy.title(name) for name in names})
+    award = resolve_title_to_id(award, {name: found.policy.title(name) for name in names})
     if award not in names:
         near = did_you_mean(award, names)
         listed = ", ".join(dict.fromkeys(names))

@@ -16,12 +16,12 @@ from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show
 from covenant_rules.engine import batch
-from covenant_rules.files.changed_files import Seen
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.changed_files import FileHashes
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.loading_steps import NO_UNITS
 from covenant_rules.files.year_files import Files
 from covenant_rules.text.language import Text, key_for_count, say
-from covenant_rules.text.progress import watched_by
+from covenant_rules.text.progress import reporting_progress_to
 
 
 def batch_command(  # noqa: PLR0913  (the options of the command)
@@ -71,10 +71,10 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     """
     language = language_of(lang)
     # This command has a bar of its own, which its options switch on and off.
-    with watched_by(None):
+    with reporting_progress_to(None):
         files = Files.of(path, registrations=registrations).without_reports
-        seen = Seen.of(files)
-        loaded = inspect(files, installed_rules(), doubts=False)
+        seen = FileHashes.of(files)
+        loaded = inspect_files(files, installed_rules(), doubts=False)
     # Where none is registered, the units come from the table.
     problems = tuple(problem for problem in loaded.diagnostics if problem.code != NO_UNITS)
     bloc = ready(evolve(loaded, diagnostics=problems), language)
@@ -83,7 +83,7 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
     is_shown = screen.is_terminal if progress is None else progress
     bar = Progress(console=screen, transient=screen.is_terminal, disable=not is_shown)
     # Before rich 14.3, a disabled bar still prints an empty line when it stops.
-    with watched_by(None), bar if is_shown else nullcontext():
+    with reporting_progress_to(None), bar if is_shown else nullcontext():
         task = bar.add_task(say("commands.step_score", language), total=None)
         done = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,

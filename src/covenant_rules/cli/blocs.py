@@ -11,8 +11,8 @@ from attrs import evolve
 
 from covenant_rules.cli.screen import show
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.changed_files import Seen
-from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.changed_files import FileHashes
+from covenant_rules.files.loader import Loaded, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic, SpecError
@@ -35,8 +35,8 @@ def opened(files: Files, *others: Path, language: Language, doubts: bool = False
     Raises:
         SpecError: an error stops scoring, with everything that was found; or a file changed meanwhile.
     """
-    seen = Seen.of(files, others=others)
-    yield ready(inspect(files, installed_rules(), doubts=doubts), language)
+    seen = FileHashes.of(files, others=others)
+    yield ready(inspect_files(files, installed_rules(), doubts=doubts), language)
     seen.check()
 
 

@@ -10,15 +10,15 @@ from typing import Literal
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.folder_search import covenant_beside, folders_under, named_under
-from covenant_rules.files.loader import all_diagnostics, inspect
-from covenant_rules.files.year_files import Files, covenant_in
+from covenant_rules.files.folder_search import covenant_beside, find_files_named, folders_under
+from covenant_rules.files.loader import all_diagnostics, inspect_files
+from covenant_rules.files.year_files import Files, covenant_file_in
 from covenant_rules.rules.registry import Registry
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import Diagnostic, Severity, in_file_order
-from covenant_rules.text.language import Language, harmless
-from covenant_rules.text.progress import tracked
-from covenant_rules.text.stages import latest_first
+from covenant_rules.text.language import Language, without_control_characters
+from covenant_rules.text.progress import track_progress
+from covenant_rules.text.stages import stages_latest_first
 
 AUDIT = "audit.yaml"
 
@@ -49,12 +49,12 @@ def check_command(
     audits: list[Path] = []
     problems: list[Diagnostic] = []
     for path in paths or (Path(),):
-        figures = [path] if path.name == AUDIT else named_under(path, AUDIT)
+        figures = [path] if path.name == AUDIT else find_files_named(path, AUDIT)
         audits += figures
         covenant_files += _covenant_files(path, figures, problems)
     bloc = None
-    for covenant_file in tracked(covenant_files, "covenants"):
-        loaded = inspect(Files.of(covenant_file), registry)
+    for covenant_file in track_progress(covenant_files, "covenants"):
+        loaded = inspect_files(Files.of(covenant_file), registry)
         problems += all_diagnostics(loaded)
         if len(covenant_files) == 1 and not loaded.errors:
             bloc = loaded.bloc
@@ -87,10 +87,10 @@ def _covenant_files(
         return
     for folder in folders_under(path):
         has_figures = any(folder.path in file.parents for file in figures)
-        if has_figures and not covenant_in(folder.path).exists():
+        if has_figures and not covenant_file_in(folder.path).exists():
             continue
         if folder.obstacle is None:
-            yield covenant_in(folder.path)
+            yield covenant_file_in(folder.path)
         else:
             problems.append(folder.obstacle)
 
@@ -100,13 +100,13 @@ def _show_reports(bloc: Bloc, language: Language) -> None:
     from covenant_rules.output.wording.read_reports import describe_reports  # noqa: PLC0415  (a covenant alone needs no words)
 
     shown: set[str] = set()
-    for stage in latest_first(bloc.stages, bloc.covenant.corrects):
+    for stage in stages_latest_first(bloc.stages, bloc.covenant.corrects):
         units = {unit for unit, report in bloc.at(stage).items() if report.values or report.stated}
         if shown and units <= shown:
             continue
         shown |= units
         text = describe_reports(score(bloc, stage=stage), language=language)
-        sys.stderr.write(harmless(text) + "\n")
+        sys.stderr.write(without_control_characters(text) + "\n")
 
 
 def _check_audits(files: Sequence[Path], registry: Registry) -> tuple[Diagnostic, ...]:

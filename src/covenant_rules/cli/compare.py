@@ -12,10 +12,10 @@ from cyclopts import Parameter
 
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened, show_warnings
-from covenant_rules.compiled.bloc import called, unknown_unit
-from covenant_rules.files.loader import inspect
+from covenant_rules.compiled.bloc import resolve_title_to_id, unknown_unit_error
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files, is_workbook
-from covenant_rules.output.atomic_write import write_whole
+from covenant_rules.output.atomic_write import write_atomically
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import say
 
@@ -60,7 +60,7 @@ def diff_command(
         Files.of(path, registrations=registrations, reports=reports) for path in (old, new)
     )
     loaded = [
-        inspect(_completed(files, by=other), registry)
+        inspect_files(_completed(files, by=other), registry)
         for files, other in ((before, after), (after, before))
     ]
     blocs = [one.bloc for one in loaded if one.bloc is not None and not one.errors]
@@ -104,7 +104,7 @@ def review_command(
     against
         An earlier file of reports to compare one stage with.
     """
-    from covenant_rules.analysis.review import review, review_against  # noqa: PLC0415  (used here alone)
+    from covenant_rules.analysis.review import review_against_earlier, review_stages  # noqa: PLC0415  (used here alone)
     from covenant_rules.output.data.analysis import review_data  # noqa: PLC0415
     from covenant_rules.output.data.standings import json_document  # noqa: PLC0415
     from covenant_rules.output.terminal.review import print_review  # noqa: PLC0415
@@ -113,16 +113,18 @@ def review_command(
     with ExitStack() as files:
         bloc = files.enter_context(opened(Files.of(path), language=language))
         units = {registration.unit: registration.title for registration in bloc.registrations}
-        unit = None if unit is None else called(unit, units)
+        unit = None if unit is None else resolve_title_to_id(unit, units)
         if unit is not None and unit not in units:
-            raise ReportError(unknown_unit(unit, units))
+            raise ReportError(unknown_unit_error(unit, units))
         if against is None:
-            found = review(bloc, None if stages is None else [s.strip() for s in stages.split(",")])
+            found = review_stages(
+                bloc, None if stages is None else [s.strip() for s in stages.split(",")]
+            )
         else:
             earlier = files.enter_context(
                 opened(Files.of(path, reports=against), language=language)
             )
-            found = review_against(bloc, earlier, stages)
+            found = review_against_earlier(bloc, earlier, stages)
     if format == "json":
         screen.write(json_document(review_data(found, unit)))
     else:
@@ -177,7 +179,7 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     if out is not None:
         sink = BytesIO()
         getattr(found.table(), KINDS[kind])(sink)
-        write_whole(out, sink.getvalue())
+        write_atomically(out, sink.getvalue())
     if format == "json":
         document = scenarios_data(found) if assumptions else {}
         if weights is not None:

@@ -12,7 +12,7 @@ from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, language_of, write
 from covenant_rules.files.json_schema import FileName, document_schema
-from covenant_rules.output.atomic_write import write_whole
+from covenant_rules.output.atomic_write import write_atomically
 
 
 def schema_command(
@@ -37,7 +37,7 @@ def schema_command(
     if out is None:
         write(text)
     else:
-        write_whole(out, text.encode())
+        write_atomically(out, text.encode())
     return CLEAN
 
 

@@ -13,7 +13,7 @@ from covenant_rules.cli.demo_province import COUNCIL, print_links, show_province
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, folded, language_of, output
 from covenant_rules.files.loader import load
-from covenant_rules.output.atomic_write import check_place, make_folder, write_whole
+from covenant_rules.output.atomic_write import check_writable, make_folder, write_atomically
 from covenant_rules.output.formats import FORMATS
 from covenant_rules.output.terminal.standings import StandingsTable
 from covenant_rules.output.wording.awards import proposal_lines
@@ -90,7 +90,7 @@ def demo_command(name: Example | None = None, *, out: Path | None = None, lang: 
     """
     language = language_of(lang)
     page = out or Path(mkdtemp(prefix="covenant-rules-")) / "demo.html"
-    check_place(page)
+    check_writable(page)
     if name is Example.PROVINCE:
         council = show_province(shipped(name.printed), language)
         print_links(page.parent / COPIES / name.printed, language)
@@ -146,7 +146,7 @@ def _show_results(standings: Standings, unit: str, criterion: str, language: Lan
 
 def _leave_files(standings: Standings, page: Path, example: Path, language: Language) -> None:
     """Write the report and the examples, and say where they are."""
-    write_whole(page, FORMATS["html"].file(standings, language))
+    write_atomically(page, FORMATS["html"].file(standings, language))
     _copy_examples(page.parent / COPIES)
 
     winner = next(iter(standings))
@@ -169,7 +169,7 @@ def _copy_examples(folder: Path) -> None:
         target = folder / file.relative_to(examples)
         if file.is_file() and not target.exists():
             make_folder(target.parent)
-            write_whole(target, file.read_bytes())
+            write_atomically(target, file.read_bytes())
 
 
 def _print(text: str) -> None:

@@ -11,7 +11,7 @@ from covenant_rules.cli.screen import folded, output
 from covenant_rules.files.loader import load
 from covenant_rules.files.year_files import LINKS
 from covenant_rules.output.terminal.standings import StandingsTable
-from covenant_rules.output.wording.awards import lines
+from covenant_rules.output.wording.awards import conclusion_lines
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, say
@@ -31,7 +31,7 @@ def show_province(province: Path, language: Language) -> Standings:
     def print_year(heading: str, standings: Standings) -> None:
         console.print(f"\n[bold]{escape(say(heading, language))}[/bold]\n")
         console.print(StandingsTable(standings, language))
-        print_text("\n".join(lines(conclude(standings), language)))
+        print_text("\n".join(conclusion_lines(conclude(standings), language)))
 
     print_text(say("links.demo_intro", language))
     council = score(load(province / COUNCIL))

@@ -16,7 +16,7 @@ from covenant_rules.office.drafting.definition import Role
 from covenant_rules.office.drafting.draft import OPEN_ROW, TOTAL_DIFFERS, Draft, draft
 from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.office.scoring_tables.columns import TableColumns
-from covenant_rules.output.atomic_write import create_whole, make_folder
+from covenant_rules.output.atomic_write import create_atomically, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
 from covenant_rules.text.language import Language, key_for_count, number_text, say
 
@@ -73,11 +73,13 @@ def import_command(  # noqa: PLR0913  (one for each option)
         target = out / WORKBOOK
         data = bloc_workbook(parts, installed_rules(), document_language(lang))
     make_folder(out)
-    if not create_whole(target, data):
+    if not create_atomically(target, data):
         raise CovenantError(diagnostic(FILE_EXISTS, file=target))
     language = language_of(lang)
     if yaml:
-        create_whole(out / REGISTRATIONS, result.registrations.encode())  # named units are kept
+        create_atomically(
+            out / REGISTRATIONS, result.registrations.encode()
+        )  # named units are kept
         advice = say("drafting.next_yaml", language, out / REGISTRATIONS, out)
     else:
         criteria = scored_criteria(result.definition()["contents"])

@@ -7,10 +7,10 @@ from typing import Annotated, Any, Literal
 
 from cyclopts import Parameter, validators
 
-from covenant_rules.account.awaited import awaited
-from covenant_rules.analysis.gains import gains as find_gains
-from covenant_rules.analysis.goals import Goal, seek
-from covenant_rules.analysis.reasons import reasons as find_reasons
+from covenant_rules.account.awaited import awaited_data_notes
+from covenant_rules.analysis.gains import compute_gains as find_gains
+from covenant_rules.analysis.goals import Goal, seek_goal
+from covenant_rules.analysis.reasons import find_loss_reasons as find_reasons
 from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import (
@@ -21,19 +21,19 @@ from covenant_rules.cli.screen import (
     language_of,
     write,
 )
-from covenant_rules.compiled.bloc import Bloc, called, unknown_unit
-from covenant_rules.files.office import office_beside, read_office
+from covenant_rules.compiled.bloc import Bloc, resolve_title_to_id, unknown_unit_error
+from covenant_rules.files.office import find_office_file, read_office
 from covenant_rules.files.year_files import Files
 from covenant_rules.formula.quantity import number_from_text
 from covenant_rules.office.backups import write_document
-from covenant_rules.output.atomic_write import check_place
+from covenant_rules.output.atomic_write import check_writable
 from covenant_rules.output.data.analysis import gains_data, goal_data, reasons_data
 from covenant_rules.output.data.standings import json_document
 from covenant_rules.output.wording.advice import (
     gains_section,
     goal_section,
     reasons_sections,
-    render,
+    render_sections,
 )
 from covenant_rules.output.wording.ties import ties_by_unit
 from covenant_rules.scoring.score import score
@@ -117,11 +117,11 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         goals.append(Goal(total=number_from_text(goal_total)))
     if goal_class is not None:
         goals.append(Goal(class_id=_class(bloc, goal_class)))
-    sought = [seek(standings, unit, goal) for goal in dict.fromkeys(goals)]
+    sought = [seek_goal(standings, unit, goal) for goal in dict.fromkeys(goals)]
     if format == "html":
-        from covenant_rules.output.html.page import Scope, page  # noqa: PLC0415  (an extra)
+        from covenant_rules.output.html.page import Scope, render_page  # noqa: PLC0415  (an extra)
 
-        write(page(standings, language, Scope(unit, criterion, sought)).decode())
+        write(render_page(standings, language, Scope(unit, criterion, sought)).decode())
         return CLEAN
     sections = []
     ledger = result.ledger
@@ -144,9 +144,12 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         account = ledger.text if format == "text" else ledger.markdown
         told = account(language, criterion, arithmetic=arithmetic, notes=notes)
         remarks = [word("sentences.arithmetic")] if arithmetic else []
-        remarks += [*ties_by_unit(standings).get(unit, ()), *awaited(bloc, [result.card])]
+        remarks += [
+            *ties_by_unit(standings).get(unit, ()),
+            *awaited_data_notes(bloc, [result.card]),
+        ]
         told += "".join(f"{remark.in_(language)}\n" for remark in remarks)
-        told += render(sections, format, language)
+        told += render_sections(sections, format, language)
         write(fitted(told) if format == "text" else told)
     return CLEAN
 
@@ -154,9 +157,9 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
 def _known_unit(standings: Standings, name: str) -> str:
     """Return the id of the unit with that id or title."""
     units = {result.card.unit: result.card.title for result in standings}
-    unit = called(name, units)
+    unit = resolve_title_to_id(name, units)
     if unit not in units:
-        raise ReportError(unknown_unit(unit, units))
+        raise ReportError(unknown_unit_error(unit, units))
     return unit
 
 
@@ -184,16 +187,16 @@ def _write_file(
 ) -> None:
     if out.suffix.lower() not in (WORD, PAGE):
         raise ReportError(diagnostic("E561", file=out, kinds=f"{WORD}, {PAGE}", suggestion=WORD))
-    check_place(out)
+    check_writable(out)
     if out.suffix.lower() == PAGE:
-        from covenant_rules.output.html.page import Scope, page  # noqa: PLC0415
+        from covenant_rules.output.html.page import Scope, render_page  # noqa: PLC0415
 
-        data = page(standings, language, Scope(unit))
+        data = render_page(standings, language, Scope(unit))
     else:
         from covenant_rules.office.docx.year import Year  # noqa: PLC0415
         from covenant_rules.office.papers import read_templates, unit_paper  # noqa: PLC0415
 
-        office = read_office(office_beside(folder), standings.bloc)
+        office = read_office(find_office_file(folder), standings.bloc)
         own_templates = {} if templates is None else read_templates(templates)
         data = unit_paper(Year(standings, language, office, own_templates), unit)
     with backing_up(language) as backups:

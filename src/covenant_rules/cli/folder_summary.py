@@ -12,8 +12,8 @@ from attrs import Factory, define
 from covenant_rules.files.loading_steps import NO_UNITS
 from covenant_rules.folders.results import FolderRow, ScoredFolder
 from covenant_rules.scoring.scorecard import Status
-from covenant_rules.text.diagnostics import told
-from covenant_rules.text.language import Language, harmless, number_text, say
+from covenant_rules.text.diagnostics import render_diagnostics
+from covenant_rules.text.language import Language, number_text, say, without_control_characters
 from covenant_rules.text.stages import is_half_year, stage_name
 
 MAX_NAMED = 5
@@ -36,8 +36,8 @@ class Summary:
         for scored in folders:
             problems = [problem for problem in scored.diagnostics if problem.affects_results]
             if problems:
-                messages = "\n\n".join(told(problems, self.language))
-                sys.stderr.write(harmless(f"{scored.folder}:\n{messages}\n\n"))
+                messages = "\n\n".join(render_diagnostics(problems, self.language))
+                sys.stderr.write(without_control_characters(f"{scored.folder}:\n{messages}\n\n"))
             if scored.errors:
                 self.faulty.append(scored.folder)
             elif problems:
@@ -56,7 +56,7 @@ class Summary:
         for key, names in groups.items():
             count = f"{len(names)} ({_first_names(names)})" if names else "0"
             lines.append(say(f"folders.{key}", self.language, count))
-        sys.stderr.write(harmless("\n".join(lines) + "\n"))
+        sys.stderr.write(without_control_characters("\n".join(lines) + "\n"))
 
     def _is_waiting(self, scored: ScoredFolder) -> bool:
         if not scored.rows:

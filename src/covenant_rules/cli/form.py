@@ -7,9 +7,9 @@ from pathlib import Path
 from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
-from covenant_rules.compiled.bloc import Bloc, called
-from covenant_rules.files.loader import Loaded, inspect
-from covenant_rules.files.reports.form_layout import known_reporter
+from covenant_rules.compiled.bloc import Bloc, resolve_title_to_id
+from covenant_rules.files.loader import Loaded, inspect_files
+from covenant_rules.files.reports.form_layout import require_reporting_unit
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.files.year_files import Files
@@ -20,7 +20,7 @@ from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.text.diagnostics import MOST_LINES, ReportError, diagnostic
 from covenant_rules.text.language import Language, word
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 from covenant_rules.text.stages import (
     FINAL,
     HALF_YEAR,
@@ -74,10 +74,14 @@ def form_command(
     if not known:
         show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
     if unit is not None:
-        unit = known_reporter(bloc, called(unit, Vocabulary.of(bloc).unit_titles))
+        unit = require_reporting_unit(
+            bloc, resolve_title_to_id(unit, Vocabulary.of(bloc).unit_titles)
+        )
     reported = bloc
     if not bloc.reports and stage_key(stage) not in (HALF_YEAR, SELF, FINAL):
-        reported = inspect(files, installed_rules()).bloc or bloc  # an appraisal on blank forms
+        reported = (
+            inspect_files(files, installed_rules()).bloc or bloc
+        )  # an appraisal on blank forms
     if deciding := _overruling_stage(reported, stage):
         warning = diagnostic(WOULD_NOT_COUNT, stage=stage, deciding=deciding)
         show_warnings([warning], language_of(lang))
@@ -97,12 +101,12 @@ def form_command(
             for unit_id in known
             if unit in (None, unit_id)
         }
-    from covenant_rules.office.xlsx.form import forms  # noqa: PLC0415  (Excel is heavy)
+    from covenant_rules.office.xlsx.form import build_forms  # noqa: PLC0415  (Excel is heavy)
 
-    workbooks = forms(bloc, wanted.values(), stage, document_language(lang), prefill)
+    workbooks = build_forms(bloc, wanted.values(), stage, document_language(lang), prefill)
     advice = None if prefill is None else word("commands.after_prefill").filled(prefill)
     with backing_up(language_of(lang), FORMS_MOVED_ASIDE, advice) as backups:
-        for file, data in zip(tracked(wanted, "writing"), workbooks, strict=True):
+        for file, data in zip(track_progress(wanted, "writing"), workbooks, strict=True):
             write_over_form(file, data, backups)
             write(f"{file}\n")
     return CLEAN
@@ -124,10 +128,10 @@ def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
 
 def _for_prefill(files: Files, stage: str, language: Language) -> Bloc:
     """Return the year with its reports; if it was edited since the forms went out, with what still fits."""
-    loaded = inspect(files, installed_rules())
+    loaded = inspect_files(files, installed_rules())
     if not loaded.errors or not isinstance(files.reports, Path):
         return ready(loaded, language)
-    signed = inspect(files.without_reports, installed_rules())
+    signed = inspect_files(files.without_reports, installed_rules())
     if signed.bloc is None or signed.errors:
         return ready(loaded, language)
     problems = list(signed.diagnostics)
@@ -141,10 +145,10 @@ def _for_prefill(files: Files, stage: str, language: Language) -> Bloc:
 
 def _for_blank_forms(files: Files) -> Loaded:
     """Return the year. Whatever is wrong with its reports does not matter, but they may name its units."""
-    signed = inspect(files.without_reports, installed_rules())
+    signed = inspect_files(files.without_reports, installed_rules())
     if signed.bloc is None or signed.bloc.registrations:
         return signed
-    reported = inspect(files, installed_rules())
+    reported = inspect_files(files, installed_rules())
     if reported.errors:
         return signed
     return reported

@@ -13,7 +13,7 @@ from covenant_rules.cli.next_year_review import review_lines
 from covenant_rules.cli.options import Folder, Lang, Stage
 from covenant_rules.cli.screen import CLEAN, document_language, fitted, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES
 from covenant_rules.files.conversion import read
@@ -22,10 +22,10 @@ from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.links.structuring import LAST_YEAR
 from covenant_rules.files.next_office import elects_other_officers, without_signers
 from covenant_rules.files.next_year import next_path, next_year
-from covenant_rules.files.office import office_beside
+from covenant_rules.files.office import find_office_file
 from covenant_rules.files.year_files import LINKS, WORKBOOK, Files, is_workbook
 from covenant_rules.model.links import Links
-from covenant_rules.output.atomic_write import make_folder, write_whole
+from covenant_rules.output.atomic_write import make_folder, write_atomically
 from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic
@@ -76,10 +76,10 @@ def next_year_command(
         contents = {WORKBOOK: bloc_workbook(documents, installed_rules(), document_language(lang))}
     else:
         contents = {
-            name: written(values, limit=MAX_UNIT_VALUES).encode()
+            name: to_yaml_text(values, limit=MAX_UNIT_VALUES).encode()
             for name, values in documents.items()
         }
-    if office := office_beside(folder):
+    if office := find_office_file(folder):
         contents[office.name] = read_data(office, str(office))
         if offices(bloc) and elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
             emptied = without_signers(contents[office.name])
@@ -89,7 +89,7 @@ def next_year_command(
             contents[office.name] = emptied
     make_folder(out)
     for name, content in contents.items():
-        write_whole(out / name, content)
+        write_atomically(out / name, content)
         write(f"{out / name}\n")
     for notice in notices:
         write(fitted(notice + "\n"))

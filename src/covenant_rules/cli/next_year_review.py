@@ -9,11 +9,11 @@ from typing import Any
 
 from covenant_rules.compiled.bloc import Bloc, Filling
 from covenant_rules.compiled.targets import targets_of
-from covenant_rules.compiler.structuring import keys
+from covenant_rules.compiler.structuring import fields_by_key
 from covenant_rules.files.definition import definition
 from covenant_rules.files.links.movements import ended_movements
 from covenant_rules.files.links.structuring import LAST_YEAR, YEAR
-from covenant_rules.files.links.succession import listed
+from covenant_rules.files.links.succession import abbreviated_list
 from covenant_rules.files.next_year import dated_edition
 from covenant_rules.model.covenant import Registration
 from covenant_rules.model.lifetimes import Lifetime, lifetime_of
@@ -54,7 +54,7 @@ def review_lines(bloc: Bloc, new: Parts, language: Language) -> Iterator[str]:
     kept["dated_titles"] = list(dict.fromkeys(_dated_titles(new, bloc)))
     for heading, items in (("left_behind", left_behind), ("kept", kept)):
         lines = [
-            f"  - {say(f'links.review_{key}', language)}{f': {listed(names)}' if any(names) else ''}"
+            f"  - {say(f'links.review_{key}', language)}{f': {abbreviated_list(names)}' if any(names) else ''}"
             for key, names in items.items()
             if names
         ]
@@ -77,7 +77,7 @@ def _written(parts: Parts, *lifetimes: Lifetime) -> dict[str, list[str]]:
     owners += [(name, source, Source) for name, source in sources.items() if name != LAST_YEAR]
     written = defaultdict(list)
     for owner, values, kind in owners:
-        for key, field in keys(kind).items():
+        for key, field in fields_by_key(kind).items():
             if values.get(key) not in (None, [], {}, "true") and lifetime_of(field) in lifetimes:
                 written[key].append(owner)
     return written

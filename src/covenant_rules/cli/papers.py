@@ -17,11 +17,11 @@ from covenant_rules.cli.blocs import installed_rules, ready
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.changed_files import Seen
+from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.disk import Backups
 from covenant_rules.files.links.movements import began_before
-from covenant_rules.files.loader import inspect
-from covenant_rules.files.office import office_beside, read_office
+from covenant_rules.files.loader import inspect_files
+from covenant_rules.files.office import find_office_file, read_office
 from covenant_rules.files.year_files import Files
 from covenant_rules.office.backups import write_document
 from covenant_rules.output.atomic_write import make_folder
@@ -29,9 +29,15 @@ from covenant_rules.scoring.report_checks import choose_stage
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import ReportError, Span, SpecError, diagnostic, unknown
-from covenant_rules.text.language import Language, harmless, say
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.diagnostics import (
+    ReportError,
+    Span,
+    SpecError,
+    diagnostic,
+    unknown_name_diagnostic,
+)
+from covenant_rules.text.language import Language, say, without_control_characters
+from covenant_rules.text.progress import track_progress
 from covenant_rules.text.stages import find_stage, is_half_year
 
 UNKNOWN_PAPER = "E566"
@@ -88,8 +94,8 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
 
     def loaded(folder: Path, other_reports: Path | None = None) -> Bloc:
         files = Files.of(folder, reports=other_reports)
-        snapshot = Seen.of(files)
-        bloc = ready(inspect(files, installed_rules(), doubts=False), language_of(lang))
+        snapshot = FileHashes.of(files)
+        bloc = ready(inspect_files(files, installed_rules(), doubts=False), language_of(lang))
         snapshot.check()
         return bloc
 
@@ -124,19 +130,19 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
         years if others else years[0],
         labels=labels,
         notices=notices,
-        office=office if office or others else office_beside(path),
+        office=office if office or others else find_office_file(path),
         previous=compared,
         templates=templates,
         language=document_language(lang),
     )
     names = [name for name in files if name.startswith(only)]
     if not names:
-        raise ReportError(unknown(UNKNOWN_PAPER, None, name=only, names=files))
+        raise ReportError(unknown_name_diagnostic(UNKNOWN_PAPER, None, name=only, names=files))
     make_folder(out)
     # A refusal comes before the first new file.
     names.sort(key=lambda name: not (out / name).exists())
     with backing_up(language_of(lang)) as backups:
-        for name in tracked(names, "writing"):
+        for name in track_progress(names, "writing"):
             _write(out / name, files[name](), backups, replace=replace)
             # A document is full of cycles, and commands seldom collect. Only new objects are visited.
             gc.collect(0)
@@ -177,7 +183,7 @@ def _compared_years(years: list[Standings], count: int) -> Iterator[Standings]:
 def _label(folder: Path, bloc: Bloc, language: Language) -> str:
     """Return the name of the office in *folder*, or else the folder as it was typed."""
     with suppress(SpecError):  # a fault there stops the bloc's own papers, and not the province's
-        name = read_office(office_beside(folder), bloc).name
+        name = read_office(find_office_file(folder), bloc).name
         if name is not None:
             return name.in_(language)
     return str(folder)
@@ -213,17 +219,17 @@ def _stage_before(last_year: Bloc, stage: str) -> str:
 def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> None:
     # Help does not wait for the wording.
     from covenant_rules.output.wording.half_year import quoted_titles, year_end_criteria  # noqa: PLC0415
-    from covenant_rules.output.wording.tables import by_bloc  # noqa: PLC0415
+    from covenant_rules.output.wording.tables import standings_by_bloc  # noqa: PLC0415
 
     if not standings.bloc.reports and not standings.bloc.sources:
         show([diagnostic(NO_REPORTS, folder=folder)], language)
         return
     pending = 0
-    for name, bloc in by_bloc(standings).items():
+    for name, bloc in standings_by_bloc(standings).items():
         # A review of progress needs no more figures, but a column may have been forgotten.
         if criteria := year_end_criteria(bloc):
             line = say("overview.review_only", language, name or folder, quoted_titles(criteria))
-            sys.stderr.write(harmless(line) + "\n")
+            sys.stderr.write(without_control_characters(line) + "\n")
         else:
             pending += sum(result.status is Status.PENDING for result in bloc)
     if pending:

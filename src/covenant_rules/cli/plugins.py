@@ -15,10 +15,10 @@ from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.rules import ready_lines, rule_lines
 from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, language_of, output, write
-from covenant_rules.formula.words import describe
+from covenant_rules.formula.words import describe_formula
 from covenant_rules.output.atomic_write import make_folder
-from covenant_rules.output.data.standings import json_document, plain
-from covenant_rules.rules.loading import PluginStatus, find_claims
+from covenant_rules.output.data.standings import json_document, to_plain_data
+from covenant_rules.rules.loading import PluginStatus, find_entry_points
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import API, IDENTIFIER, LoadedSector
 from covenant_rules.text.diagnostics import (
@@ -27,7 +27,7 @@ from covenant_rules.text.diagnostics import (
     PluginError,
     diagnostic,
     did_you_mean,
-    extra_advice,
+    install_extra_advice,
     render,
 )
 from covenant_rules.text.language import Language, Text, say, word
@@ -43,7 +43,7 @@ Json = Annotated[bool, Parameter(name="--json", negative="", help="One JSON docu
 
 
 def _print_json(data: object) -> None:
-    write(json_document(plain(data)))
+    write(json_document(to_plain_data(data)))
 
 
 @plugins.default
@@ -65,7 +65,7 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
                     "rules": plugin.rules,
                     "status": plugin.proved.status,
                     "reasons": [
-                        {**plain(Text.each(why.message)), "code": why.code}
+                        {**to_plain_data(Text.each(why.message)), "code": why.code}
                         for why in plugin.proved.reasons
                     ],
                 }
@@ -140,8 +140,8 @@ def _rule_data(rule: Rule) -> dict[str, Any]:
         "settings": {p.name: p.choices or p.quantity.unit for p in rule.settings},
         "better": rule.better,
         "formula": {
-            "vi": [describe(formula, "vi") for formula in formulas],
-            "en": [describe(formula, "en") for formula in formulas],
+            "vi": [describe_formula(formula, "vi") for formula in formulas],
+            "en": [describe_formula(formula, "en") for formula in formulas],
         },
         "fingerprint": rule.fingerprint,
         "doc": rule.doc,
@@ -178,7 +178,7 @@ def check_command(
         from covenant_rules.testing import kit  # noqa: PLC0415  (an extra)
         from covenant_rules.testing.subject import ConformanceFailure, subject  # noqa: PLC0415
     except ModuleNotFoundError as error:
-        raise PluginError(diagnostic("P153", advice=extra_advice("testing"))) from error
+        raise PluginError(diagnostic("P153", advice=install_extra_advice("testing"))) from error
     here, language = str(Path.cwd()), language_of(lang)
     if (
         here not in sys.path
@@ -188,7 +188,7 @@ def check_command(
     try:
         if commit:
             overwritten = kit.commit(subject(name))
-        found = kit.run(name)
+        found = kit.run_conformance_checks(name)
     except ConformanceFailure as error:
         if isinstance(error.__cause__, CovenantError):  # told with its places, not retold in a line
             raise PluginError(error.__cause__.diagnostics) from error
@@ -231,7 +231,7 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
     Example: covenant-rules plugins doctor police
     """
     language = language_of(lang)
-    claims, broken = find_claims()
+    claims, broken = find_entry_points()
     plugin = next((p for p in installed_rules(strict=False).plugins if p.sector == name), None)
     reasons = [
         why for one in (broken if plugin is None else [plugin]) for why in one.proved.reasons

@@ -9,7 +9,7 @@ from time import monotonic
 from typing import TYPE_CHECKING, TypeVar
 
 from covenant_rules.text.language import Language, say
-from covenant_rules.text.progress import watched_by
+from covenant_rules.text.progress import reporting_progress_to
 
 if TYPE_CHECKING:
     from rich.progress import Progress, TaskID
@@ -24,7 +24,7 @@ def progress_bars(language: Language) -> Iterator[None]:
     """Show how far the long loops inside are, if stderr is a terminal."""
     bars = _Bars(language)
     try:
-        with watched_by(bars.follow if sys.stderr and sys.stderr.isatty() else None):
+        with reporting_progress_to(bars.follow if sys.stderr and sys.stderr.isatty() else None):
             yield
     finally:
         bars.clear()  # an error or Ctrl-C leaves its loop unfinished

@@ -13,7 +13,7 @@ from covenant_rules.output.data.standings import json_document
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import Diagnostic, Severity, SpecError, is_remark
 from covenant_rules.text.language import Language, say
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 
 def show_with_proofs(
@@ -46,7 +46,7 @@ def show_with_proofs(
 
 def _proofs(paths: Sequence[Path], registry: Registry) -> Iterator[tuple[Path, Proof | None]]:
     """Yield the proof of each covenant; None for one that does not load, whose errors `check` has found."""
-    for path in tracked(paths, "covenants"):
+    for path in track_progress(paths, "covenants"):
         try:
             bloc = load(path, registry=registry)
         except SpecError:

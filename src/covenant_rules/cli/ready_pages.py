@@ -8,15 +8,22 @@ from fractions import Fraction
 
 from covenant_rules import model
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiler.documents.in_memory import written
-from covenant_rules.compiler.lone_criterion import covenant_around
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
+from covenant_rules.compiler.lone_criterion import single_criterion_covenant
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.loader import load
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.rules import indicators
-from covenant_rules.rules.ready import Kind, Ready, day_text, indicator_of, is_shared_way, scored_by
+from covenant_rules.rules.ready import (
+    Kind,
+    Ready,
+    day_text,
+    indicator_of,
+    is_scored_from_indicator,
+    with_indicator_lines,
+)
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.standing import last_day
+from covenant_rules.rules.standing import last_day_in_force
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, say, word
 from covenant_rules.wording.methods import Method
@@ -77,7 +84,7 @@ def _covenant_of(
 ) -> Covenant | None:
     criterion = model.Criterion("1", ready.title, points, use=ready, with_=settings)
     try:
-        return load(covenant_around(criterion, {}, registry), registry=registry).covenant
+        return load(single_criterion_covenant(criterion, {}, registry), registry=registry).covenant
     except CovenantError:  # the conformance kit tells its author
         return None
 
@@ -86,7 +93,7 @@ def ready_lines(
     ready: Ready, language: Language, registry: Registry | None = None
 ) -> Iterator[str]:
     """Yield a ready definition with its source, its settings and its worked cases; with *registry*, in words too."""
-    until = None if registry is None else last_day(ready, registry)
+    until = None if registry is None else last_day_in_force(ready, registry)
     yield ready_heading(ready, language, until)
     yield from (f"  {note.in_(language)}" for note in ready.notes)
     if ready.kind is Kind.SCORECARD:
@@ -111,7 +118,7 @@ def ready_lines(
 def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
     """Yield its own settings, and then those that every indicator has."""
     indicator = indicator_of(ready)
-    own = () if is_shared_way(ready, {}) else ready.settings
+    own = () if is_scored_from_indicator(ready, {}) else ready.settings
     for name in own:
         if name in ready.defaults:
             text = f"  with: {name} = {_flow(ready.defaults[name])}"
@@ -131,7 +138,7 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
         return
     has_own_bonus = indicators.EACH in ready.optional and not indicator.is_declared
     for name in indicators.SETTINGS:
-        if name in own or (has_own_bonus and name in indicators.OF_THE_BONUS):
+        if name in own or (has_own_bonus and name in indicators.BONUS_SETTINGS):
             continue
         text = f"  with: {name}"
         if name in indicator.defaults:
@@ -141,10 +148,10 @@ def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
 
 def _is_replaced_by_target(ready: Ready, setting: str) -> bool:
     """Say whether a covenant that gives the shared `target` needs no such *setting*."""
-    if not is_shared_way(ready, {indicators.TARGET: None}):
+    if not is_scored_from_indicator(ready, {indicators.TARGET: None}):
         return False
-    return setting not in scored_by(ready, {indicators.TARGET: ""}).settings
+    return setting not in with_indicator_lines(ready, {indicators.TARGET: ""}).settings
 
 
 def _flow(value: object) -> str:
-    return written(value, flow=True).removesuffix("...\n").strip()
+    return to_yaml_text(value, flow=True).removesuffix("...\n").strip()

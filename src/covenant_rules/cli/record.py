@@ -15,14 +15,20 @@ from covenant_rules.awards.conclude import conclude
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened, show_warnings
 from covenant_rules.files.year_files import Files
-from covenant_rules.output.atomic_write import write_whole
+from covenant_rules.output.atomic_write import write_atomically
 from covenant_rules.records import signing
-from covenant_rules.records.chain import append, contents, read_record, records_of
-from covenant_rules.records.record import Record, RecordError, broken_link, lost_beginning, write
-from covenant_rules.records.replay import make
+from covenant_rules.records.chain import append_record, read_record, read_record_bytes, records_of
+from covenant_rules.records.record import (
+    Record,
+    RecordError,
+    broken_link_error,
+    missing_start_error,
+    serialize_record,
+)
+from covenant_rules.records.replay import make_record
 from covenant_rules.records.verdicts import Verdicts
 from covenant_rules.scoring.score import score
-from covenant_rules.text.diagnostics import diagnostic, told
+from covenant_rules.text.diagnostics import diagnostic, render_diagnostics
 from covenant_rules.text.language import Language, word
 
 _ONE_PLACE = Group(validator=LimitedChoice(1, 1))
@@ -62,10 +68,10 @@ def record_command(  # noqa: PLR0913  (one for each option)
     before = None if previous is None else read_record(previous)
     if previous is not None and out is not None and out.resolve() == previous.resolve():
         raise RecordError(diagnostic("E708", file=out))
-    pem = None if sign is None else contents(sign)
+    pem = None if sign is None else read_record_bytes(sign)
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, language=screen.language_of(lang)) as bloc:
-        found = make(bloc, installed_rules(), stage=stage, at=at, previous=before)
+        found = make_record(bloc, installed_rules(), stage=stage, at=at, previous=before)
     if bloc.awards is not None:
         show_warnings(conclude(score(bloc, stage=stage)).warnings, screen.language_of(lang))
 
@@ -75,10 +81,10 @@ def record_command(  # noqa: PLR0913  (one for each option)
         return evolve(record, signature=signing.sign(record.hash, pem, str(sign)))
 
     if chain is not None:
-        out, found = append(chain, found, seal)
+        out, found = append_record(chain, found, seal)
     elif out is not None:
         found = seal(found)
-        write_whole(out, write(found))
+        write_atomically(out, serialize_record(found))
     screen.write(f"{out}: {found.hash}\n")
     return screen.CLEAN
 
@@ -113,7 +119,7 @@ def verify_command(
     """
     language = screen.language_of(lang)
     sources = dict(map(_named_path, source))
-    signer = None if key is None else signing.public_key(contents(key), str(key))
+    signer = None if key is None else signing.public_key(read_record_bytes(key), str(key))
     given = () if previous is None else _records(previous)
     asked = [file for one in (path, *later) for file in _records(one)]
     found = [Verdicts.of(file) for file in (*given, *asked)]
@@ -121,12 +127,12 @@ def verify_command(
     # One record may be checked alone, or after the one before it; a chain is there from its beginning.
     is_chain = (previous or path).is_dir() or (previous is None and len(found) > 1)
     if is_chain and len(known) == len(found):
-        found[0].problems += filter(None, [lost_beginning(known)])
+        found[0].problems += filter(None, [missing_start_error(known)])
     registry = installed_rules()
     for number, one in enumerate(found):
         if one.record is None:
             continue
-        link = broken_link(known, number) if len(known) == len(found) else None
+        link = broken_link_error(known, number) if len(known) == len(found) else None
         one.problems += [] if link is None else [link]
         if number >= len(given):
             one.check(one.record, registry, signer, sources if one is found[-1] else None)
@@ -135,7 +141,7 @@ def verify_command(
     for number, one in enumerate(found):
         before = found[number - 1].name if number else None
         if one.problems or number >= len(given):
-            for problem in told(one.problems, language):
+            for problem in render_diagnostics(one.problems, language):
                 sys.stderr.write(problem + "\n\n")
             screen.write("".join(f"{line}\n" for line in one.lines(before, language)))
     return screen.ERRORS if any(one.problems for one in found) else screen.CLEAN
@@ -179,7 +185,7 @@ def keygen_command(*, out: Path, lang: options.Lang = None) -> int:
     for file in (public, out):
         if file.exists():
             raise RecordError(diagnostic("E725", file=file))
-    write_whole(out, pair[0], mode=0o600)
-    write_whole(public, pair[1])
+    write_atomically(out, pair[0], mode=0o600)
+    write_atomically(public, pair[1])
     _say("keys", language, out, public)
     return screen.CLEAN

@@ -11,11 +11,11 @@ from attrs import frozen
 
 from covenant_rules import model
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.listed_criteria import covenant_of
 from covenant_rules.criterion_words import rule_in_words
 from covenant_rules.files.conversion import read
-from covenant_rules.rules.editions import lasting_name
+from covenant_rules.rules.editions import stable_rule_name
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.language import Language, Text, number_text, say
 
@@ -66,11 +66,11 @@ class RuleExample:
     def rule_yaml(self) -> Iterator[str]:
         """Yield the lines of YAML that name the rule, its settings and its figures."""
         key = "rule" if self.effect is Effect.AWARD else self.effect
-        yield f"{key}: {lasting_name(self.rule)}"
+        yield f"{key}: {stable_rule_name(self.rule)}"
         if self.settings:
             yield f"with: {self.settings}"
         if self.sources:
-            yield f"from: {written(self.sources, flow=True).strip()}"
+            yield f"from: {to_yaml_text(self.sources, flow=True).strip()}"
 
     def yaml(self, language: Language) -> Iterator[str]:
         """Yield the measures and the criterion, each below a comment that says where it belongs."""

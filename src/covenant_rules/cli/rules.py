@@ -14,19 +14,19 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.reading import Parameter
 from covenant_rules.formula.tree import Apply, Node, Op, Symbol, rewrite, symbols
-from covenant_rules.formula.words import describe
-from covenant_rules.office.covenant_xlsx.cell_syntax import choices
-from covenant_rules.rules.editions import edition_name, lasting_name
+from covenant_rules.formula.words import describe_formula
+from covenant_rules.office.covenant_xlsx.cell_syntax import choice_words
+from covenant_rules.rules.editions import edition_name, stable_rule_name
 from covenant_rules.rules.loading import PluginStatus
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import POINTS_SETTING, Rule
 from covenant_rules.rules.sector import LoadedSector
-from covenant_rules.rules.standing import is_dated, last_day
+from covenant_rules.rules.standing import is_expiring_or_superseded, last_day_in_force
 from covenant_rules.text.diagnostics import UnknownRuleError, diagnostic, did_you_mean
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.searching import has_words
-from covenant_rules.wording.branches import clause_of_rule, plain
+from covenant_rules.wording.branches import clause_of_rule, simplify_formula
 from covenant_rules.wording.clause_words import ClauseWords
 from covenant_rules.wording.line_clauses import LineClause
 
@@ -104,20 +104,20 @@ def _list_all(sectors: Sequence[LoadedSector], registry: Registry, language: Lan
         for rule in sector.rules.values():
             write(_rule_entry(rule, language))
         for ready in sector.ready.values():
-            if is_dated(ready, registry):
+            if is_expiring_or_superseded(ready, registry):
                 dated.append(ready)
             else:
                 write(f"{ready_heading(ready, language)}\n")
     if dated:
         write(f"\n{say('ready.dated', language)}\n")
     for ready in dated:
-        write(f"{ready_heading(ready, language, last_day(ready, registry))}\n")
+        write(f"{ready_heading(ready, language, last_day_in_force(ready, registry))}\n")
 
 
 def _rule_entry(rule: Rule, language: Language) -> str:
     evidence = ", ".join(parameter.name for parameter in rule.evidence) or "—"
     settings = ", ".join(parameter.name for parameter in rule.settings) or "—"
-    heading = f"{lasting_name(rule)}: {rule.title.in_(language)}"
+    heading = f"{stable_rule_name(rule)}: {rule.title.in_(language)}"
     return f"{heading}\n  from: {evidence}\n  with: {settings}\n"
 
 
@@ -138,7 +138,10 @@ def _search(
         for one in ready
         if one.id.partition(".")[0] in of_sectors or has_words(one.source.instrument, query)
     ]
-    found = sorted(dict.fromkeys([*by_title, *by_source]), key=lambda one: is_dated(one, registry))
+    found = sorted(
+        dict.fromkeys([*by_title, *by_source]),
+        key=lambda one: is_expiring_or_superseded(one, registry),
+    )
     sectors = sorted(sectors, key=lambda sector: sector.until is not None)
     every_rule = (rule for sector in sectors for rule in sector.rules.values())
     rules = [rule for rule in every_rule if _is_found(query, rule.id, rule.title)]
@@ -147,7 +150,7 @@ def _search(
         raise UnknownRuleError(diagnostic(NOTHING_FOUND, words=query, suggestion=meant))
     is_brief = len(found) > MOST_IN_FULL
     for one in found:
-        heading = ready_heading(one, language, last_day(one, registry))
+        heading = ready_heading(one, language, last_day_in_force(one, registry))
         lines = [heading, *target_lines(one, registry, language)]
         if not is_brief:
             lines += [*form_lines(one, registry, language), ""]
@@ -155,7 +158,7 @@ def _search(
     if rules:
         write(say("ready.rules_found", language) + "\n")
     for rule in rules:
-        write(f"  {lasting_name(rule)}: {rule.title.in_(language)}\n")
+        write(f"  {stable_rule_name(rule)}: {rule.title.in_(language)}\n")
     write(f"\n{say('ready.page_hint', language, (found or rules)[0].id)}\n")
 
 
@@ -185,10 +188,12 @@ def _in_clauses(rule: Rule, chosen: tuple[str, ...], language: Language) -> str:
 
     def named_table(node: Node) -> Node:
         if isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str):
-            return Symbol(f"‹{describe(node, language)}›", ANY)  # only a covenant gives its rows
+            return Symbol(
+                f"‹{describe_formula(node, language)}›", ANY
+            )  # only a covenant gives its rows
         return node
 
-    formula = plain(rewrite(rule.reading.formulas[chosen], named_table))
+    formula = simplify_formula(rewrite(rule.reading.formulas[chosen], named_table))
     clause = LineClause(clause_of_rule(formula), {}, None, is_stated=True)
     titles = {POINTS_SETTING: say("clauses.the_standard", language)}
     names = {symbol: titles.get(symbol.name, symbol.name) for symbol in symbols(formula)}
@@ -200,7 +205,7 @@ def _in_clauses(rule: Rule, chosen: tuple[str, ...], language: Language) -> str:
 
 def _workbook_names(rule: Rule, language: Language) -> Iterator[str]:
     """Yield a line with the labels that covenant.xlsx has for the rule's settings, if any."""
-    labels = choices("with")
+    labels = choice_words("with")
     names = [setting.name for setting in rule.settings if setting.name in labels]
     if names:
         pairs = ", ".join(f"{name} = {labels[name].in_(language)}" for name in names)

@@ -13,13 +13,13 @@ from attrs import evolve
 from covenant_rules.cli import screen
 from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.compiler.covenant.lints import check_results
-from covenant_rules.files.changed_files import Seen
+from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.folder_search import Folder, folders_under
-from covenant_rules.files.loader import inspect
-from covenant_rules.files.year_files import Files, covenant_in
+from covenant_rules.files.loader import inspect_files
+from covenant_rules.files.year_files import Files, covenant_file_in
 from covenant_rules.office.backups import write_document
-from covenant_rules.output.atomic_write import check_place
-from covenant_rules.output.formats import Format, filed, format_names, format_of
+from covenant_rules.output.atomic_write import check_writable
+from covenant_rules.output.formats import Format, format_names, format_of, require_file_format
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
@@ -61,7 +61,7 @@ def _check_jobs(jobs: int | None, language: Language) -> None:
 
 def _folders_inside(path: Path) -> list[Folder]:
     """Return the folders to score if *path* is a folder of folders, and none if it is one bloc-year."""
-    if not path.is_dir() or covenant_in(path).exists():
+    if not path.is_dir() or covenant_file_in(path).exists():
         return []
     folders = folders_under(path)
     if [folder.path for folder in folders] == [path]:  # nothing was found inside
@@ -141,9 +141,9 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         )
     write = None if out is None else _writing(out, path, lang, bom=bom)
     files = Files.of(path, registrations=registrations, reports=reports)
-    seen = Seen.of(files)
+    seen = FileHashes.of(files)
     concludes = shown.concludes or out is not None
-    loaded = inspect(files, installed_rules(), concludes=concludes)
+    loaded = inspect_files(files, installed_rules(), concludes=concludes)
     bloc = ready(loaded, language)
     standings = score(bloc, stage=stage, period=period)
     if write is not None and loaded.places is not None and period is None:
@@ -178,16 +178,16 @@ def _writing(
         WriteError: the folder is missing, read-only or full.
     """
     kind = path.suffix.removeprefix(".").lower()
-    found = filed(kind, path)
-    check_place(path)
+    found = require_file_format(kind, path)
+    check_writable(path)
     found.writer()  # a missing package is told before the scoring
     language = screen.document_language(asked) if found.official else screen.language_of(asked)
 
     def write(standings: Standings) -> None:
         if kind in SIGNED:
-            from covenant_rules.files.office import office_beside, read_office  # noqa: PLC0415
+            from covenant_rules.files.office import find_office_file, read_office  # noqa: PLC0415
 
-            office = read_office(office_beside(folder), standings.bloc)
+            office = read_office(find_office_file(folder), standings.bloc)
             data = cast("Callable[..., bytes]", found.writer())(standings, language, office)
         else:
             data = found.file(standings, language)

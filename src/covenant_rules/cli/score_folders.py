@@ -21,11 +21,11 @@ from covenant_rules.folders.results import ScoredFolder
 from covenant_rules.folders.scoring import map_in_order, score_folder
 from covenant_rules.folders.tables import csv_pieces, json_pieces
 from covenant_rules.office.backups import write_document
-from covenant_rules.output.atomic_write import WriteError, check_place, write_whole
+from covenant_rules.output.atomic_write import WriteError, check_writable, write_atomically
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Language, say
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 TEXT_FORMATS = FrozenDict(csv=csv_pieces, json=json_pieces)
 SUFFIXES = (".xlsx", ".csv", ".json")
@@ -46,11 +46,13 @@ def score_many(
     if out is not None:
         if out.suffix.lower() not in SUFFIXES:
             raise ReportError(diagnostic("E561", file=out, kinds=", ".join(SUFFIXES)))
-        check_place(out)
+        check_writable(out)
     summary = Summary(language, stage)
     try:
         with _scoring(folders, stage, jobs or usable_cores()) as results:
-            scored = summary.follow(tracked(warn_of_copies(results), "folders", len(folders)))
+            scored = summary.follow(
+                track_progress(warn_of_copies(results), "folders", len(folders))
+            )
             if out is None:
                 _print(scored, printed_format, language)
             elif out.suffix.lower() == ".xlsx":
@@ -110,9 +112,9 @@ def _print(folders: Iterable[ScoredFolder], printed_format: str, language: Langu
 
 
 def _write_workbook(folders: Iterable[ScoredFolder], out: Path, lang: Language | None) -> None:
-    from covenant_rules.office.xlsx.folders import workbook  # noqa: PLC0415  (no worker needs it)
+    from covenant_rules.office.xlsx.folders import folders_workbook  # noqa: PLC0415  (no worker needs it)
 
-    data = workbook(folders, screen.document_language(lang))
+    data = folders_workbook(folders, screen.document_language(lang))
     with screen.backing_up(screen.language_of(lang)) as backups:
         write_document(out, data, backups)
 
@@ -127,7 +129,7 @@ def _write_text(folders: Iterable[ScoredFolder], out: Path, *, bom: bool) -> Non
             for piece in pieces:
                 spool.write(piece.encode(errors="backslashreplace"))
             spool.seek(0)
-            write_whole(out, spool)
+            write_atomically(out, spool)
     except WriteError:
         raise
     except OSError as error:

@@ -17,11 +17,17 @@ from covenant_rules.text.diagnostics import (
     Diagnostic,
     Severity,
     is_remark,
+    render_diagnostics,
     render_remark,
-    told,
     without_repeats,
 )
-from covenant_rules.text.language import Language, Text, environment_language, harmless, say
+from covenant_rules.text.language import (
+    Language,
+    Text,
+    environment_language,
+    say,
+    without_control_characters,
+)
 
 if TYPE_CHECKING:
     from rich.console import Console, ConsoleOptions, RenderableType
@@ -67,7 +73,7 @@ def output() -> Console:
         ) -> Iterator[Segment]:
             """Draw what is shown; nothing in its texts steers the terminal."""
             for part in super().render(renderable, options):
-                text = harmless(part.text)
+                text = without_control_characters(part.text)
                 yield part if text == part.text else part._replace(text=text)
 
     if sys.stdout.isatty():
@@ -77,7 +83,7 @@ def output() -> Console:
 
 def write(text: str) -> None:
     """Write *text* to stdout; whoever it comes from, nothing in it steers the terminal."""
-    sys.stdout.write(harmless(text))
+    sys.stdout.write(without_control_characters(text))
 
 
 def fitted(text: str) -> str:
@@ -109,7 +115,7 @@ def show(found: Iterable[Diagnostic], language: Language, *, is_scoring: bool = 
     """
     problems = without_repeats(found)
     shown = [problem for problem in problems if not is_remark(problem)]
-    for one in told(shown, language):
+    for one in render_diagnostics(shown, language):
         sys.stderr.write(one + "\n\n")
     if any(not one.code.startswith("P") for one in shown) or not shown:  # plugins score nothing
         sys.stderr.write(_closing(shown, language, is_scoring=is_scoring) + "\n")

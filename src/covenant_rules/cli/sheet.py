@@ -8,10 +8,10 @@ from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
-from covenant_rules.files.changed_files import Seen
+from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.definition import definition
 from covenant_rules.files.disk import Backups
-from covenant_rules.files.loader import Loaded, inspect
+from covenant_rules.files.loader import Loaded, inspect_files
 from covenant_rules.files.moved_numbers import NUMBER_MOVED
 from covenant_rules.files.year_files import (
     AWARDS,
@@ -24,8 +24,8 @@ from covenant_rules.files.year_files import (
 )
 from covenant_rules.files.year_parts import scorecard_files
 from covenant_rules.office.backups import write_keeping_old
-from covenant_rules.office.covenant_xlsx.cell_syntax import plain
-from covenant_rules.output.atomic_write import create_whole
+from covenant_rules.office.covenant_xlsx.cell_syntax import to_plain_values
+from covenant_rules.output.atomic_write import create_atomically
 from covenant_rules.rules.ready import Kind
 from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
@@ -56,8 +56,8 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
         raise ReportError(diagnostic("E561", file=out, kinds=kinds, suggestion=KINDS[0]))
     rules = installed_rules()
     files = _files(path, rules)
-    seen = Seen.of(files)
-    loaded = inspect(files, rules, doubts=False)
+    seen = FileHashes.of(files)
+    loaded = inspect_files(files, rules, doubts=False)
     bloc = ready(loaded, language_of(lang))
     if loaded.places is not None and loaded.places.moved:
         _warn_of_reports(path, rules, loaded, language_of(lang))
@@ -71,7 +71,7 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
         from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
 
         parts = {
-            name: plain(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
+            name: to_plain_values(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
             for name, text in texts.items()
         }
         if AWARDS in parts:
@@ -85,7 +85,7 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     if replace and out.is_file():
         seen.check()  # an edit that was saved meanwhile is not in the new file
         _replace(out, data, language_of(lang))
-    elif not create_whole(out, data):
+    elif not create_atomically(out, data):
         raise CovenantError(diagnostic("E942", file=out))
     write(f"{out}\n")
     if LINKS in texts and part != LINKS:
@@ -96,7 +96,7 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
 
 def _warn_of_reports(path: Path, registry: Registry, signed: Loaded, language: Language) -> None:
     """Name the rows of reports that use a moved number, since the new file will not know that it moved."""
-    found = inspect(Files.of(path), registry, doubts=False).diagnostics
+    found = inspect_files(Files.of(path), registry, doubts=False).diagnostics
     moved = [one for one in found if one.code == NUMBER_MOVED and one not in signed.diagnostics]
     show_warnings(moved, language)
 

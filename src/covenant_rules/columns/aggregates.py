@@ -15,12 +15,12 @@ from covenant_rules.columns.evidence import Evidence
 from covenant_rules.columns.integers import MAX_NUMERATOR, times
 from covenant_rules.columns.names import NotPlainError
 from covenant_rules.columns.ranking import GROUP
-from covenant_rules.compiled.bloc import FACT_LIMITS, FACTS
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, FACT_LIMITS
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import role_of
-from covenant_rules.formula.ends import LEAST, MOST
+from covenant_rules.compiled.switches import split_variable_name
+from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.lowering import COUNT
+from covenant_rules.formula.lowering import DENOMINATOR_SUFFIX
 from covenant_rules.formula.tree import Symbol
 
 NOBODY = "#"  # behind the name of an aggregate: whether no unit of the bloc takes part
@@ -41,7 +41,7 @@ class Aggregates:
     def __init__(
         self, wanted: Sequence[Symbol], covenant: Covenant, parts: Iterable[Evidence]
     ) -> None:
-        self._keys = {symbol.name: role_of(symbol.name)[1] for symbol in wanted}
+        self._keys = {symbol.name: split_variable_name(symbol.name)[1] for symbol in wanted}
         measures = dict.fromkeys(measure for _, measure in self._keys.values())
         if any(measure.partition("@")[0] in covenant.computed for measure in measures):
             raise NotPlainError
@@ -77,22 +77,28 @@ class Aggregates:
         )
         figure = pl.col(FIGURE) * (scale // own_scale)
         blocs = figures.group_by(GROUP).agg(
-            _end(kind, figure.fill_null(lowest), is_high=False).alias(name + LEAST),
-            _end(kind, figure.fill_null(highest), is_high=True).alias(name + MOST),
-            pl.len().cast(pl.Int64).alias(name + COUNT),
+            _end(kind, figure.fill_null(lowest), is_high=False).alias(name + LOW_END_SUFFIX),
+            _end(kind, figure.fill_null(highest), is_high=True).alias(name + HIGH_END_SUFFIX),
+            pl.len().cast(pl.Int64).alias(name + DENOMINATOR_SUFFIX),
             figure.null_count().alias(name),
         )
         terms = 2 if kind == "median" else 1
-        is_nobody = pl.col(name + COUNT).is_null()
+        is_nobody = pl.col(name + DENOMINATOR_SUFFIX).is_null()
         self.blocs = self.blocs.join(blocs, on=GROUP, how="left").with_columns(
-            pl.when(pl.col(name) == 0).then(name + LEAST).alias(name),
-            pl.when(is_nobody).then(lowest * terms).otherwise(name + LEAST).alias(name + LEAST),
-            pl.when(is_nobody).then(highest * terms).otherwise(name + MOST).alias(name + MOST),
+            pl.when(pl.col(name) == 0).then(name + LOW_END_SUFFIX).alias(name),
+            pl.when(is_nobody)
+            .then(lowest * terms)
+            .otherwise(name + LOW_END_SUFFIX)
+            .alias(name + LOW_END_SUFFIX),
+            pl.when(is_nobody)
+            .then(highest * terms)
+            .otherwise(name + HIGH_END_SUFFIX)
+            .alias(name + HIGH_END_SUFFIX),
             is_nobody.alias(name + NOBODY),
-            pl.col(name + COUNT).fill_null(1),
+            pl.col(name + DENOMINATOR_SUFFIX).fill_null(1),
         )
         if kind != "mean":
-            self.blocs = self.blocs.drop(name + COUNT)
+            self.blocs = self.blocs.drop(name + DENOMINATOR_SUFFIX)
         self.scales[name] = scale * terms
 
     def with_own(self, part: Evidence) -> Evidence:
@@ -105,7 +111,7 @@ class Aggregates:
                 values, scale = part.measure(measure)
                 own = pl.when(name + NOBODY).then(values).cast(pl.Int128)
                 own *= self.scales[name] // scale
-                for end in (name, name + LEAST, name + MOST):
+                for end in (name, name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX):
                     columns.append(own.fill_null(pl.col(end)).alias(end))
         return evolve(part, table=part.table.with_columns(columns)) if columns else part
 
@@ -113,7 +119,7 @@ class Aggregates:
 def _figures(part: Evidence, measure: str) -> pl.DataFrame:
     values, scale = part.measure(measure)
     bare = measure.partition("@")[0]
-    if bare in FACTS and bare not in part.scales and values.has_nulls():
+    if bare in BUILT_IN_MEASURES and bare not in part.scales and values.has_nulls():
         raise NotPlainError  # it may be known to lie within a range
     return pl.DataFrame(
         {

@@ -30,7 +30,7 @@ from covenant_rules.columns.layout import STATUS
 from covenant_rules.columns.names import UNKNOWN_TARGET, NotPlainError, has_unlike_targets
 from covenant_rules.columns.odd_parts import without_odd_parts
 from covenant_rules.columns.outcome import UNITS_WITHOUT_ROW, Outcome, Request
-from covenant_rules.columns.progress import Watch, as_watch
+from covenant_rules.columns.progress import Watch, as_progress_callback
 from covenant_rules.columns.roll import Roll
 from covenant_rules.columns.scorer import Scorer
 from covenant_rules.columns.sources import (
@@ -63,7 +63,7 @@ from covenant_rules.text.diagnostics import (
     diagnostic,
     system_reason,
 )
-from covenant_rules.text.language import LIVE, Language, word
+from covenant_rules.text.language import SPREADSHEET_TRIGGERS, Language, word
 
 MOST_TOLD = 20
 MAX_CELLS_HELD = 2**24  # of scores; further ones wait on the disk
@@ -133,7 +133,7 @@ def _score_frame(request: Request, frame: object) -> ScoredFrame:
     else:
         rows = as_frame(frame, Vocabulary.of(request.roll.bloc))
         original = Given("frame", frame if isinstance(frame, list | tuple) else rows)
-        outcome = _score(request, Source.of(rows), original, as_watch(None), None)
+        outcome = _score(request, Source.of(rows), original, as_progress_callback(None), None)
     return ScoredFrame(outcome.ranked().collect(), outcome.bad, outcome.warnings)
 
 
@@ -310,7 +310,7 @@ def _score_file(
     language: Language,
     watcher: Watch | None = None,
 ) -> Batch:
-    watch = as_watch(watcher)
+    watch = as_progress_callback(watcher)
     target_kind = kind_of(target)
     side_kind = kind_of(side)
     with _reading(source):
@@ -336,14 +336,16 @@ def _score_file(
             _write(as_table(outcome.bad, language).lazy(), folder / "bad", side_kind)
         if _state(source) != state:
             raise FileError(diagnostic("E709", file=source))
-        notices = _replace_side(side, folder / "bad", is_named=side != side_of(target))
+        notices = _replace_side(
+            side, folder / "bad", is_named=side != default_refused_cells_path(target)
+        )
         set_mode(folder / "out", mode_of(target))
         (folder / "out").replace(target)
     warnings = (*outcome.warnings, *notices)
     return Batch(count - refused, refused, target, side if refused else None, warnings)
 
 
-def side_of(target: Path) -> Path:
+def default_refused_cells_path(target: Path) -> Path:
     """Return the file of refused cells where none is named."""
     return target.with_suffix(".bad.csv")
 
@@ -355,7 +357,7 @@ def _replace_side(side: Path, new: Path, *, is_named: bool) -> list[Diagnostic]:
     if would_be_lost and new.exists():
         would_be_lost = not filecmp.cmp(side, new, shallow=False)
     mode = mode_of(side)
-    with backups.keeping(side) if would_be_lost and not is_named else nullcontext():
+    with backups.backing_up(side) if would_be_lost and not is_named else nullcontext():
         if new.exists():
             with temporary_folder(side) as folder:  # it may lie on another disk
                 copyfile(new, folder / "bad")
@@ -422,7 +424,7 @@ def _write(rows: pl.LazyFrame, path: Path, kind: str) -> None:
             for name, each in rows.collect_schema().items():
                 if each == pl.String:
                     text = pl.col(name)
-                    live = text.str.contains(f"^[{re.escape(LIVE)}]")
+                    live = text.str.contains(f"^[{re.escape(SPREADSHEET_TRIGGERS)}]")
                     live &= ~text.str.contains(r"^-?[0-9]+([./][0-9]+)?$")
                     rows = rows.with_columns(
                         pl.when(live).then("'" + text).otherwise(text).alias(name)

@@ -6,7 +6,7 @@ import polars as pl
 from attrs import frozen
 
 from covenant_rules.columns.ranking import GROUP
-from covenant_rules.formula.ends import LEAST, MOST
+from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
 from covenant_rules.formula.interval import End, Interval
 
 SIGNS = {"rank_highest_first": 1, "rank_lowest_first": -1}
@@ -57,10 +57,12 @@ class BlocRanks:
         low = outside.when(figure.is_null()).then(1).otherwise(pl.col("above") + 1)
         high = outside.when(figure.is_null()).then(count - pl.col("at_worst"))
         ends = units.select(
-            low.alias(name + LEAST),
-            high.otherwise(pl.col("above") + 1 + may_pass).alias(name + MOST),
+            low.alias(name + LOW_END_SUFFIX),
+            high.otherwise(pl.col("above") + 1 + may_pass).alias(name + HIGH_END_SUFFIX),
         )
-        settled = pl.when(pl.col(name + LEAST) == pl.col(name + MOST)).then(name + LEAST)
+        settled = pl.when(pl.col(name + LOW_END_SUFFIX) == pl.col(name + HIGH_END_SUFFIX)).then(
+            name + LOW_END_SUFFIX
+        )
         return ends.with_columns(settled.alias(name)).get_columns()
 
 

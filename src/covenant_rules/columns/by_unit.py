@@ -23,18 +23,18 @@ from covenant_rules.columns.roll import FORM, ID, SIGNED, Roll
 from covenant_rules.columns.situations import NO_REASON
 from covenant_rules.columns.tables import pick_stage
 from covenant_rules.compiled.bloc import Bloc, Registration
-from covenant_rules.compiled.one_target import by_line
+from covenant_rules.compiled.one_target import settings_by_line
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.compiler.target_check import doubt_percent
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.compiler.target_check import missing_percent_sign_warning
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.consistency import NO_BLOC
 from covenant_rules.files.reports.mergers import CANNOT_BE_SCORED
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.tabular.cells import BLOC, UNIT, Bundle, Cell, row_by_row
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.ends import MOST
+from covenant_rules.formula.ends import HIGH_END_SUFFIX
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import EVERY
 from covenant_rules.formula.typed_numbers import has_percent_sign
@@ -42,7 +42,7 @@ from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.diagnostics import (
-    MOST_PROBLEMS,
+    MAX_PROBLEMS,
     Diagnostic,
     NumberError,
     ReportError,
@@ -87,7 +87,7 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     if request.scores_absent_units:
         reporting.update(members)
     kept = tuple(member for unit, member in members.items() if unit in reporting)
-    bloc = take_reports(
+    bloc = attach_reports(
         evolve(signed, registrations=kept or signed.registrations),
         _as_reported(cells, signing),
         problems,
@@ -171,12 +171,12 @@ def _sign(
             given[word.target] = (cell, value)
         percent = percent_targets(roll.forms[form]).get(cell.measure)
         if percent and value > 0 and not has_percent_sign(cell_text(cell.value)):
-            doubt = doubt_percent(*percent, value, member.unit, None)
+            doubt = missing_percent_sign_warning(*percent, value, member.unit, None)
             if doubt is not None:
                 problems.append(evolve(doubt, span=cell.at))
     targets = dict(member.targets)
     replaced = {}
-    for key, (cell, value) in by_line(roll.forms[form], given).items():
+    for key, (cell, value) in settings_by_line(roll.forms[form], given).items():
         for warning in replaced_target(targets.get(key), value):
             replaced[cell.measure] = evolve(warning, span=cell.at)
         targets[key] = value
@@ -225,7 +225,7 @@ def cells_at_fault(
         return error.code in OF_A_NAME and not cell.origin.measure_column
 
     if any(map(is_general, errors)):
-        raise ReportError(list(dict.fromkeys(errors))[:MOST_PROBLEMS])
+        raise ReportError(list(dict.fromkeys(errors))[:MAX_PROBLEMS])
     return [(by_span[error.span], error) for error in errors]
 
 
@@ -279,7 +279,7 @@ def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.Data
         if decimals is not None and any(10**decimals % end.denominator for end in numbers):
             places[name] = None
         ends[name] = folded_column([limit.low for limit in ranges], places[name])
-        ends[name + MOST] = folded_column([limit.high for limit in ranges], places[name])
+        ends[name + HIGH_END_SUFFIX] = folded_column([limit.high for limit in ranges], places[name])
     layout = evolve(layout, places=places)
     statuses = pl.Series([card.status.value for card in cards], dtype=pl.String)
     rows = layout.rows(

@@ -33,8 +33,8 @@ from covenant_rules.files.tabular.cells import LARGEST_CELL
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.marks import is_clear_answer, parse_mark, withdraws_points
 from covenant_rules.files.tabular.values import LONG_NUMBER, may_be_thousands, parse_points
-from covenant_rules.formula.computed_numbers import SURE_DIGITS, TYPED_DECIMALS
-from covenant_rules.formula.quantity import GROUP, PLAIN_DECIMALS, Unit
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS, TYPED_DECIMALS
+from covenant_rules.formula.quantity import DIGITS_PER_GROUP, PLAIN_DECIMALS, Unit
 from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.text import language
 from covenant_rules.text.added_fields import AddedFields
@@ -178,8 +178,8 @@ def _borrowed_marks(
     has_own_mark = None  # of each row; found at most once, since it takes a pass over all columns
     for name, word in figures.items():
         limits = word.quantity.range
-        holds_thousands = limits.contains(Fraction(10**GROUP)) or limits.contains(
-            Fraction(-(10**GROUP))
+        holds_thousands = limits.contains(Fraction(10**DIGITS_PER_GROUP)) or limits.contains(
+            Fraction(-(10**DIGITS_PER_GROUP))
         )
         if name not in not_plain or word.quantity.decimals == 0 or not holds_thousands:
             continue  # it has one reading
@@ -388,11 +388,13 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
             return times(whole, 10**decimals)
     typed = min(decimals, TYPED_DECIMALS)
     is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{typed}}})?$")
-    if decimals < GROUP:  # floats are parsed twice as fast, and have room for so few decimals
+    if (
+        decimals < DIGITS_PER_GROUP
+    ):  # floats are parsed twice as fast, and have room for so few decimals
         return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     if decimals > PLAIN_DECIMALS:  # A longer text may be a printed float.
-        is_plain &= cells.str.len_bytes() <= SURE_DIGITS + 1
+        is_plain &= cells.str.len_bytes() <= RELIABLE_FLOAT_DIGITS + 1
     exact = only(cells, is_plain).cast(pl.Decimal(scale=decimals), strict=False)
     return compact(exact.to_physical())
 

@@ -19,12 +19,12 @@ from covenant_rules.columns.roll import ID, MEMBER, Roll
 from covenant_rules.columns.situations import NO_REASON, report_of
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.one_target import by_line
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.one_target import settings_by_line
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.files.reports.failed_checks import failure_conditions
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE, UNIT
-from covenant_rules.formula.program import BeyondError
+from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
@@ -47,7 +47,7 @@ def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
     try:
         for name, rows in _failed_checks(part):
             (errors if name.startswith("E") else warnings)[rows] = True
-    except BeyondError:
+    except UnsupportedFormulaError:
         errors[:] = True
     return errors, warnings
 
@@ -74,7 +74,7 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
         if not rows.any():
             continue
         for symbol in plan.symbols([name]):
-            if role_of(symbol.name)[0] is not None and symbol.name not in gaps:
+            if split_variable_name(symbol.name)[0] is not None and symbol.name not in gaps:
                 continue
             is_missing = part.is_empty(symbol.name)
             if symbol.name.partition("@")[0] in part.covenant.jurors:
@@ -99,7 +99,7 @@ def judge_rows(
 ) -> Iterator[Wrong]:
     """Yield the errors and warnings that the rows of *part* would get as reports in a folder."""
     known = part.known(aggregates)
-    of_bloc = {role_of(symbol.name)[1]: known.ranges(symbol) for symbol in aggregates}
+    of_bloc = {split_variable_name(symbol.name)[1]: known.ranges(symbol) for symbol in aggregates}
     for number, row in enumerate(part.table.iter_rows(named=True)):
         cells = {
             name: Fraction(row[name], part.scales[name]) for name in words if row[name] is not None
@@ -108,7 +108,7 @@ def judge_rows(
         targets = dict(member.targets)
         given = {words[name].target: name for name in cells if words[name].kind is Kind.TARGET}
         replaced = {}
-        for key, name in by_line(part.covenant, given).items():
+        for key, name in settings_by_line(part.covenant, given).items():
             for warning in replaced_target(targets.get(key), cells[name]):
                 replaced[name] = warning
             targets[key] = cells[name]

@@ -16,12 +16,12 @@ from covenant_rules.columns.results import only
 from covenant_rules.formula.computed_numbers import (
     MAX_DIVISOR,
     NOISE_DIVISOR,
-    SURE_DIGITS,
+    RELIABLE_FLOAT_DIGITS,
     TYPED_DECIMALS,
-    sure_digits,
+    round_to_float_precision,
 )
 
-ONE = 10**SURE_DIGITS  # as a tail
+ONE = 10**RELIABLE_FLOAT_DIGITS  # as a tail
 TYPED_STEP = ONE // 10**TYPED_DECIMALS
 MAX_NOISE = ONE // NOISE_DIVISOR
 # Below this size a float has sure digits beyond its tail.
@@ -32,26 +32,26 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     """Return what floats mean, in parts of the last of so many *decimals*; null where `fitted` must decide."""
     floats = cells.to_numpy()
     is_read = np.abs(floats) < ONE
-    if decimals != SURE_DIGITS:
+    if decimals != RELIABLE_FLOAT_DIGITS:
         is_read &= np.abs(floats) >= SMALL
     sizes = np.where(is_read, np.abs(floats), 0)
     wholes = sizes.astype(np.int64)
     tails = _sure_tails(sizes, wholes)
     is_computed = tails % TYPED_STEP != 0
-    if decimals >= SURE_DIGITS:
+    if decimals >= RELIABLE_FLOAT_DIGITS:
         tails[is_computed] = _meant_tails(wholes[is_computed], tails[is_computed])
     else:
-        tails, lost = np.divmod(tails, 10 ** (SURE_DIGITS - decimals))
+        tails, lost = np.divmod(tails, 10 ** (RELIABLE_FLOAT_DIGITS - decimals))
         is_read &= ~is_computed & (lost == 0)
     signs = np.where(floats < 0, -1, 1)
     numbers = times(pl.Series(signs * wholes), 10**decimals).cast(pl.Int128)
-    numbers += times(pl.Series(signs * tails), 10 ** max(0, decimals - SURE_DIGITS))
+    numbers += times(pl.Series(signs * tails), 10 ** max(0, decimals - RELIABLE_FLOAT_DIGITS))
     return compact(only(numbers, pl.Series(is_read)))
 
 
 def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
-    """Return the tails of `sure_digits`; that of a float which is rounded up to the next whole number is `ONE`."""
-    powers = 10 ** np.arange(SURE_DIGITS + 1, dtype=np.int64)
+    """Return the tails of `round_to_float_precision`; `ONE` for a float that rounds up to a whole number."""
+    powers = 10 ** np.arange(RELIABLE_FLOAT_DIGITS + 1, dtype=np.int64)
     last_digit = powers[np.searchsorted(powers, wholes, side="right")]
     # Without the whole part, the product keeps enough bits to tell on which side of a half it lies.
     digits = (sizes - wholes) * (ONE // last_digit)
@@ -59,7 +59,9 @@ def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
     # A small float is rounded twice, so the digit behind its tail may make a half too.
     margin = np.where(sizes < SMALL, 1 / 16, 0)
     for row in np.flatnonzero(np.abs(digits % 1 - 1 / 2) <= margin):
-        tails[row] = round(sure_digits(Fraction(sizes[row])) * ONE) - int(wholes[row]) * ONE
+        tails[row] = (
+            round(round_to_float_precision(Fraction(sizes[row])) * ONE) - int(wholes[row]) * ONE
+        )
     return tails
 
 

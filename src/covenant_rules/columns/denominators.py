@@ -12,7 +12,7 @@ from math import lcm
 from covenant_rules.columns.plan import Plan, places_of, plan
 from covenant_rules.columns.roll import FORM, Roll
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.switches import Role, switch
+from covenant_rules.compiled.switches import Role, switch_symbol
 from covenant_rules.formula.lowering import Shape
 from covenant_rules.formula.tree import Apply, Op, arrange, symbols
 from covenant_rules.text.memo import once_per_value
@@ -72,7 +72,7 @@ def _arguments(roll: Roll, form: int) -> dict[str, list[Fraction]]:
         for filling in roll.members[member].slots.values():
             for key, number in filling.arguments.items():
                 arguments.setdefault(key, []).append(number)
-    return {switch(Role.TARGET, *key).name: numbers for key, numbers in arguments.items()}
+    return {switch_symbol(Role.TARGET, *key).name: numbers for key, numbers in arguments.items()}
 
 
 def _shape(numbers: Sequence[Fraction]) -> Shape | Fraction:

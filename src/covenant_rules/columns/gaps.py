@@ -16,7 +16,7 @@ from covenant_rules.compiled.bloc import fill
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO, is_best_at_zero, keys_at_stake
 from covenant_rules.files.reports.likely_slips import SIMILAR_UNITS
 from covenant_rules.files.tabular.cells import UNIT
-from covenant_rules.files.tabular.plausibility import split_units
+from covenant_rules.files.tabular.plausibility import likely_split_units
 from covenant_rules.text.diagnostics import diagnostic
 
 MAX_NAMED_CELLS = 10
@@ -63,5 +63,5 @@ def split_unit_rows(numbers: pl.DataFrame, words: Mapping[str, Word]) -> Iterato
     rows = numbers.select(ID, *(numbers[key].is_not_null() for key in keys)).iter_rows()
     reported = {unit: set(compress(keys, filled)) for unit, *filled in rows}
     units = numbers[ID].to_list()
-    for unit, near in split_units(reported):
+    for unit, near in likely_split_units(reported):
         yield units.index(unit), UNIT, diagnostic(SIMILAR_UNITS, unit=unit, near=near)

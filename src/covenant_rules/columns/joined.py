@@ -14,11 +14,11 @@ from covenant_rules.columns.roll import Roll
 from covenant_rules.columns.sources import ROW, SKIPPED, UNREADABLE, Part, Source, as_text, scan
 from covenant_rules.columns.task_sums import task_sums
 from covenant_rules.columns.task_tables import TaskTable
-from covenant_rules.files.reports.readers import files_in
+from covenant_rules.files.reports.readers import report_files_in
 from covenant_rules.files.tabular.cells import (
     BLOC,
     DEFAULT_STAGE,
-    LONG,
+    LONG_TABLE_COLUMNS,
     MEASURE,
     STAGE,
     TASK,
@@ -45,7 +45,7 @@ def folder_with_tasks(folder: Path, roll: Roll) -> Source:
     """
     warnings: list[Diagnostic] = []
     try:
-        paths = [Path(str(path)) for path in files_in(folder, warnings)]
+        paths = [Path(str(path)) for path in report_files_in(folder, warnings)]
         sources = [scan(path, Vocabulary.of(roll.bloc)) for path in paths]
         whole = joined(sources, roll)
     except (*UNREADABLE, OSError) as error:  # those readers name the file
@@ -79,7 +79,7 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
             figures[count] = source
         parts.append(Part(count, source.file, source.above, tuple(heads)))
         count += source.count
-    if any(not set(LONG) <= set(source.header) for source in figures.values()):
+    if any(not set(LONG_TABLE_COLUMNS) <= set(source.header) for source in figures.values()):
         raise NotPlainError
     sums = task_sums(task_tables, vocabulary)
     named = {head for part in parts for head in part.heads}

@@ -16,11 +16,11 @@ from covenant_rules.columns.plan import Roundings, places_of, plan
 from covenant_rules.columns.ranking import HIGH, LOW, RANKED, RANKS, TIE
 from covenant_rules.columns.results import DIGITS, LARGEST, only, settled
 from covenant_rules.columns.roll import PEER, Roll
-from covenant_rules.compiled.bloc import FACTS, PERIODS_WORKED
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, PERIODS_WORKED
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.one_target import by_line
-from covenant_rules.compiled.switches import Role, switch
-from covenant_rules.formula.ends import MOST
+from covenant_rules.compiled.one_target import settings_by_line
+from covenant_rules.compiled.switches import Role, switch_symbol
+from covenant_rules.formula.ends import HIGH_END_SUFFIX
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.model.terms import rounds_total
 from covenant_rules.scoring.scorecard import Status
@@ -92,11 +92,11 @@ class Layout:
         columns[RANKED] = ranked & ~unclassified
         columns[TOTAL] = only(columns[TOTAL], ~unclassified)
         columns["low"] = ends[TOTAL]
-        columns["high"] = ends[TOTAL + MOST]
+        columns["high"] = ends[TOTAL + HIGH_END_SUFFIX]
         ranking = self.covenant.ranking
         compared = TOTAL if ranking.rounded else EXACT
         columns[LOW] = ends[compared]
-        columns[HIGH] = ends[compared + MOST]
+        columns[HIGH] = ends[compared + HIGH_END_SUFFIX]
         if SETTLED in columns:
             columns[IS_OPEN] = columns[SETTLED].is_null()
         columns |= {f"{TIE}{n}": columns[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
@@ -111,7 +111,11 @@ _STATUSES = (Status.FINAL, Status.PENDING, Status.EXCLUDED, Status.NOT_CLASSIFIE
 
 
 def _struck(ends: pl.DataFrame) -> pl.Series:
-    names = [name for name in ends.columns if name.startswith(VETO) and not name.endswith(MOST)]
+    names = [
+        name
+        for name in ends.columns
+        if name.startswith(VETO) and not name.endswith(HIGH_END_SUFFIX)
+    ]
     lines = [pl.when(pl.col(name) > 0).then(pl.lit(name.removeprefix(VETO))) for name in names]
     listed = pl.concat_str(pl.lit(None, pl.String), *lines, separator=" ", ignore_nulls=True)
     return ends.with_columns(listed.alias(VETOES))[VETOES]
@@ -144,8 +148,8 @@ def layout_of(
     if not covenant.ranking.rounded:
         names.append(EXACT)
     given = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
-    targets = [key for form in roll.forms for key in by_line(form, given)]
-    free = {switch(Role.TARGET, *key).name: 10**FINEST for key in targets}
+    targets = [key for form in roll.forms for key in settings_by_line(form, given)]
+    free = {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
     same = {
         n: value for n, value in _signed_alike(roll).items() if n not in free and n not in words
     }
@@ -192,7 +196,7 @@ def _signed_alike(roll: Roll) -> dict[str, Fraction]:
         situation = roll.situation(peer)
         for name, holds in situation.evidence.participation.in_force_by_name.items():
             answers.setdefault(f"{Role.IN_FORCE}:{name}", set()).add(holds)
-        for name in FACTS:
+        for name in BUILT_IN_MEASURES:
             if name != PERIODS_WORKED:  # which depends on the report
                 answers.setdefault(name, set()).add(situation.fact(name).exact)
     alike = {name: values.pop() for name, values in answers.items() if len(values) == 1}

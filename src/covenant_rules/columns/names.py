@@ -14,12 +14,12 @@ from fractions import Fraction
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import FACTS, Bloc
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc
 from covenant_rules.compiled.covenant import Covenant, Effect
 from covenant_rules.compiled.one_target import setting_names
-from covenant_rules.compiled.setting_units import AMOUNTS, Setting, SettingUnit, setting_unit
-from covenant_rules.compiled.switches import Role, at_period, role_of
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.compiled.setting_units import AMOUNT_UNITS, Setting, SettingUnit, setting_unit
+from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.mark_reader import UNKNOWN_MEASURE
 from covenant_rules.files.tabular.cells import (
     AGREED,
@@ -39,11 +39,11 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.values import parse_value
-from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity, fitted
+from covenant_rules.formula.quantity import STATED_POINTS, SWITCH, Quantity, fit_to_quantity
 from covenant_rules.formula.tree import symbols
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.text.diagnostics import MOST_PROBLEMS, Diagnostic, diagnostic, did_you_mean
+from covenant_rules.text.diagnostics import MAX_PROBLEMS, Diagnostic, diagnostic, did_you_mean
 from covenant_rules.text.memo import once_per_value
 
 HEADS = (UNIT, BLOC, STAGE, NOTE)
@@ -106,7 +106,7 @@ class Word:
             # A target may be finer than its figure, but where that is rounded, both are rounded alike.
             quantity = evolve(self.quantity, decimals=self.unit.decimals)
             target = parse_value(cell, quantity, title=self.title, decimal_mark=decimal_mark)
-            target = fitted(target, self.unit.rounded_as)
+            target = fit_to_quantity(target, self.unit.rounding_quantity)
         self.quantity.check(target)
         return target
 
@@ -152,7 +152,7 @@ def _refusal(covenant: Covenant, name: str) -> Diagnostic:
     """Return what a folder is told of a cell under *name*."""
     cell = Cell("-", DEFAULT_STAGE, name, "1", "-", Origin(Grid("", {})), 1, 1)
     problems: list[Diagnostic] = []
-    take_reports(Bloc(covenant, ()), [cell], problems)
+    attach_reports(Bloc(covenant, ()), [cell], problems)
     for problem in problems:
         if problem.code in OF_A_NAME:
             return evolve(problem, span=None)
@@ -168,7 +168,9 @@ def vocabulary(covenants: Sequence[Covenant], *, registered: bool) -> Vocabulary
     """
     known = {word.name: word for covenant in covenants for word in _words(covenant)}
     if not registered:
-        known |= {name: Word(Kind.FACT, name, fact.quantity) for name, fact in FACTS.items()}
+        known |= {
+            name: Word(Kind.FACT, name, fact.quantity) for name, fact in BUILT_IN_MEASURES.items()
+        }
     return Vocabulary(known, covenants[0])
 
 
@@ -195,9 +197,9 @@ def _words(covenant: Covenant) -> Iterator[Word]:
     }
     for period in covenant.period_ids:
         for name, measure in covenant.measures.items():
-            yield Word(Kind.MEASURE, at_period(name, period), measure.quantity, measure.title.vi)
+            yield Word(Kind.MEASURE, id_at_period(name, period), measure.quantity, measure.title.vi)
             if name not in undecided:
-                yield Word(Kind.INVALID, at_period(name, period), SWITCH)
+                yield Word(Kind.INVALID, id_at_period(name, period), SWITCH)
     for one in covenant.periods:
         if one.valid != ALWAYS:
             yield Word(Kind.NOT_APPLICABLE, one.mark, SWITCH)
@@ -209,12 +211,12 @@ def _words(covenant: Covenant) -> Iterator[Word]:
 def _targets(covenant: Covenant) -> Iterator[Word]:
     for line in covenant.lines:
         for symbol in symbols(line.formula):
-            role, key = role_of(symbol.name)
+            role, key = split_variable_name(symbol.name)
             if role is Role.TARGET:
                 free = evolve(symbol.quantity, decimals=None, step=None)
                 setting = Setting(line.rule, key[1], line.bound)
                 unit = setting_unit(setting, symbol.quantity, line.sources, covenant)
-                title = (unit.title or "") if unit.quantity.unit in AMOUNTS else ""
+                title = (unit.title or "") if unit.quantity.unit in AMOUNT_UNITS else ""
                 for name in setting_names(covenant)[line.id, key[1]]:
                     yield Word(Kind.TARGET, ".".join(name), free, title, unit=unit)
 
@@ -222,14 +224,14 @@ def _targets(covenant: Covenant) -> Iterator[Word]:
 def _marks(covenant: Covenant, period: str | None) -> Iterator[Word]:
     """Yield what a table may say of nodes, jurors and lines, for one period or for the year."""
     for name, node in covenant.nodes.items():
-        yield Word(Kind.STATED, at_period(name, period), STATED_POINTS, standard=node.points)
+        yield Word(Kind.STATED, id_at_period(name, period), STATED_POINTS, standard=node.points)
         if node.not_applicable is not None:
-            yield Word(Kind.NOT_APPLICABLE, at_period(name, period), SWITCH)
+            yield Word(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     for name in covenant.jurors:
-        yield Word(Kind.NOT_APPLICABLE, at_period(name, period), SWITCH)
+        yield Word(Kind.NOT_APPLICABLE, id_at_period(name, period), SWITCH)
     for line in covenant.lines:
         if line.effect in (Effect.PENALTY, Effect.VETO):
-            yield Word(Kind.WAIVER, at_period(line.id, period), SWITCH)
+            yield Word(Kind.WAIVER, id_at_period(line.id, period), SWITCH)
 
 
 def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
@@ -260,5 +262,5 @@ def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
         else:
             words[name] = word
     if problems:
-        raise NotPlainError(problems[:MOST_PROBLEMS])
+        raise NotPlainError(problems[:MAX_PROBLEMS])
     return words

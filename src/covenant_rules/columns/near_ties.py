@@ -15,7 +15,7 @@ from covenant_rules.columns.arrays import Mask
 from covenant_rules.columns.layout import EXACT, IS_OPEN
 from covenant_rules.columns.ranking import GROUP, HIGH, LOW, RANKED, TIE
 from covenant_rules.columns.results import comparable
-from covenant_rules.formula.ends import MOST
+from covenant_rules.formula.ends import HIGH_END_SUFFIX
 
 # Gives both ends of the estimated results of some rows as exact text, in the order of the rows.
 Exact = Callable[[Mask], pl.DataFrame]
@@ -36,7 +36,7 @@ def in_exact_order(table: pl.DataFrame, estimated: Sequence[str], exact: Exact) 
     ends = exact(is_close)
     compared = [{column: name} for name, column in breakers.items()]
     if EXACT in estimated:
-        compared.append({LOW: EXACT, HIGH: EXACT + MOST})
+        compared.append({LOW: EXACT, HIGH: EXACT + HIGH_END_SUFFIX})
     for names in compared:
         orders = comparable([ends[name] for name in names.values()])
         for column, order in zip(names, orders, strict=True):

@@ -17,8 +17,8 @@ from covenant_rules.columns.roll import Roll, roll_of
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.tabular.cells import BLOC, UNIT
-from covenant_rules.scoring.periods import for_period
-from covenant_rules.text.arguments import expect
+from covenant_rules.scoring.periods import covenant_for_period
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 
 UNITS_WITHOUT_ROW = "W770"
@@ -74,7 +74,7 @@ class Request:
     @cached_property
     def roll(self) -> Roll:
         """Who signed what."""
-        scored = self.year if self.period is None else for_period(self.year, self.period)
+        scored = self.year if self.period is None else covenant_for_period(self.year, self.period)
         return roll_of(scored, self.signed.registrations)
 
     @property
@@ -83,7 +83,7 @@ class Request:
         return self.all_registered or bool(self.signed.links.figures)
 
 
-def signed_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]) -> Bloc:
+def minimal_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]) -> Bloc:
     """Return as much of a bloc as the scoring of a table needs."""
     registrations = tuple(registrations)
     if not all(isinstance(registration, Registration) for registration in registrations):
@@ -93,7 +93,7 @@ def signed_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration]
         )
     if isinstance(covenant, Covenant):
         return Bloc(covenant, registrations)
-    expect(covenant, Bloc, "covenant")
+    require_type(covenant, Bloc, "covenant")
     registrations = registrations or covenant.registrations
     if covenant.links.figures:
         return evolve(covenant, registrations=registrations, reports=())

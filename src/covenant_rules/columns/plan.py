@@ -32,13 +32,24 @@ from covenant_rules.columns.results import (
 from covenant_rules.columns.trials import Results, count_of_trials, ends_of, filled
 from covenant_rules.columns.wide_rows import Numbers, is_less
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula import tree
 from covenant_rules.formula.direction import needs_trial
-from covenant_rules.formula.ends import LEAST, MOST, UNBOUNDED, UNDECIDED, end_formulas
+from covenant_rules.formula.ends import (
+    HIGH_END_SUFFIX,
+    LOW_END_SUFFIX,
+    UNBOUNDED_SUFFIX,
+    UNDECIDED,
+    end_formulas,
+)
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.lowering import COUNT, ENDLESS, Shape, lower
-from covenant_rules.formula.program import BeyondError
+from covenant_rules.formula.lowering import (
+    DENOMINATOR_SUFFIX,
+    UNBOUNDED_LIMIT,
+    Shape,
+    lower_to_program,
+)
+from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import Apply, Calculation, Node, Op, Symbol, symbols
@@ -75,7 +86,7 @@ class Plan:
     _made: dict[Any, Any] = field(factory=dict, init=False, repr=False)
 
     def symbols(self, names: Collection[str] | None = None) -> tuple[Symbol, ...]:
-        """Return what a run of some results needs, or of all; `switches.role_of` tells what each stands for."""
+        """Return what a run of some results needs, or of all; `split_variable_name` tells what each is."""
         wanted = tuple(self.results if names is None else names)
         return self._once(
             ("symbols", wanted), lambda: symbols(*map(self.results.__getitem__, wanted))
@@ -113,10 +124,10 @@ class Plan:
             ends = [end.denominator for end in (quantity.low, quantity.high) if end is not None]
             scale = lcm(scales.get(name, 1), 10**decimals, *ends)
             shapes[name] = same[name] if name in same else shape(quantity, scale)
-            role, key = role_of(name)
+            role, key = split_variable_name(name)
             if role is Role.BLOC and key[0] == "mean":
-                shapes[name + COUNT] = Shape((1, ENDLESS))
-        program = lower({name: self.results[name] for name in names}, shapes)
+                shapes[name + DENOMINATOR_SUFFIX] = Shape((1, UNBOUNDED_LIMIT))
+        program = lower_to_program({name: self.results[name] for name in names}, shapes)
         return {name: program.bounds[bottom] for name, (_, bottom) in program.results.items()}
 
     def run(
@@ -144,7 +155,7 @@ class Plan:
         rounded = self._once(key, lambda: self._rounded(roundings, if_settled))
         waiting = np.ones(len(known.table), bool)
         parts = []
-        with suppress(BeyondError):
+        with suppress(UnsupportedFormulaError):
             if has_gaps:
                 known = evolve(known, same={**known.same, **self._idle(places, known.same)})
             for rows, numbers, doubtful in rounded.passes(places, known, waiting):
@@ -215,21 +226,23 @@ class Plan:
         shapes = known.shapes(self.symbols(names))
         key = ("program", *names, *shapes.values())
         roots = {name: self.results[name] for name in names}
-        runner = self._once(key, lambda: ColumnProgram(lower(roots, shapes)))
+        runner = self._once(key, lambda: ColumnProgram(lower_to_program(roots, shapes)))
         if runner.program.beyond:
-            raise BeyondError
+            raise UnsupportedFormulaError
         return runner.run(known.arrays(runner.program.inputs), len(known.table))
 
     def _ranges(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
         """Return both ends of results, and which rows only the fold can decide."""
         varying = [symbol for symbol in self.symbols(names) if symbol.name not in known.same]
         # All that could be missing counts as open, so that one program serves all rows of a file.
-        opened = [symbol for symbol in varying if role_of(symbol.name)[0] in MAY_BE_MISSING]
+        opened = [
+            symbol for symbol in varying if split_variable_name(symbol.name)[0] in MAY_BE_MISSING
+        ]
         key = ("ends", *names, *known.same.items())
         ends = self._once(key, lambda: self._ends(names, known.same, opened))
         numbers, doubtful = ends.values(ends.results, known.with_ends(opened))
         doubtful |= holds(numbers[UNDECIDED])
-        switches = [s.name for s in varying if role_of(s.name)[0] in SHAPING]
+        switches = [s.name for s in varying if split_variable_name(s.name)[0] in SHAPING]
         doubtful |= self._rows_to_try(names, known, switches)
         return numbers, doubtful
 
@@ -253,7 +266,7 @@ class Plan:
         More is proved of a formula once its *switches* are set, so rows that share them are asked again.
         """
         roots = [self.results[name] for name in names]
-        partly_known = frozenset(n[:-1] for n in known.table.columns if n.endswith(LEAST))
+        partly_known = frozenset(n[:-1] for n in known.table.columns if n.endswith(LOW_END_SUFFIX))
         key = ("trial", partly_known, *names, *known.same.items())
         tried = self._once(
             key, lambda: needs_trial(roots, _limits(roots, known.same), partly_known)
@@ -293,7 +306,9 @@ class Plan:
                     rounded_range(end, *rounding, if_settled=name in if_settled) for end in ends
                 ]
             results[name] = folded_column([end.low for end in ends], decimals, high=False)
-            results[name + MOST] = folded_column([end.high for end in ends], decimals, high=True)
+            results[name + HIGH_END_SUFFIX] = folded_column(
+                [end.high for end in ends], decimals, high=True
+            )
         return _with_one_end(results, if_settled)
 
 
@@ -314,8 +329,13 @@ def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection
 
 def _pop_ends_differ(ends: dict[str, Node], name: str, margin: Node) -> Node:
     """Take the ends of *name* out of *ends*, and return the condition that over *margin* lies between them."""
-    differ = tree.apply(Op.MORE, ends.pop(name + MOST), tree.add(ends.pop(name + LEAST), margin))
-    unbounded = [ends.pop(name + end + UNBOUNDED, tree.ZERO) for end in (LEAST, MOST)]
+    differ = tree.apply(
+        Op.MORE, ends.pop(name + HIGH_END_SUFFIX), tree.add(ends.pop(name + LOW_END_SUFFIX), margin)
+    )
+    unbounded = [
+        ends.pop(name + end + UNBOUNDED_SUFFIX, tree.ZERO)
+        for end in (LOW_END_SUFFIX, HIGH_END_SUFFIX)
+    ]
     return tree.any_of(differ, *unbounded)
 
 
@@ -323,7 +343,7 @@ def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, I
     try:
         return ranges(roots, {name: Interval.point(value) for name, value in same.items()})
     except RuleError as error:
-        raise BeyondError from error
+        raise UnsupportedFormulaError from error
 
 
 def _idle_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
@@ -344,8 +364,10 @@ def _idle_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[s
 
 def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) -> pl.DataFrame:
     columns = pl.DataFrame(ends)
-    settled_columns = [settled(columns, name) for name in if_settled if name + MOST in ends]
-    dropped = [column.name + MOST for column in settled_columns]
+    settled_columns = [
+        settled(columns, name) for name in if_settled if name + HIGH_END_SUFFIX in ends
+    ]
+    dropped = [column.name + HIGH_END_SUFFIX for column in settled_columns]
     return columns.with_columns(settled_columns).drop(dropped) if dropped else columns
 
 
@@ -360,15 +382,15 @@ def _columns(
         if not isinstance(bottoms, int):
             bottoms = bottoms[kept]
         values = exact_column(tops[kept], bottoms, decimals)
-        if name + UNBOUNDED not in numbers:
+        if name + UNBOUNDED_SUFFIX not in numbers:
             return values
-        is_bounded = pl.Series(~holds(numbers[name + UNBOUNDED])[kept])
+        is_bounded = pl.Series(~holds(numbers[name + UNBOUNDED_SUFFIX])[kept])
         return only(values, is_bounded)
 
     columns = {}
     for name, decimals in places.items():
         exact = name + UNROUNDED
-        is_rounded = exact + APART in numbers or exact + LEAST in numbers
+        is_rounded = exact + APART in numbers or exact + LOW_END_SUFFIX in numbers
         if name in numbers:
             columns[name] = column(name, decimals)
         elif is_rounded or (name in if_settled and decimals is None):  # text is dear to write
@@ -376,12 +398,12 @@ def _columns(
             positions = only(
                 pl.Series(np.cumsum(is_settled[kept]) - 1), pl.Series(is_settled[kept])
             )
-            columns[name] = column(name + LEAST, decimals, is_settled).gather(positions)
+            columns[name] = column(name + LOW_END_SUFFIX, decimals, is_settled).gather(positions)
         else:
-            columns[name] = column(name + LEAST, decimals)
-            columns[name + MOST] = column(name + MOST, decimals)
+            columns[name] = column(name + LOW_END_SUFFIX, decimals)
+            columns[name + HIGH_END_SUFFIX] = column(name + HIGH_END_SUFFIX, decimals)
         if name not in if_settled:
-            columns.setdefault(name + MOST, columns[name])
+            columns.setdefault(name + HIGH_END_SUFFIX, columns[name])
     return _with_one_end(columns, if_settled)
 
 
@@ -394,9 +416,9 @@ def holds(condition: Numbers) -> Mask:
 def _ends_meet(numbers: Results, name: str) -> Mask:
     if name + APART in numbers:
         return ~holds(numbers[name + APART])
-    meet = ~is_less(numbers[name + LEAST], numbers[name + MOST])
-    if name + MOST + UNBOUNDED in numbers:
-        meet &= ~holds(numbers[name + MOST + UNBOUNDED])
+    meet = ~is_less(numbers[name + LOW_END_SUFFIX], numbers[name + HIGH_END_SUFFIX])
+    if name + HIGH_END_SUFFIX + UNBOUNDED_SUFFIX in numbers:
+        meet &= ~holds(numbers[name + HIGH_END_SUFFIX + UNBOUNDED_SUFFIX])
     return meet
 
 

@@ -18,9 +18,9 @@ from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Covenant, Effect
 from covenant_rules.compiled.one_target import setting_names
 from covenant_rules.compiled.targets import targets_of
-from covenant_rules.compiler.target_check import doubt_percent
-from covenant_rules.compiler.target_doubts import Doubts
-from covenant_rules.compiler.thresholds import MOST_RELATED, Share, reported_as_fractions
+from covenant_rules.compiler.target_check import missing_percent_sign_warning
+from covenant_rules.compiler.target_doubts import TargetChecker
+from covenant_rules.compiler.thresholds import MAX_RELATED, Share, reported_fraction_warnings
 from covenant_rules.files.reports.outliers import USUAL_AMOUNT, USUAL_PERCENT, find_outliers
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -82,7 +82,7 @@ class ScaleSample:
                 fractions = fractions[~cells.gather(fractions).str.contains("%").to_numpy()]
             _, first_of_each = np.unique(values[fractions], return_index=True)
             self.fractions += map(
-                share, np.union1d(fractions[: MOST_RELATED + 1], fractions[first_of_each])
+                share, np.union1d(fractions[: MAX_RELATED + 1], fractions[first_of_each])
             )
 
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
@@ -100,13 +100,13 @@ class ScaleSample:
                 Bloc(bloc.covenant, (), reports), lambda unit, _stage, _key: spans[unit]
             )
         if self.fractions:
-            yield from reported_as_fractions(
+            yield from reported_fraction_warnings(
                 bloc, self.name, self.quantity.high, self.fractions, self.extremes
             )
 
 
 @once_per_value
-def percent_targets(covenant: Covenant) -> dict[str, tuple[Doubts, str]]:
+def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
     """Return for each column that may give a target in per cent its doubts, and the id of its criterion."""
     columns = {}
     for criterion in covenant.criteria:
@@ -115,7 +115,7 @@ def percent_targets(covenant: Covenant) -> dict[str, tuple[Doubts, str]]:
             if line.effect is not Effect.AWARD:
                 continue
             for target in targets_of(line):
-                doubts = Doubts(target, covenant, criterion.ready)
+                doubts = TargetChecker(target, covenant, criterion.ready)
                 if not doubts.is_percent:
                     continue
                 for key in setting_names(covenant).get((line.id, target.setting), ()):
@@ -130,7 +130,7 @@ def doubted_targets(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
             continue
         for at, unit, top in _extremes(part, chunk[name]):
             value = Fraction(top, part.scales[name])
-            if warning := doubt_percent(doubts, criterion, value, unit, None):
+            if warning := missing_percent_sign_warning(doubts, criterion, value, unit, None):
                 yield at, name, warning
 
 

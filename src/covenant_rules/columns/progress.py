@@ -22,7 +22,7 @@ class Progress:
     seconds: float
 
 
-def as_watch(watcher: Callable[..., None] | None) -> Watch:
+def as_progress_callback(watcher: Callable[..., None] | None) -> Watch:
     """Return a function of two counts that calls *watcher* with as many arguments as it takes."""
     if watcher is None:
         return lambda _done, _total: None

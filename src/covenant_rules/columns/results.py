@@ -17,9 +17,9 @@ import pyarrow as pa
 
 from covenant_rules.columns.arrays import Ints, narrowed
 from covenant_rules.columns.wide_rows import Column, PartlyWide, partly_wide, rows_of
-from covenant_rules.formula.ends import MOST
+from covenant_rules.formula.ends import HIGH_END_SUFFIX
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.program import BeyondError
+from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.ranges import EVERY
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.language import decimal_places, exact_text
@@ -57,7 +57,7 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     top = pl.col("top").cast(pl.Int128) * 10**decimals
     bottom = pl.col("bottom")
     if np.any(10**decimals % bottoms) and rows.select((top % bottom != 0).any()).item():
-        raise BeyondError
+        raise UnsupportedFormulaError
     digits = rows.select((top // bottom).cast(pl.Decimal(DIGITS, 0))).to_series()
     # Only the type moves the point. Polars 1 gives null for a product that needs over 38 digits on its way.
     return _series(digits.to_arrow().view(pa.decimal128(DIGITS, decimals)))
@@ -173,9 +173,11 @@ def only(values: pl.Series, kept: pl.Series) -> pl.Series:
 
 def settled(ends: pl.DataFrame, name: str) -> pl.Series:
     """Return a result where its two ends meet."""
-    if name + MOST not in ends:
+    if name + HIGH_END_SUFFIX not in ends:
         return ends[name]
-    return only(ends[name], ends[name].to_physical().eq_missing(ends[name + MOST].to_physical()))
+    return only(
+        ends[name], ends[name].to_physical().eq_missing(ends[name + HIGH_END_SUFFIX].to_physical())
+    )
 
 
 def rounded_range(

@@ -25,7 +25,7 @@ from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, ro
 from covenant_rules.columns.sources import ROW
 from covenant_rules.columns.tables import Table
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.files.tabular.cells import BLOC, UNIT
 from covenant_rules.text.diagnostics import Diagnostic, Severity, Span, diagnostic
 
@@ -65,7 +65,9 @@ class Scorer:
         self._year = roll_of(request.year, registrations)
         plans = [plan(form, frozenset()) for form in self._year.forms]
         needed = {symbol.name: symbol for own in plans for symbol in own.symbols()}
-        self._aggregates = [s for name, s in needed.items() if role_of(name)[0] is Role.BLOC]
+        self._aggregates = [
+            s for name, s in needed.items() if split_variable_name(name)[0] is Role.BLOC
+        ]
         self._of_blocs: Aggregates | None = None
         self._samples = [
             ScaleSample(name, word.quantity)
@@ -143,7 +145,7 @@ class Scorer:
 
     def _compared_parts(self) -> Iterator[Evidence]:
         """Yield all units with the figures that blocs are compared by, and the marks that say who takes part."""
-        measures = {role_of(symbol.name)[1][1] for symbol in self._aggregates}
+        measures = {split_variable_name(symbol.name)[1][1] for symbol in self._aggregates}
         words = {
             name: word
             for name, word in self.table.words.items()

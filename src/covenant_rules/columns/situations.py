@@ -11,14 +11,21 @@ from fractions import Fraction
 from functools import cached_property
 
 from covenant_rules.columns.names import Kind
-from covenant_rules.compiled.bloc import FACT_LIMITS, FACTS, Bloc, Registration, Report, Waiver
+from covenant_rules.compiled.bloc import (
+    BUILT_IN_MEASURES,
+    FACT_LIMITS,
+    Bloc,
+    Registration,
+    Report,
+    Waiver,
+)
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import at_period, role_of
+from covenant_rules.compiled.switches import id_at_period, split_variable_name
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.gaps import live_lines, why_unclassified
+from covenant_rules.scoring.gaps import live_lines, unclassified_reason
 
 NO_REASON = "—"  # a table need not say why a mark holds
 
@@ -51,9 +58,9 @@ class Situation:
         self, covenant: Covenant, registration: Registration, marks: Iterable[str]
     ) -> None:
         self._measures = {
-            at_period(name, period): (name, period)
+            id_at_period(name, period): (name, period)
             for period in covenant.period_ids
-            for name in (*covenant.measures, *FACTS)
+            for name in (*covenant.measures, *BUILT_IN_MEASURES)
         }
         report = report_of(registration.unit, dict.fromkeys([*self._measures, *marks], Fraction(1)))
         bloc = Bloc(covenant, (registration,), (report,))
@@ -63,7 +70,7 @@ class Situation:
     def switch(self, name: str) -> bool:
         """Return a symbol such as `applies:2.1@t3`."""
         if name not in self._switches:
-            value = self.evidence.of_symbol(*role_of(name))
+            value = self.evidence.symbol_value(*split_variable_name(name))
             self._switches[name] = bool(value and value.exact)
         return self._switches[name]
 
@@ -92,7 +99,7 @@ class Situation:
     def required(self) -> frozenset[str]:
         """The figures without which the unit is not classified."""
         return self.awaited.intersection(
-            at_period(name, period)
+            id_at_period(name, period)
             for line, period in live_lines(self.evidence)
             if line.when_missing is Unknown.NOT_CLASSIFIED
             for name in line.measures
@@ -101,4 +108,4 @@ class Situation:
     @cached_property
     def is_unclassified(self) -> bool:
         """Whether the unit has no rank even with all its figures."""
-        return why_unclassified(self.evidence) is not None
+        return unclassified_reason(self.evidence) is not None

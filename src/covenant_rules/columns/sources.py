@@ -19,12 +19,12 @@ from attrs import field, frozen
 
 from covenant_rules.columns.cells import BadCell
 from covenant_rules.columns.names import HEADS, NotPlainError
-from covenant_rules.files.tabular.cells import MEASURE, NOTE, OPTIONAL, STAGE, UNIT
-from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE, find_delimiter
+from covenant_rules.files.tabular.cells import MEASURE, NOTE, OPTIONAL_COLUMNS, STAGE, UNIT
+from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN, INTEGER_PATTERN, find_delimiter
 from covenant_rules.files.tabular.frame_columns import (
     UNNAMED_LEVEL,
-    idle_index,
     range_index,
+    unused_index_columns,
     with_range_index,
 )
 from covenant_rules.files.tabular.frame_reader import (
@@ -32,7 +32,7 @@ from covenant_rules.files.tabular.frame_reader import (
     check_columns,
     has_columns,
     normalise_frame,
-    plain,
+    to_python_scalar,
 )
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.row_objects import NAMELESS_ROW
@@ -190,7 +190,7 @@ def _of_one_kind(cells: Any) -> Any:
         return [None if cell is None else str(cell) for cell in cells]
     if len(kinds) < 2 and all(kind.__module__ == "builtins" for kind in kinds):  # noqa: PLR2004
         return cells
-    held = [plain(cell) for cell in cells]
+    held = [to_python_scalar(cell) for cell in cells]
     _, *others = {type(cell) for cell in held} - {NoneType} or {str}
     return [None if cell is None else scalar_text(cell) for cell in held] if others else held
 
@@ -254,7 +254,9 @@ def _scan_parquet(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Sourc
     count = file.metadata.num_rows
     if _is_streamed(count, file.schema_arrow):
         rows = pl.scan_parquet(path, glob=False, row_index_name=ROW)
-        return Source(rows.drop(idle_index(file.schema_arrow, vocabulary)), count, str(path))
+        return Source(
+            rows.drop(unused_index_columns(file.schema_arrow, vocabulary)), count, str(path)
+        )
     return _validated(file.read(use_threads=False), path, vocabulary)
 
 
@@ -266,7 +268,9 @@ def _scan_arrow(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
         count = sum(len(reader.get_batch(number)) for number in range(reader.num_record_batches))
         if _is_streamed(count, reader.schema):
             rows = pl.scan_ipc(path, glob=False, row_index_name=ROW)
-            return Source(rows.drop(idle_index(reader.schema, vocabulary)), count, str(path))
+            return Source(
+                rows.drop(unused_index_columns(reader.schema, vocabulary)), count, str(path)
+            )
     return _validated(reader.read_all(), path, vocabulary)
 
 
@@ -386,7 +390,9 @@ def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple
     bad: dict[int, tuple[BadCell, ...]] = {}
     for before, name in pairwise(names):
         if name in (STAGE, NOTE) and before not in (*HEADS, MEASURE):
-            parted = pl.col(name).str.contains(DIGITS) & pl.col(before).str.contains(WHOLE)
+            parted = pl.col(name).str.contains(DIGITS_PATTERN) & pl.col(before).str.contains(
+                INTEGER_PATTERN
+            )
             for row, text in rows.filter(parted).select(ROW, name).collect().iter_rows():
                 bad[row] = (
                     BadCell(row + 1, name, text, diagnostic(PARTED_NUMBER, column=name, text=text)),
@@ -430,7 +436,9 @@ def _torn(
     for row, text in texts.items():
         values = re.sub(QUOTED, "_", text).split(delimiter)
         # Blank cells may be too many, and a note may be missing.
-        fits = not "".join(values[width:]).strip() and {*names[len(values) :]} <= {*OPTIONAL}
+        fits = not "".join(values[width:]).strip() and {*names[len(values) :]} <= {
+            *OPTIONAL_COLUMNS
+        }
         if not fits and text.strip(delimiter + " "):
             why = diagnostic(WRONG_ROW_LENGTH, found=len(values), wanted=width)
             bad[row - 1] = (BadCell(row, UNIT, None, why),)

@@ -13,7 +13,7 @@ import pyarrow as pa
 from attrs import evolve
 
 from covenant_rules.columns.batch import ScoredFrame, as_table, score_frame
-from covenant_rules.columns.outcome import Request, signed_bloc
+from covenant_rules.columns.outcome import Request, minimal_bloc
 from covenant_rules.columns.spark_tasks import numbered, with_task_sums
 from covenant_rules.columns.tables import pick_stage
 from covenant_rules.compiled.bloc import Bloc, Registration
@@ -83,7 +83,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         return pa.table(scores)
 
     request = Request(
-        signed_bloc(covenant, registrations),
+        minimal_bloc(covenant, registrations),
         stage,
         period,
         lines=lines,
@@ -107,7 +107,7 @@ def refused(
         cells = as_table(scores.bad, language).drop("row")  # the rows of a part are nobody's
         return pa.table(cells.select(UNIT, *cells.drop(UNIT).columns))
 
-    return _mapped(df, Request(signed_bloc(covenant, registrations), stage), found)
+    return _mapped(df, Request(minimal_bloc(covenant, registrations), stage), found)
 
 
 def _mapped(

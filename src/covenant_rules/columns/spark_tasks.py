@@ -13,16 +13,23 @@ from covenant_rules.columns.task_sums import sums_read_singly, task_sums
 from covenant_rules.columns.task_tables import TaskTable
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.reports.readers import frame_cells
-from covenant_rules.files.tabular.cells import BLOC, LONG, STAGE, UNIT, VALUE, row_by_row
+from covenant_rules.files.tabular.cells import (
+    BLOC,
+    LONG_TABLE_COLUMNS,
+    STAGE,
+    UNIT,
+    VALUE,
+    row_by_row,
+)
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.rows import MISSING_COLUMN
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.text.diagnostics import MOST_PROBLEMS, Diagnostic, ReportError, diagnostic
+from covenant_rules.text.diagnostics import MAX_PROBLEMS, Diagnostic, ReportError, diagnostic
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame
 
-SUM_COLUMNS = (*LONG, STAGE)
+SUM_COLUMNS = (*LONG_TABLE_COLUMNS, STAGE)
 
 
 def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
@@ -35,7 +42,7 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
 
     names = tasks.columns
     units = [n for n, name in enumerate(names) if column_role(name) in (UNIT, PERSON)]
-    lacking = [name for name in LONG if name not in df.columns]
+    lacking = [name for name in LONG_TABLE_COLUMNS if name not in df.columns]
     if lacking or not units:
         column = lacking[0] if lacking else UNIT
         raise ReportError(diagnostic(MISSING_COLUMN, column=column, suggestion=None))
@@ -84,6 +91,6 @@ def summed_tasks(bloc: Bloc, tasks: pa.Table) -> pa.Table:
         sums = sums_read_singly(cells, {"frame": -1}, vocabulary, problems)
     if sums.bad:
         errors = [cell.found for cells in sums.bad.values() for cell in cells]
-        raise ReportError(errors[:MOST_PROBLEMS])
+        raise ReportError(errors[:MAX_PROBLEMS])
     schema = pa.schema(dict.fromkeys(SUM_COLUMNS, pa.string()))
     return pa.table(sums.rows.select(SUM_COLUMNS)).cast(schema)

@@ -42,12 +42,12 @@ from covenant_rules.files.tabular.cells import (
 )
 from covenant_rules.files.tabular.date_order import MONTH_FIRST
 from covenant_rules.files.tabular.frame_columns import check_single_floats
-from covenant_rules.files.tabular.plausibility import written_alike
+from covenant_rules.files.tabular.plausibility import similarly_spelt_stages
 from covenant_rules.files.tabular.row_facts import BLANK_STAGE
 from covenant_rules.files.tabular.rows import NO_ROWS
 from covenant_rules.files.tabular.values import shown_decimal_mark
 from covenant_rules.formula.quantity import Unit
-from covenant_rules.scoring.report_checks import choose_among
+from covenant_rules.scoring.report_checks import choose_stage_among
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import normalise
 from covenant_rules.text.stages import corrected_stages, stage_key
@@ -301,7 +301,7 @@ def pick_stage(stages: Sequence[str], wanted: str | None, corrects: Mapping[str,
     spellings: dict[str, str] = {}
     for stage in stages:
         spellings.setdefault(stage_key(stage), stage)
-    return choose_among(list(spellings.values()), wanted, corrects)
+    return choose_stage_among(list(spellings.values()), wanted, corrects)
 
 
 def _at_stage(
@@ -325,7 +325,7 @@ def _at_stage(
     others = [stage for stage in stages if stage_key(stage) != DEFAULT_STAGE]
     if others and "" in first_rows:
         warnings.append((first_rows[""], STAGE, diagnostic(BLANK_STAGE, stage=others[0])))
-    for stage, near in written_alike(stages):
+    for stage, near in similarly_spelt_stages(stages):
         shared = _said(rows_of(stage)).join(_said(rows_of(near)), on=[UNIT, MEASURE], how="semi")
         if shared.collect().is_empty():
             row = first_rows[spellings[stage_key(stage)][0]]

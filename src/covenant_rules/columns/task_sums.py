@@ -17,7 +17,7 @@ from covenant_rules.columns.results import exact_column
 from covenant_rules.columns.sources import ROW, as_text
 from covenant_rules.columns.spellings import one_spelling
 from covenant_rules.columns.task_tables import IS_ODD, LAST_ROW, WRITTEN, TaskTable
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.builder import draft_reports
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, STAGE, UNIT, VALUE, Cell
 from covenant_rules.files.tabular.labels import LIST, PERIOD
@@ -25,7 +25,7 @@ from covenant_rules.files.tabular.limits import MAX_ROWS
 from covenant_rules.files.tabular.rows import file_cells
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.text.diagnostics import Diagnostic, Severity
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.stages import stage_key
@@ -102,7 +102,8 @@ def _long_rows(lists: pl.DataFrame) -> pl.DataFrame:
     lists = lists.with_columns(pair.alias(MEASURE))
     for name in SUMS:
         keys = {
-            f"{own}@{period}": at_period(f"{own}.{name}", period or None) for own, period in pairs
+            f"{own}@{period}": id_at_period(f"{own}.{name}", period or None)
+            for own, period in pairs
         }
         # With all their decimals, no sum can be taken for thousands.
         values = exact_column(lists[name].to_numpy(), 10**FINEST, FINEST).cast(pl.String)
@@ -130,7 +131,7 @@ def sums_read_singly(
         add(cell)
     for draft in draft_reports(vocabulary, cells, problems):
         for measure, value in draft.values.items():
-            add(draft.cells[measure], measure, unmistakable_text(value))
+            add(draft.cells[measure], measure, unambiguous_text(value))
     bad: dict[int, tuple[BadCell, ...]] = {}
     for cell, error in cells_at_fault(problems, cells):
         row = add(cell)

@@ -17,7 +17,7 @@ from covenant_rules.columns.results import LARGEST
 from covenant_rules.columns.sources import PARTED_NUMBER, ROW, Source, as_text, chunks_of
 from covenant_rules.columns.spellings import bare_names
 from covenant_rules.files.tabular.cells import BLOC, NOTE, STAGE, TASK, UNIT
-from covenant_rules.files.tabular.csv_reader import DIGITS
+from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN
 from covenant_rules.files.tabular.grid import Grid, cell_text
 from covenant_rules.files.tabular.labels import (
     LIST,
@@ -28,10 +28,16 @@ from covenant_rules.files.tabular.labels import (
     is_total,
     may_be_no_unit,
 )
-from covenant_rules.files.tabular.long_tables import is_long
+from covenant_rules.files.tabular.long_tables import is_long_table
 from covenant_rules.files.tabular.row_facts import read_facts
 from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS, find_tables
-from covenant_rules.files.tabular.task_lists import COEFFICIENT, COUNT, SUMS, counted, list_named
+from covenant_rules.files.tabular.task_lists import (
+    COEFFICIENT,
+    COUNT,
+    SUMS,
+    resolve_list_id,
+    task_counts,
+)
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.model.terms import TaskList
 from covenant_rules.text.names import clean_name
@@ -63,7 +69,7 @@ class TaskTable:
         self._vocabulary = vocabulary
         head = source.rows.lazy().head(MAX_TITLE_ROWS).collect()
         tables = find_tables(self.grid(head), vocabulary)
-        if not vocabulary.covenant.tasks or len(tables) != 1 or not is_long(tables[0]):
+        if not vocabulary.covenant.tasks or len(tables) != 1 or not is_long_table(tables[0]):
             raise NotPlainError
         self._table = tables[0]
         layout = self._table.layout
@@ -112,7 +118,7 @@ class TaskTable:
         cells = read_cells(rows, WORDS, lambda: None)
         names, is_odd = _names(rows.select(as_text(TASK)).to_series())
         for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
-            is_odd |= rows.select(as_text(role).str.contains(DIGITS)).to_series()
+            is_odd |= rows.select(as_text(role).str.contains(DIGITS_PATTERN)).to_series()
         weight = pl.col("coefficient") * (10**FINEST // cells.scales["coefficient"])
         tasks = rows.select(ROW, *self._keys).hstack(cells.numbers.get_columns())
         tasks = tasks.with_columns(weight, names.alias(TASK), is_odd.alias(IS_ODD))
@@ -125,7 +131,7 @@ class TaskTable:
         counts: list[Any] = [pl.col(name) for name in TASK_NUMBERS[1:]]
         parts = []
         for rules, own in self._by_list(tasks):
-            added = counted(*counts, rules=rules, maximum=pl.max_horizontal)
+            added = task_counts(*counts, rules=rules, maximum=pl.max_horizontal)
             sums = {
                 name: pl.col("coefficient") * part for name, part in zip(SUMS, added, strict=True)
             }
@@ -206,7 +212,7 @@ class TaskTable:
         return clean_name(name)
 
     def _list(self, cell: object) -> str | None:
-        return list_named(cell_text(cell), self._vocabulary.covenant.tasks)
+        return resolve_list_id(cell_text(cell), self._vocabulary.covenant.tasks)
 
 
 def _is_unusual(kind: pl.DataType) -> bool:

@@ -17,7 +17,7 @@ from covenant_rules.columns.arrays import Mask
 from covenant_rules.columns.known import Known
 from covenant_rules.columns.wide_rows import Numbers, is_less
 from covenant_rules.formula.direction import MOST_TRIED
-from covenant_rules.formula.ends import LEAST, MOST
+from covenant_rules.formula.ends import HIGH_END_SUFFIX, LOW_END_SUFFIX
 from covenant_rules.formula.tree import Symbol
 
 Results = Mapping[str, Numbers]
@@ -26,7 +26,7 @@ Results = Mapping[str, Numbers]
 def count_of_trials(missing: Sequence[Symbol], known: Known) -> int | None:
     """Return how many ways there are to fill the *missing* symbols; None if the fold would not try them all."""
     grids = [_grid(symbol) for symbol in missing]
-    if any(symbol.name + LEAST in known.table for symbol in missing) or not all(grids):
+    if any(symbol.name + LOW_END_SUFFIX in known.table for symbol in missing) or not all(grids):
         return None
     count = prod(grid.stop - grid.start for grid in grids)
     return count if count <= MOST_TRIED else None
@@ -62,11 +62,11 @@ def ends_of(runs: Iterable[tuple[Results, Mask]]) -> tuple[Results, Mask]:
     for results, doubtful in runs:
         undecided = undecided | doubtful
         for name, value in results.items():
-            least = ends.setdefault(name + LEAST, value)
-            most = ends.setdefault(name + MOST, value)
+            least = ends.setdefault(name + LOW_END_SUFFIX, value)
+            most = ends.setdefault(name + HIGH_END_SUFFIX, value)
             if least is not value:
-                ends[name + LEAST] = _chosen(is_less(value, least), value, least)
-                ends[name + MOST] = _chosen(is_less(most, value), value, most)
+                ends[name + LOW_END_SUFFIX] = _chosen(is_less(value, least), value, least)
+                ends[name + HIGH_END_SUFFIX] = _chosen(is_less(most, value), value, most)
     return ends, undecided
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Never
 
-from covenant_rules.formula.expression import Expression, build, node_of
+from covenant_rules.formula.expression import Expression, build_expression, node_of
 from covenant_rules.formula.paths import IntPaths
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.formula.tree import Node, Op, Symbol
@@ -20,7 +20,7 @@ from covenant_rules.text.diagnostics import FormulaError, diagnostic
 
 def _operator(op: Op, *, swapped: bool = False) -> Callable[..., Expression]:
     def method(self: Expression, other: object) -> Expression:
-        return build(op, other, self) if swapped else build(op, self, other)
+        return build_expression(op, other, self) if swapped else build_expression(op, self, other)
 
     return method
 

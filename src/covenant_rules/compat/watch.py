@@ -13,9 +13,9 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.model import policy as model
-from covenant_rules.model.conditions import ANY, Marked, inside
+from covenant_rules.model.conditions import ANY, Marked, walk_condition
 from covenant_rules.model.policy import Gone, Policy, Violation, Year
 from covenant_rules.model.terms import Id
 from covenant_rules.scoring.report_checks import choose_stage
@@ -237,7 +237,7 @@ class Watch:
         """Return the exact value of a measure, checked as the loader of reports would."""
         covenant = self.bloc.covenant
         quantities = {
-            at_period(known, period): measure.quantity
+            id_at_period(known, period): measure.quantity
             for period in covenant.period_ids
             for known, measure in covenant.measures.items()
         }
@@ -288,7 +288,7 @@ def _kinds(policy: Policy) -> frozenset[str]:
         name
         for part in parts
         for condition in part.when
-        for one in inside(condition)
+        for one in walk_condition(condition)
         if isinstance(one, Marked) and one.what == "violation"
         for name in one.names
     )

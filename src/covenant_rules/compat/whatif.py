@@ -10,7 +10,7 @@ from attrs import frozen
 from covenant_rules.analysis.assumptions import Assumed, Assumption, Draws
 from covenant_rules.analysis.whatif import Scenarios, what_if
 from covenant_rules.compat.weights.places import Reachable, WeightLimits, reachable_places
-from covenant_rules.formula.quantity import Exact, exact
+from covenant_rules.formula.quantity import Exact, to_exact_number
 
 __all__ = [
     "Assumption", "Draws", "Reachable", "Scenarios", "Steps", "WeightLimits", "band", "cap", "evidence",
@@ -39,7 +39,7 @@ class Steps:
 
 def steps(low: Exact, high: Exact, step: Exact = 1) -> Steps:
     """Return the values from *low* to *high* in equal steps."""
-    return Steps(exact(low), exact(high), exact(step))
+    return Steps(to_exact_number(low), to_exact_number(high), to_exact_number(step))
 
 
 def setting(line: str, name: str, values: Iterable[Exact]) -> Assumption:

@@ -15,7 +15,7 @@ _OWN_TIME = re.compile(
 _LAST_YEAR = re.compile(r"(?i)năm (trước|ngoái)|last year|year before|previous year")
 
 
-def names_own_time(covenant: Covenant, name: str) -> bool:
+def has_own_time_span(covenant: Covenant, name: str) -> bool:
     """Say whether the figure *name* is of a period, or of a time that its title states."""
     return bool(covenant.periods or _OWN_TIME.search(covenant.measures[name].title.vi))
 
@@ -31,7 +31,7 @@ def same_months_figures(covenant: Covenant) -> set[str]:
         measure = measures.get(source.node.name)
         if measure is not None and _LAST_YEAR.search(measure.title.vi):
             names.add(measure.id)
-    return {name for name in names if not names_own_time(covenant, name)}
+    return {name for name in names if not has_own_time_span(covenant, name)}
 
 
 def baselines_of(covenant: Covenant) -> dict[str, str]:
@@ -41,6 +41,6 @@ def baselines_of(covenant: Covenant) -> dict[str, str]:
         baseline = covenant.measures.get(name + BASELINE_SUFFIX)
         if baseline is None or baseline.quantity.unit is not measure.quantity.unit:
             continue
-        if not names_own_time(covenant, baseline.id):
+        if not has_own_time_span(covenant, baseline.id):
             baselines[name] = str(baseline.id)
     return baselines

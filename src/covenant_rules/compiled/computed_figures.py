@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from covenant_rules.compiled.covenant import Covenant, Line
-from covenant_rules.formula.labels import figure_at
+from covenant_rules.formula.labels import figure_label_of
 from covenant_rules.formula.tree import arrange
 
 
-def applications_in(lines: Iterable[Line], covenant: Covenant) -> Iterator[Line]:
+def computed_figure_lines(lines: Iterable[Line], covenant: Covenant) -> Iterator[Line]:
     """Yield the rule of each computed figure that *lines* use, as a `Line`, outermost first."""
     for node in reversed(arrange(line.formula for line in lines)):
-        label = figure_at(node)
+        label = figure_label_of(node)
         figure = None if label is None else covenant.computed.get(label.id)
         if figure is not None and figure.application is not None:
             yield figure.application

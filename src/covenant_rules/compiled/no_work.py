@@ -14,13 +14,13 @@ from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Node, Op, symbols
 from covenant_rules.rules.indicators import LEADER_RULE, TARGET
-from covenant_rules.rules.rule import Rule, bind
+from covenant_rules.rules.rule import Rule, bind_rule
 
 WITH_WORK = "with_work"  # a kind of `Making`
 AMOUNTS = (Unit.COUNT, Unit.MONEY, Unit.NUMBER)
 
 
-def work_behind(figure: Source, better: str) -> tuple[Source, ...]:
+def workload_figures(figure: Source, better: str) -> tuple[Source, ...]:
     """Return the figures that measure a unit's workload under the per cent *figure*, such as the cases received.
 
     These are the divisor of a ratio, or all amounts from which a rule computes the per cent. The result is empty
@@ -46,9 +46,9 @@ def work_behind(figure: Source, better: str) -> tuple[Source, ...]:
     return tuple(Source(measure, measure.quantity) for measure in measures)
 
 
-def achieved(figure: Source, better: str) -> Source:
+def worst_if_no_work(figure: Source, better: str) -> Source:
     """Return *figure* with its worst value for a unit without work, so that such a unit never leads the bloc."""
-    work = work_behind(figure, better)
+    work = workload_figures(figure, better)
     worst = _worst(figure, better)
     if not work or worst is None:
         return figure
@@ -65,14 +65,14 @@ def line_formula(
     """Return the formula of a line. Where all figures of *work* are 0, it gives nothing for exceeding the target."""
     evidence = {name: source.clamped for name, source in sources.items()}
     if not work:
-        return bind(rule, evidence, settings)
+        return bind_rule(rule, evidence, settings)
     if rule.id != LEADER_RULE:
-        return tree.when(_is_none(work), tree.ZERO, bind(rule, evidence, settings))
+        return tree.when(_is_none(work), tree.ZERO, bind_rule(rule, evidence, settings))
     actual = evidence["actual"]
     target = settings[TARGET]
     assert isinstance(target, Node)
     counted = tree.when(_is_none(work), tree.minimum(actual, target), actual)
-    return bind(rule, {"actual": counted}, settings)
+    return bind_rule(rule, {"actual": counted}, settings)
 
 
 def _worst(figure: Source, better: str) -> Fraction | None:

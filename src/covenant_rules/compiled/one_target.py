@@ -27,7 +27,7 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
     return names
 
 
-def by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value]:
+def settings_by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value]:
     """Return the *given* settings by (line, setting); that of a criterion goes to each line that shares it."""
     values = {}
     for key, names in setting_names(covenant).items() if given else ():

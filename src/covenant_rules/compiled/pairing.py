@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Container, Hashable, Iterable, Mapping, Sequence
 from typing import TypeVar
 
-from covenant_rules.compiled.covenant import Covenant, measures_behind
+from covenant_rules.compiled.covenant import Covenant, underlying_measures
 from covenant_rules.formula.units_of_measure import last_brackets, split_unit
 from covenant_rules.text.names import name_key
 
@@ -98,7 +98,7 @@ def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
             headings = [heading.title.vi for heading in criterion.headings]
             place = place_descriptions(criterion.title.vi, headings, content.title.vi)
             for name in {name for line in criterion.lines for name in line.measures}:
-                for reported in measures_behind(name, covenant):
+                for reported in underlying_measures(name, covenant):
                     places[reported.partition("@")[0]] += place
     descriptions = {}
     for name, measure in covenant.measures.items():

@@ -6,7 +6,13 @@ from collections.abc import Sequence
 from fractions import Fraction
 
 from covenant_rules.formula.interval import End, Interval
-from covenant_rules.formula.quantity import BARE, ENDLESS_FIGURE, IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import (
+    UNBOUNDED_FIGURE,
+    UNITS_IN_WORDS,
+    UNPRINTED_UNITS,
+    Quantity,
+    Unit,
+)
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.table import Band
 from covenant_rules.model.terms import Rounding
@@ -22,7 +28,7 @@ from covenant_rules.text.language import (
 MIN_DECIMALS = 2
 MAX_DECIMALS = 15
 THOUSAND = 1000
-ENDLESS_POINTS = 10**12  # only an `ENDLESS_FIGURE` earns so many
+UNBOUNDED_POINTS = 10**12  # only an `UNBOUNDED_FIGURE` earns so many
 MINUS = "\N{MINUS SIGN}"
 
 
@@ -45,34 +51,36 @@ def format_points(
     """Return printed points padded to *decimals*, or the two ends of their range."""
     if isinstance(points, Fraction):
         sign = MINUS if points < 0 else "+" if signed and points else ""
-        return sign + number_text(as_decimal(abs(points)), language, decimals)
+        return sign + number_text(to_finite_decimal(abs(points)), language, decimals)
     if points.exact is not None:
         return format_points(points.exact, language, decimals, signed=signed)
     ends = printed_ends(points)
     return "–".join("…" if end is None else format_points(end, language) for end in ends)
 
 
-def printed_ends(values: Interval, endless: int = ENDLESS_POINTS) -> tuple[End, End]:
+def printed_ends(values: Interval, endless: int = UNBOUNDED_POINTS) -> tuple[End, End]:
     """Return the ends of a range, with None for one that is too far out to mean anything."""
     low = None if values.low is None or values.low <= -endless else values.low
     high = None if values.high is None or values.high >= endless else values.high
     return low, high
 
 
-def is_undeclared(quantity: Quantity) -> bool:
+def has_placeholder_limit(quantity: Quantity) -> bool:
     """Say whether a figure has the stand-in limit, which it gets where neither a measure nor its rule sets one."""
-    return quantity.high == ENDLESS_FIGURE
+    return quantity.high == UNBOUNDED_FIGURE
 
 
-def as_decimal(value: Fraction) -> Fraction:
+def to_finite_decimal(value: Fraction) -> Fraction:
     """Return *value* unchanged if it has a finite decimal form, and otherwise rounded."""
-    return value if decimal_places(value) is not None else rounded_beside(value, Fraction(0))
+    return (
+        value if decimal_places(value) is not None else round_without_crossing(value, Fraction(0))
+    )
 
 
-def rounded_beside(value: Fraction, *limits: Fraction) -> Fraction:
+def round_without_crossing(value: Fraction, *limits: Fraction) -> Fraction:
     """Round to two decimals, or to as many as it takes to stay on the same side of each limit.
 
-    >>> float(rounded_beside(Fraction(299_999, 3000), Fraction(100)))
+    >>> float(round_without_crossing(Fraction(299_999, 3000), Fraction(100)))
     99.9997
     """
     if decimal_places(value) is None:  # no number of decimals keeps it on a limit that it equals
@@ -96,7 +104,7 @@ def format_number(value: Fraction, language: Language, *, exactly: bool = False)
         return "/".join(
             format_number(Fraction(part), language) for part in value.as_integer_ratio()
         )
-    whole, point, decimals = number_text(as_decimal(abs(value)), "en").partition(".")
+    whole, point, decimals = number_text(to_finite_decimal(abs(value)), "en").partition(".")
     text = f"{MINUS if value < 0 else ''}{int(whole):,}{point}{decimals}"
     return text.translate(str.maketrans(",.", ".,")) if language == "vi" else text
 
@@ -105,10 +113,10 @@ def format_figure(
     value: Fraction, quantity: Quantity, language: Language, *, exactly: bool = False
 ) -> str:
     """Return a figure as text with its unit of measure, such as `14 days`; a count is a bare number."""
-    if quantity.unit in IN_WORDS and value.denominator == 1:
+    if quantity.unit in UNITS_IN_WORDS and value.denominator == 1:
         return quantity.format(value, language)
     number = format_number(value, language, exactly=exactly)
-    if quantity.unit in (*BARE, Unit.COUNT):
+    if quantity.unit in (*UNPRINTED_UNITS, Unit.COUNT):
         return number
     return say(key_for_count(f"amounts.{quantity.unit}", value), language, number)
 
@@ -121,7 +129,7 @@ def format_band(band: Band, quantity: Quantity, language: Language) -> str:
     """
     if not band.limits:
         return ""
-    if is_named(quantity):
+    if has_named_values(quantity):
         answers = map(Fraction, range(len(quantity.names) or 2))
         names = [quantity.format(answer, language) for answer in answers if band.holds(answer)]
         return say("amounts.or", language).join(names)
@@ -132,14 +140,14 @@ def format_band(band: Band, quantity: Quantity, language: Language) -> str:
         return say(f"amounts.{_open_band_key(band)}{day}", language, *ends)
     if band.low == band.high:
         return ends[0]
-    if quantity.unit not in (Unit.PERCENT, *IN_WORDS):
+    if quantity.unit not in (Unit.PERCENT, *UNITS_IN_WORDS):
         ends[0] = format_number(band.low, language, exactly=True)
     start = "from" if band.with_low else "above"
     end = "to" if band.with_high else "below"
     return say(f"amounts.{start}_{end}{day}", language, *ends)
 
 
-def is_named(quantity: Quantity) -> bool:
+def has_named_values(quantity: Quantity) -> bool:
     """Return whether every value of *quantity* has a name; a mean of levels has values between them."""
     has_names = bool(quantity.names) or quantity.unit is Unit.YES_NO
     return has_names and quantity.grain == 1
@@ -147,7 +155,7 @@ def is_named(quantity: Quantity) -> bool:
 
 def _as_offices_write(band: Band, quantity: Quantity) -> Band:
     """Return "100 %" for "100 % or more" where there is no more, and "1 or more" for "more than 0" of a count."""
-    if quantity.unit in (Unit.POINTS, *IN_WORDS):
+    if quantity.unit in (Unit.POINTS, *UNITS_IN_WORDS):
         return band
     if band == Band(low=quantity.high) or band == Band(high=quantity.low):
         return Band(band.limits[0], band.limits[0])
@@ -170,14 +178,14 @@ def _open_band_key(band: Band) -> str:
 
 def format_share(part: Fraction, whole: Fraction, language: Language) -> str:
     """Return *part* in per cent of *whole*; only all is 100%, and only nothing 0%."""
-    share = rounded_beside(100 * part / whole, Fraction(0), Fraction(100))
+    share = round_without_crossing(100 * part / whole, Fraction(0), Fraction(100))
     return say("sentences.percent", language, format_number(share, language))
 
 
-def percentages(shares: Sequence[Fraction]) -> list[Fraction]:
+def rounded_percentages(shares: Sequence[Fraction]) -> list[Fraction]:
     """Round the shares of a whole so that they add up to 100, and none that occurs is printed as 0.
 
-    >>> [float(percent) for percent in percentages([Fraction(1, 3)] * 3)]
+    >>> [float(percent) for percent in rounded_percentages([Fraction(1, 3)] * 3)]
     [33.4, 33.3, 33.3]
     """
     scale = 1000

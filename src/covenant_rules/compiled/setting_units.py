@@ -12,18 +12,22 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.covenant import Computed, Source
 from covenant_rules.compiled.targets import target_uses
 from covenant_rules.formula.amounts import compound_amount, split_amount
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit, fitted
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Quantity, Unit, fit_to_quantity
 from covenant_rules.formula.tree import Symbol
-from covenant_rules.formula.typed_numbers import OTHER_UNIT_OF_MEASURE, has_percent_sign, read_typed
+from covenant_rules.formula.typed_numbers import (
+    OTHER_UNIT_OF_MEASURE,
+    has_percent_sign,
+    parse_typed_number,
+)
 from covenant_rules.formula.units_of_measure import states_denomination, title_scale
 from covenant_rules.rules.rule import Rule
 from covenant_rules.text.diagnostics import NumberError, diagnostic
 from covenant_rules.text.semantics import undone
 
 STEP_IN_PER_CENT = "E278"
-RATES = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
-AMOUNTS = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
+RATE_UNITS = (Unit.PERCENT, Unit.PERCENTAGE_POINT)
+AMOUNT_UNITS = (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY)
 
 
 class Figures(Protocol):
@@ -51,37 +55,39 @@ class SettingUnit:
     figure: Quantity | None = None
 
     @property
-    def rounded_as(self) -> Quantity:
+    def rounding_quantity(self) -> Quantity:
         """The quantity that a computed number is fitted to, so that an equal result meets it."""
         return self.figure or self.quantity
 
     @property
     def decimals(self) -> int | None:
         """The decimals to which a computed number is rounded; None where it stays a fraction."""
-        decimals = self.rounded_as.decimals or 0
-        return decimals if decimals >= SURE_DIGITS else None
+        decimals = self.rounding_quantity.decimals or 0
+        return decimals if decimals >= RELIABLE_FLOAT_DIGITS else None
 
     def read(self, text: str, decimal_mark: str | None = None) -> Fraction:
         """Return the number that *text* writes, allowed or not, or raise NumberError."""
         quantity = self.quantity
         if self.is_step and has_percent_sign(text):
-            if quantity.unit not in RATES:
+            if quantity.unit not in RATE_UNITS:
                 raise NumberError(diagnostic(STEP_IN_PER_CENT, value=text, unit=quantity.name))
             quantity = evolve(quantity, unit=Unit.PERCENT)
         number, unit = compound_amount(text) or split_amount(text)
-        if unit and self.title is None and quantity.unit in AMOUNTS:
+        if unit and self.title is None and quantity.unit in AMOUNT_UNITS:
             raise NumberError(
                 diagnostic(OTHER_UNIT_OF_MEASURE, value=number, written=unit, unit=quantity.name)
             )
         # A program's `Fraction` is written as a ratio.
-        takes_ratio = quantity.unit in RATES or (quantity.decimals or 0) >= SURE_DIGITS
+        takes_ratio = (
+            quantity.unit in RATE_UNITS or (quantity.decimals or 0) >= RELIABLE_FLOAT_DIGITS
+        )
         is_computed_ratio = "/" in text and (takes_ratio or self.decimals is not None)
         if decimal_mark is not None or is_computed_ratio:
             quantity = evolve(quantity, decimals=None)  # A target may be finer than its figure.
-        value = read_typed(
+        value = parse_typed_number(
             text, quantity, self.title or "", decimal_mark=decimal_mark, is_target=True
         )
-        return fitted(value, self.rounded_as)
+        return fit_to_quantity(value, self.rounding_quantity)
 
 
 @frozen
@@ -117,7 +123,7 @@ def setting_unit(
         else:  # the rule computes the figure, in the unit of its target
             counted = parameters[target].quantity
             title = _title_of_alike(counted, sources, figures)
-        unit = quantity.unit if counted.unit in IN_WORDS else counted.unit
+        unit = quantity.unit if counted.unit in UNITS_IN_WORDS else counted.unit
         return SettingUnit(evolve(quantity, unit=unit), title, is_step=True)
     return own
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.text.language import Text, word
 
@@ -77,7 +77,7 @@ def states_points(title: str) -> bool:
     return bool(_POINTS.search(title))
 
 
-def numbered(node: str, title: Text) -> Text:
+def numbered_title(node: str, title: Text) -> Text:
     """Return a title after its number, if it has one."""
     number = printed_number(node)
     prefix = f"{number}. " if number else ""
@@ -87,11 +87,11 @@ def numbered(node: str, title: Text) -> Text:
 def measure_title(covenant: Covenant, name: str) -> Text:
     """Return the title of a measure, with that of its period."""
     key, _, period = name.partition("@")
-    measure = covenant.measures.get(key) or covenant.computed.get(key) or FACTS.get(key)
-    return with_period(covenant, Text.same(key) if measure is None else measure.title, period)
+    measure = covenant.measures.get(key) or covenant.computed.get(key) or BUILT_IN_MEASURES.get(key)
+    return title_with_period(covenant, Text.same(key) if measure is None else measure.title, period)
 
 
-def with_period(covenant: Covenant, title: Text, period: str) -> Text:
+def title_with_period(covenant: Covenant, title: Text, period: str) -> Text:
     """Return *title*, followed by that of *period* where one is named."""
     if not period:
         return title
@@ -105,16 +105,16 @@ def item_title(covenants: Iterable[Covenant], name: str) -> Text:
     for covenant in covenants:
         title = _title_in(covenant, key)
         if title is not None:
-            return with_period(covenant, title, period)
+            return title_with_period(covenant, title, period)
     return Text.same(name)
 
 
 def _title_in(covenant: Covenant, key: str) -> Text | None:
     if key in covenant.nodes:
-        return numbered(key, covenant.nodes[key].title)
+        return numbered_title(key, covenant.nodes[key].title)
     for criterion in covenant.criteria:
         if any(item.id == key for item in (*criterion.items, *criterion.lines)):
-            title = numbered(criterion.id, criterion.title)
+            title = numbered_title(criterion.id, criterion.title)
             return Text.same("{} ({})").filled(title, line_title(covenant, key))
     if key in covenant.measures or key in covenant.computed:
         return measure_title(covenant, key)

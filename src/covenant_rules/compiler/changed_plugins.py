@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from covenant_rules.rules.definitions import INDICATOR, USE, id_in
+from covenant_rules.rules.definitions import INDICATOR, USE, definition_id
 from covenant_rules.rules.published import Comparison
 from covenant_rules.text.semantics import is_replay
 
@@ -24,7 +24,7 @@ def check_plugins(scope: LineScope, scorecard: str | None) -> None:
         return
     names_by_sector: dict[str, list[str]] = {}
     for name in _names_in_use(scope, scorecard):
-        sector_id, dot, _ = id_in(name).partition(".")
+        sector_id, dot, _ = definition_id(name).partition(".")
         if dot:
             names_by_sector.setdefault(sector_id, []).append(name)
     for plugin in scope.registry.plugins:
@@ -33,7 +33,7 @@ def check_plugins(scope: LineScope, scorecard: str | None) -> None:
             continue
         committed = plugin.outcome.committed
         changed = {
-            id_in(name)
+            definition_id(name)
             for name in names
             if _has_changed(name, plugin.sector, committed, scope.registry)
         }

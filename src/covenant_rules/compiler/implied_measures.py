@@ -12,10 +12,17 @@ from typing import Any
 from attrs import astuple, evolve, has
 
 from covenant_rules import model
-from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.quantity import ANY, ENDLESS_FIGURE, IN_WORDS, Quantity, Unit, like
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
+from covenant_rules.formula.quantity import (
+    ANY,
+    UNBOUNDED_FIGURE,
+    UNITS_IN_WORDS,
+    Quantity,
+    Unit,
+    intersect_quantities,
+)
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import REGISTERED, Combine
@@ -36,9 +43,9 @@ _LONG_WORD = re.compile(r"[A-Za-z]{4,}")
 def measure_for(name: str, quantity: Quantity) -> model.Measure:
     """Return a measure with the values of *quantity*; an open end gets a limit beyond any figure."""
     if quantity.unit is Unit.DATE:
-        days = like(_DAYS, quantity) or _DAYS
+        days = intersect_quantities(_DAYS, quantity) or _DAYS
         return model.Measure(name, Unit.DATE, low=_day(days.low), high=_day(days.high))
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return model.Measure(name, quantity.unit, names=quantity.names)
     unit = quantity.unit
     low = quantity.low
@@ -48,9 +55,9 @@ def measure_for(name: str, quantity: Quantity) -> model.Measure:
     return model.Measure(
         name,
         unit,
-        low=-ENDLESS_FIGURE if low is None else low,
-        high=ENDLESS_FIGURE if quantity.high is None else quantity.high,
-        decimals=SURE_DIGITS if quantity.decimals is None else quantity.decimals,
+        low=-UNBOUNDED_FIGURE if low is None else low,
+        high=UNBOUNDED_FIGURE if quantity.high is None else quantity.high,
+        decimals=RELIABLE_FLOAT_DIGITS if quantity.decimals is None else quantity.decimals,
     )
 
 
@@ -84,7 +91,7 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
 
 def _is_new_figure(name: str, criterion_id: str, known: Collection[str]) -> bool:
     """Say whether *name* is no known figure, and no mistake that loading must tell."""
-    if name in known or name in FACTS or name == REGISTERED or name.isdecimal():
+    if name in known or name in BUILT_IN_MEASURES or name == REGISTERED or name.isdecimal():
         return False
     if "." in name.removeprefix(criterion_id):  # a sector's figure
         return False
@@ -188,7 +195,7 @@ def _like(
 ) -> Quantity | None:
     """Return the values of the result in *source* that are *allowed* for a setting."""
     result = _source_quantity(python_values(to_plain(source)), measures, registry)
-    shared = None if result is None else like(allowed, result)
+    shared = None if result is None else intersect_quantities(allowed, result)
     if shared is None or shared.low is None or shared.decimals is None:
         return shared
     # The least divisor is a millionth, which a measure of whole numbers cannot have as its limit.

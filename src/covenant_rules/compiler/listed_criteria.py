@@ -12,9 +12,9 @@ from attrs import evolve, fields_dict
 
 from covenant_rules import model
 from covenant_rules.compiler.lone_criterion import Declarer
-from covenant_rules.formula.quantity import ANY, as_decimal, number_from_text
+from covenant_rules.formula.quantity import ANY, number_from_text, unambiguous_decimal_text
 from covenant_rules.rules.registry import Registry, registry_for
-from covenant_rules.text.arguments import expect, expect_list
+from covenant_rules.text.arguments import require_list, require_type
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import key_text
@@ -58,7 +58,7 @@ def covenant_of(
     Fraction(4, 1)
     """
     _check_keywords(terms)
-    expect_list(criteria, "criteria")
+    require_list(criteria, "criteria")
     if measures and not hasattr(measures, "items"):
         raise TypeError(f"`measures` is of type {type(measures).__name__}; wanted is a dict by id")
     listed: list[Any] = list(criteria)
@@ -68,7 +68,7 @@ def covenant_of(
     if any(isinstance(item, model.Content) for item in listed):
         contents = []
         for content in listed:
-            expect(content, model.Content, "criteria[…]")
+            require_type(content, model.Content, "criteria[…]")
             contents.append(evolve(content, criteria=_with_figures(content.criteria, declarer)))
         return declarer.covenant(title, contents, {"combine": combine, **terms})
 
@@ -99,10 +99,10 @@ def _check_keywords(terms: Mapping[str, Any]) -> None:
 
 
 def _with_figures(criteria: Iterable[model.Criterion], declarer: Declarer) -> list[model.Criterion]:
-    expect_list(criteria, "criteria")
+    require_list(criteria, "criteria")
     declared = []
     for criterion in criteria:
-        expect(criterion, model.Criterion, "criteria[…]")
+        require_type(criterion, model.Criterion, "criteria[…]")
         declared.append(declarer.with_own_figures(criterion))
     return declared
 
@@ -115,7 +115,7 @@ def _readable_points(criteria: Iterable[model.Criterion]) -> Iterator[Fraction]:
             yield criterion.points
         else:
             with suppress(CovenantError):
-                yield number_from_text(as_decimal(str(points), ANY))
+                yield number_from_text(unambiguous_decimal_text(str(points), ANY))
 
 
 def _standard_points(criteria: Iterable[model.Criterion], combine: str | None) -> Fraction:

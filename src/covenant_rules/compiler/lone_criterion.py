@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from attrs import evolve, field, frozen
 
 from covenant_rules import model
-from covenant_rules.compiled.bloc import FACTS
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.implied_measures import measure_for, with_reported_settings
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -16,7 +16,7 @@ from covenant_rules.model.terms import DEFAULT_EDITION, DEFAULT_ID
 from covenant_rules.model.values import python_values
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.rules.rule import Rule
-from covenant_rules.text.arguments import expect, expect_list
+from covenant_rules.text.arguments import require_list, require_type
 from covenant_rules.text.diagnostics import UnknownRuleError
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import key_text
@@ -26,7 +26,7 @@ YES_NO = "core.yes_no"
 Leaf = TypeVar("Leaf", model.Criterion, model.Line)
 
 
-def covenant_around(
+def single_criterion_covenant(
     criterion: model.Criterion, measures: Mapping[str, model.Measure], registry: Registry | None
 ) -> model.Covenant:
     """Return a covenant of *criterion* alone; what its rules take and *measures* lacks is declared from the rules."""
@@ -170,7 +170,7 @@ class Declarer:
         if name in self.default_names.values():
             return name in self.measures
         # A name with a dot is a sector's, whose misspelling must be told.
-        return name in self.measures or name in FACTS or "." in name
+        return name in self.measures or name in BUILT_IN_MEASURES or "." in name
 
 
 def _check_types(item: model.Criterion | model.Line) -> None:
@@ -185,13 +185,15 @@ def _check_types(item: model.Criterion | model.Line) -> None:
             f'`{{"value": "{item.from_}"}}`'
         )
     if isinstance(item, model.Criterion) and item.indicator is not None:
-        expect(item.indicator, model.Indicator, "indicator")
+        require_type(item.indicator, model.Indicator, "indicator")
     for name in ("criteria", "lines", *GROUPS):
         parts = getattr(item, name, None)
         if parts is not None:
-            expect_list(parts, name)
+            require_list(parts, name)
             for part in parts:
-                expect(part, model.Criterion if name == "criteria" else model.Line, f"{name}[…]")
+                require_type(
+                    part, model.Criterion if name == "criteria" else model.Line, f"{name}[…]"
+                )
                 _check_types(part)
 
 

@@ -12,7 +12,7 @@ from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.compiler.lone_criterion import on_usual_terms
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import REGISTERED
-from covenant_rules.rules.indicators import MET, TARGET
+from covenant_rules.rules.indicators import TARGET, TARGET_MET_RULE
 from covenant_rules.rules.ready import Ready, indicator_of
 from covenant_rules.rules.registry import Registry
 from covenant_rules.wording.targets import TargetDescription, describe_target
@@ -28,7 +28,7 @@ def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | 
         "1",
         ready.title,
         1,
-        rule=MET,
+        rule=TARGET_MET_RULE,
         with_={TARGET: to_plain(REGISTERED), "better": to_plain(indicator.better)},
         from_={"actual": to_plain(indicator.figure)},
     )

@@ -14,7 +14,7 @@ from covenant_rules.formula.tree import symbols
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text
 
-MOST_RELATED = 5
+MAX_RELATED = 5
 FAR = 12  # times: what is this far below all others is nearer to them as a fraction
 MOSTLY = Fraction(7, 10)  # a covenant hardly asks for so much of one per cent, and no more
 WHOLE = Fraction(100)
@@ -49,18 +49,18 @@ def _thresholds(line: Line, measure: str, registered: Targets) -> Iterator[Fract
             yield from (limit for row in table.rows for band in row.bands for limit in band.limits)
 
 
-def reported_as_fractions(
+def reported_fraction_warnings(
     bloc: Bloc, key: str, high: Fraction | None, small: Sequence[Share], large: Iterable[Fraction]
 ) -> Iterator[Diagnostic]:
-    """Yield `held_as_fractions` of reported figures, judged by the targets of the units that report them."""
+    """Yield `fraction_scale_warnings` of reported figures, judged by the targets of the units that report them."""
     registrations = roster_of(bloc).registrations
     # Only the first few are named, and a table may have millions.
-    units = [registrations.get(unit) for _, unit, _ in small[: MOST_RELATED + 1]]
+    units = [registrations.get(unit) for _, unit, _ in small[: MAX_RELATED + 1]]
     threshold = max(highest_threshold(bloc.covenant, key, unit) for unit in units)
-    yield from held_as_fractions(key, high, small, large, threshold)
+    yield from fraction_scale_warnings(key, high, small, large, threshold)
 
 
-def held_as_fractions(
+def fraction_scale_warnings(
     measure: str | Text,
     high: Fraction | None,
     small: Sequence[Share],
@@ -89,7 +89,7 @@ def held_as_fractions(
     most = min(100 if high is None else high, 2 * others[-1] if others else 100)
     if cells and least / 2 <= meant <= most:
         (value, unit, at), *rest = cells
-        related = tuple(place for _, _, place in rest[:MOST_RELATED])
+        related = tuple(place for _, _, place in rest[:MAX_RELATED])
         yield diagnostic(
             "W504" if others else "W503", at, related=related, measure=measure, unit=unit, value=value,
             meant=value * 100, most=max(others, default=value),

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.compiler.documents.problems import LARGEST
+from covenant_rules.compiler.documents.problems import MAX_READ_BYTES
 from covenant_rules.files.year_files import Files
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 
@@ -21,7 +21,7 @@ SMALL = 2**18  # bytes; `file_digest` fills a buffer of this size for every file
 
 
 @frozen
-class Seen:
+class FileHashes:
     """The hashes of the files of bloc-years, and of *others*, taken before they are read."""
 
     files: tuple[Files, ...]
@@ -29,7 +29,7 @@ class Seen:
     digests: Mapping[Path, str]
 
     @classmethod
-    def of(cls, *files: Files, others: tuple[Path, ...] = ()) -> Seen:
+    def of(cls, *files: Files, others: tuple[Path, ...] = ()) -> FileHashes:
         """Hash *files* before they are read."""
         paths = (*others, *(path for one in files for path in _paths(one)))
         return cls(files, others, {path: file_fingerprint(path) for path in paths})
@@ -40,7 +40,7 @@ class Seen:
         Raises:
             SpecError: with every file that changed, came or went.
         """
-        now = Seen.of(*self.files, others=self.others).digests
+        now = FileHashes.of(*self.files, others=self.others).digests
         changed = [
             path for path in {**self.digests, **now} if now.get(path) != self.digests.get(path)
         ]
@@ -58,7 +58,7 @@ def file_fingerprint(path: Path) -> str:
     """Return the hash of a file, or the size and time of a huge one; "" if it cannot be read."""
     try:
         state = path.stat()
-        if not S_ISREG(state.st_mode) or state.st_size > LARGEST:
+        if not S_ISREG(state.st_mode) or state.st_size > MAX_READ_BYTES:
             return f"{state.st_size} {state.st_mtime_ns}"
         if state.st_size <= SMALL:
             return sha256(path.read_bytes()).hexdigest()

@@ -10,14 +10,14 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Registration, signed_again
+from covenant_rules.compiled.bloc import Registration, copy_with_digest
 from covenant_rules.compiler.changed_plugins import check_plugins
 from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.lines import LineScope
-from covenant_rules.compiler.covenant.measures import declare, declare_tasks
-from covenant_rules.compiler.covenant.registrations import registrations
+from covenant_rules.compiler.covenant.measures import declare_measures, declare_tasks
+from covenant_rules.compiler.covenant.registrations import compile_registrations
 from covenant_rules.compiler.covenant.standard_points import check_standard_points
-from covenant_rules.compiler.covenant.wholes import parts_of
+from covenant_rules.compiler.covenant.wholes import part_whole_pairs
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import Document, Places, Problems
 from covenant_rules.compiler.documents.value_keys import value_key
@@ -139,7 +139,7 @@ def _with_known_formulas(definition: CompiledDefinition, registry: Registry) -> 
     has_own_measures = definition.may_add_measures or earlier.may_add_measures
     if has_own_measures or _names_in(earlier.covenant) != _names_in(covenant):
         return evolve(covenant, contents=earlier.covenant.contents)
-    return signed_again(earlier.covenant, covenant.digest)
+    return copy_with_digest(earlier.covenant, covenant.digest)
 
 
 def _names_in(covenant: Covenant) -> tuple[str, ...]:
@@ -221,7 +221,7 @@ def read_covenant(
         last_day=shape.year.last or shape.year.first,
     )
     declare_tasks(shape.tasks or {}, scope)
-    declare(shape.measures, scope)
+    declare_measures(shape.measures, scope)
     covenant = build_covenant(shape, scope)
     return None if covenant is None else (evolve(covenant, digest=_digest(document.text)), scope)
 
@@ -246,8 +246,8 @@ def _registrations(
         return (), document
     covenant, scope = read
     scope = evolve(scope, problems=problems)
-    declare(shape.measures, scope)  # those that only slots need
-    return registrations(shape, covenant, scope), document
+    declare_measures(shape.measures, scope)  # those that only slots need
+    return compile_registrations(shape, covenant, scope), document
 
 
 def _with_review(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
@@ -270,7 +270,7 @@ def _with_later_measures(covenant: Covenant, scope: LineScope, digest: str) -> C
         measures=FrozenDict(scope.measures),
         computed=FrozenDict(scope.computed),
         jurors=FrozenDict(scope.jurors),
-        parts=tuple(parts_of(scope)),
+        parts=tuple(part_whole_pairs(scope)),
         ready=FrozenDict(scope.ready),
         digest=digest,
     )

@@ -10,12 +10,12 @@ from typing import Any, TypeVar
 from cattrs import Converter
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files import year_files, year_parts
-from covenant_rules.files.links.structuring import links_hooks
+from covenant_rules.files.links.structuring import register_links_hooks
 from covenant_rules.files.unstructuring import unstructure
 from covenant_rules.model.awards import Awards
 from covenant_rules.model.covenant import Covenant, Free, Registrations
@@ -64,7 +64,7 @@ def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | Path
 
 def _hooks_for_programs(converter: Converter) -> None:
     """Give settings and sources as dicts, lists and text; whether one stood in quotes no longer shows."""
-    links_hooks(converter)
+    register_links_hooks(converter)
     converter.register_structure_hook(Free, lambda value, _: python_values(value))
 
 
@@ -75,7 +75,7 @@ def to_yaml(value: object) -> str:
     >>> to_yaml(model.Criterion("1.1", "Dự họp", 4, graded=1)).splitlines()
     ['id: 1.1', 'title: Dự họp', 'points: 4', 'graded: 1']
     """
-    return written(value, limit=sys.maxsize, default=unstructure)
+    return to_yaml_text(value, limit=sys.maxsize, default=unstructure)
 
 
 def to_dict(value: object) -> dict[str, Any]:

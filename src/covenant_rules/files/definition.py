@@ -9,7 +9,7 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.compiler.policy.names import plain_with_ids
 from covenant_rules.model.values import python_values
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Text
 
 PARTS = ("covenant", "registrations", "awards")
@@ -27,7 +27,7 @@ def definition(bloc: Bloc) -> dict[str, Any]:
     >>> cr.load(parts["covenant"], registrations=parts["registrations"]).covenant.edition
     '2018'
     """
-    expect(bloc, Bloc, "bloc")
+    require_type(bloc, Bloc, "bloc")
     parts: dict[str, Any] = dict.fromkeys(PARTS)
     for part in (*PARTS, "links"):
         if text := bloc.texts.get(f"{part}.yaml"):

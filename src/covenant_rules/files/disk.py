@@ -61,7 +61,7 @@ class Backups:
     count: int = 0
 
     @contextmanager
-    def keeping(self, file: Path) -> Iterator[None]:
+    def backing_up(self, file: Path) -> Iterator[None]:
         """Keep *file* while it is replaced or deleted inside; if that fails, all is as before.
 
         Raises:

@@ -20,7 +20,7 @@ from covenant_rules.files.year_files import (
     REGISTRATIONS,
     REPORTS,
     WORKBOOK,
-    covenant_in,
+    covenant_file_in,
 )
 from covenant_rules.text.diagnostics import Diagnostic, Severity, diagnostic, system_reason
 
@@ -46,7 +46,7 @@ class Folder:
     obstacle: Diagnostic | None = None
 
 
-def named_under(folder: Path, name: str) -> list[Path]:
+def find_files_named(folder: Path, name: str) -> list[Path]:
     """Return the files *name* in *folder* and in those inside, in order.
 
     A folder that may not be read, or that is gone when it is reached, holds nothing.
@@ -72,7 +72,7 @@ def folders_under(root: Path) -> list[Folder]:
 
 def covenant_beside(file: Path) -> Path:
     """Return the covenant to which *file* belongs, or *file* itself if it is no part of a bloc-year."""
-    return covenant_in(file.parent) if file.name in _BESIDE else file
+    return covenant_file_in(file.parent) if file.name in _BESIDE else file
 
 
 def path_text(path: Path) -> str:

@@ -22,14 +22,26 @@ from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiled.targets import TARGET_NAMES
 from covenant_rules.compiler.covenant.bloc_figures import is_left_to_the_bloc
 from covenant_rules.compiler.covenant.measures import MEASURE_ID
-from covenant_rules.compiler.policy.structuring import MEASURED, NAMED
-from covenant_rules.compiler.structuring import ID, LONGEST_ID, MOST_COUNTED, MOST_DECIMALS, keys
-from covenant_rules.formula.quantity import ANSWERS, IN_WORDS, Quantity, Unit, like
+from covenant_rules.compiler.policy.structuring import MEASURED_CONDITIONS, NAMED_CONDITIONS
+from covenant_rules.compiler.structuring import (
+    ID,
+    LONGEST_ID,
+    MAX_COUNT,
+    MOST_DECIMALS,
+    fields_by_key,
+)
+from covenant_rules.formula.quantity import (
+    ANSWERS,
+    UNITS_IN_WORDS,
+    Quantity,
+    Unit,
+    intersect_quantities,
+)
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import Band
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.awards import Awards
-from covenant_rules.model.caps import OF_MEASURES, TIE_BREAKERS
+from covenant_rules.model.caps import MEASURE_TIE_BREAKERS, TIE_BREAKERS
 from covenant_rules.model.conditions import Condition
 from covenant_rules.model.links import Links, Names, Source
 from covenant_rules.model.policy import (
@@ -132,7 +144,7 @@ _LEAVES: Mapping[Any, Schema] = {
         "maxLength": LONGEST_ID,
         "minimum": 0,
     },
-    Whole: {"type": "integer", "minimum": 0, "maximum": MOST_COUNTED},
+    Whole: {"type": "integer", "minimum": 0, "maximum": MAX_COUNT},
     shapes.Free: {},
     Names: {"anyOf": [_TEXT, {"type": "array", "items": _TEXT}]},
 }
@@ -182,7 +194,7 @@ class Writer:
     def _object(self, kind: type, name: str) -> Schema:
         attrs.resolve_types(kind)
         caps = {f"limits_{cap}": text for cap, text in words("caps").items()}
-        fields, said, found = keys(kind), {**words("caps"), **caps, **words("keys")}, {}
+        fields, said, found = fields_by_key(kind), {**words("caps"), **caps, **words("keys")}, {}
         for key, one in fields.items():
             found[key] = self.of(one.type) | REFINED.get((kind, key), {})
             text = said.get(f"{name}_{key}") or said.get(f"any_{key}")
@@ -256,11 +268,13 @@ REFINED: Mapping[tuple[type, str], Schema] = {
 
 def _conditions(language: Language) -> dict[str, Schema]:
     """Return the definitions of a condition of a unit and of a person: one kind with what it asks for."""
-    of_unit, both = _ref("condition"), (*NAMED, "earlier")
+    of_unit, both = _ref("condition"), (*NAMED_CONDITIONS, "earlier")
     leader: Schema = {"enum": [True, False, "true", "false"]}
     of_people = {**{kind: {} for kind in both}, "leader": leader, "unit": of_unit}
     return {
-        "condition": _one_kind({kind: {} for kind in (*both, *MEASURED)}, of_unit, language),
+        "condition": _one_kind(
+            {kind: {} for kind in (*both, *MEASURED_CONDITIONS)}, of_unit, language
+        ),
         "person_condition": _one_kind(of_people, _ref("person_condition"), language),
     }
 
@@ -317,7 +331,7 @@ def _asked(rule: Rule, named: Sequence[str]) -> Schema:
 _TIE_BREAKER: Schema = {
     "anyOf": [
         {"enum": [what for what in TIE_BREAKERS if what != "points"]},
-        one_object(dict.fromkeys((*TIE_BREAKERS, *OF_MEASURES), SCALAR), ())
+        one_object(dict.fromkeys((*TIE_BREAKERS, *MEASURE_TIE_BREAKERS), SCALAR), ())
         | {"minProperties": 1, "maxProperties": 1},
     ]
 }
@@ -377,11 +391,11 @@ def _setting(parameter: Parameter, rule: Rule, language: Language) -> Schema:
     other: Schema = {"const": REGISTERED}
     quantity = parameter.quantity
     if parameter.like is not None:
-        quantity = like(quantity, rule.quantity_of(parameter.like)) or quantity
+        quantity = intersect_quantities(quantity, rule.quantity_of(parameter.like)) or quantity
         if quantity.unit is Unit.ANY:  # written like its measure: a date, a level or yes/no
             other = {"type": ["string", "boolean"]}
     forms = [_value(quantity, language), other, _FIGURE]
-    if parameter.name in (*TARGET_NAMES, "per", "step") and quantity.unit not in IN_WORDS:
+    if parameter.name in (*TARGET_NAMES, "per", "step") and quantity.unit not in UNITS_IN_WORDS:
         forms.append(_TYPED)
     return {"anyOf": forms}
 

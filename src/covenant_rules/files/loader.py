@@ -36,7 +36,7 @@ from covenant_rules.files.loading_steps import (
 )
 from covenant_rules.files.old_questions import without_answered_questions
 from covenant_rules.files.reports.absent_zeros import ABSENT_ZERO
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.exempt_targets import needless_targets, without_needless_targets
 from covenant_rules.files.reports.far_results import without_advice_to_round
 from covenant_rules.files.reports.readers import frame_cells, read_reports
@@ -47,7 +47,7 @@ from covenant_rules.model.covenant import Registrations
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     Findings,
@@ -99,7 +99,7 @@ class Loaded:
         """The diagnostics that stop scoring."""
         return errors_among(self.diagnostics)
 
-    def sound(self) -> Bloc:
+    def require_bloc(self) -> Bloc:
         """Return the bloc, which can be scored.
 
         Raises:
@@ -153,8 +153,8 @@ def load(
     """
     files = _files(path, registrations, reports, awards, links, sources)
     registry = registry_for(path, registrations, given=registry)
-    loaded = inspect(files, registry)
-    return loaded.sound()
+    loaded = inspect_files(files, registry)
+    return loaded.require_bloc()
 
 
 def check(
@@ -177,18 +177,18 @@ def check(
     """
     files = _files(path, registrations, reports, awards, links, sources)
     registry = registry_for(path, registrations, given=registry)
-    loaded = inspect(files, registry)
+    loaded = inspect_files(files, registry)
     return all_diagnostics(loaded)
 
 
-def inspect(
+def inspect_files(
     files: Files, registry: Registry, *, concludes: bool = True, doubts: bool = True
 ) -> Loaded:
     """Read *files* as far as they can be read; never raises for what is in them.
 
     Without *concludes* it skips the awards, and without *doubts* the advice on the covenant; ranks need neither.
     """
-    expect(registry, Registry, "registry")
+    require_type(registry, Registry, "registry")
     try:
         loaded = _inspected(files, registry, Findings(), concludes=concludes, doubts=doubts)
     except TooManyError as error:
@@ -260,7 +260,7 @@ def source_finder(files: Files, registry: Registry) -> SourceFinder:
 
     def load_folder(path: Path, concludes: bool) -> Bloc:  # noqa: FBT001
         source = evolve(Files.of(path), visited=visited)
-        return inspect(source, registry, concludes=concludes, doubts=False).sound()
+        return inspect_files(source, registry, concludes=concludes, doubts=False).require_bloc()
 
     folder = files.links.parent if isinstance(files.links, Path) else files.links_folder
     return SourceFinder(registry, files.sources, folder, visited, load_folder)
@@ -322,7 +322,7 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[object]) -> Bloc:
     1  a  95.00
     2  b  90.00
     """
-    expect(bloc, Bloc, "bloc")
+    require_type(bloc, Bloc, "bloc")
     found = Findings()
     cells = frame_cells(frame, "frame", bloc, found)
     return with_cells(bloc, cells, found, outdated=frozenset(bloc._report_warnings))  # noqa: SLF001
@@ -339,7 +339,7 @@ def with_cells(
         SpecError: with every invalid cell.
         ReportError: instead, if a header is wrong.
     """
-    taken = take_reports(bloc, cells, found)
+    taken = attach_reports(bloc, cells, found)
     if errors := errors_among(found):
         is_header = any(error.code in HEADER_ERRORS for error in errors)
         raise ReportError(errors) if is_header else SpecError(errors)

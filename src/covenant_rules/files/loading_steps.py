@@ -13,7 +13,7 @@ from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.compiled_definition import CompiledDefinition
 from covenant_rules.files.moved_numbers import check_own_links, checked_cells
 from covenant_rules.files.old_questions import without_answered_questions
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.likely_slips import SIMILAR_UNITS
 from covenant_rules.files.reports.readers import read_reports
 from covenant_rules.files.reports.reserved_names import check_reserved_names
@@ -87,10 +87,12 @@ def compile_awards(bloc: Bloc, loading: Loading) -> Bloc:
     document = loading.definition.awards.take(loading.found, loading.texts)
     if document is None:
         return bloc
-    from covenant_rules.compiler.policy.builder import policy  # noqa: PLC0415  (most of what is read)
+    from covenant_rules.compiler.policy.builder import compile_policy  # noqa: PLC0415  (most of what is read)
 
     loading.award_places = document.places
-    return evolve(bloc, awards=policy(document, bloc, Problems(document.places, loading.found)))
+    return evolve(
+        bloc, awards=compile_policy(document, bloc, Problems(document.places, loading.found))
+    )
 
 
 def link_decisions(bloc: Bloc, loading: Loading) -> Bloc:
@@ -152,7 +154,7 @@ def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
     known = definition.lints if bloc.covenant is definition.covenant else {}
     if advises not in known:
         problems = Problems(definition.places)
-        lints.check_slips(bloc.covenant, problems)
+        lints.check_likely_mistakes(bloc.covenant, problems)
         if advises:
             lints.check_covenant(bloc.covenant, loading.registry, problems)
         known[advises] = tuple(problems.found)
@@ -167,7 +169,7 @@ def _with_reports(bloc: Bloc, loading: Loading) -> Bloc:
     cells = read_reports(loading.files.reports, bloc, loading.found, loading.texts)
     if loading.definition.places.moved:
         cells = checked_cells(cells, loading.definition.places, loading.found)
-    bloc = take_reports(bloc, cells, loading.found)
+    bloc = attach_reports(bloc, cells, loading.found)
     loading.report_warnings = ending_with_reports(loading.found[earlier:])
     return bloc
 

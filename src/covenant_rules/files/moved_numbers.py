@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiler.documents.problems import Document, PathKey, Places
-from covenant_rules.files.tabular.cells import INVALID, Cell, unbundled
+from covenant_rules.files.tabular.cells import INVALID, Cell, expand_bundles
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.model.values import python_values
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 NUMBER_MOVED = "W985"
 
 # Each number with the `title` that it has now and, if its `former` holder is still there, that one's `new` number.
-Moved = Mapping[str, Mapping[str, str]]
+MovedNumbers = Mapping[str, Mapping[str, str]]
 
 # The ends of the paths, without positions in lists, at which a value names a criterion or one of its lines.
 _NAMING_PATHS = (
@@ -37,7 +37,7 @@ _NAMING_PATHS = (
 _NAMING_KEYS = (("units", "targets"), ("units", "slots"))
 
 
-def warn_if_moved(name: str, moved: Moved, span: Span) -> Iterator[Diagnostic]:
+def warn_if_moved(name: str, moved: MovedNumbers, span: Span) -> Iterator[Diagnostic]:
     """Warn if *name* is one of the *moved* numbers, or a line or period of one."""
     number = re.split("[/@]", name)[0]
     if number in moved:
@@ -48,8 +48,8 @@ def _warning(name: str, holders: Mapping[str, Any], span: Span) -> Diagnostic:
     return diagnostic(NUMBER_MOVED, span, name=name, **holders)
 
 
-def check_values(
-    values: object, moved: Moved, locate: Callable[[PathKey], Span]
+def check_moved_numbers(
+    values: object, moved: MovedNumbers, locate: Callable[[PathKey], Span]
 ) -> Iterator[Diagnostic]:
     """Warn of the *moved* numbers in the values of a covenant, its registrations or its awards."""
     if moved:
@@ -60,10 +60,12 @@ def check_values(
 def check_file_beside(document: Document | None, places: Places) -> Iterator[Diagnostic]:
     """Do the same for a YAML file beside the workbook that has these *places*."""
     if places.moved and document is not None and not document.places.cells:
-        yield from check_values(python_values(document.value), places.moved, document.places.of)
+        yield from check_moved_numbers(
+            python_values(document.value), places.moved, document.places.of
+        )
 
 
-def check_own_links(links: Links, places: Places, moved: Moved) -> Iterator[Diagnostic]:
+def check_own_links(links: Links, places: Places, moved: MovedNumbers) -> Iterator[Diagnostic]:
     """Do the same for links to the points of this very year; another year has numbers of its own."""
     from covenant_rules.files.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
 
@@ -93,7 +95,7 @@ def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
 def checked_cells(cells: Iterable[Cell], places: Places, found: list[Diagnostic]) -> Iterator[Cell]:
     """Yield the cells of reports, and warn of each label that has a moved number of the workbook at *places*."""
     told = set()
-    for cell in unbundled(cells):
+    for cell in expand_bundles(cells):
         number = _number_behind(cell.measure, places)
         if number in places.moved and _is_named_by_id(cell) and cell.named not in told:
             told.add(cell.named)

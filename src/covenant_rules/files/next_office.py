@@ -8,10 +8,10 @@ import yaml
 
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.awards.officers import officers, offices
-from covenant_rules.compiler.documents.problems import decoded
+from covenant_rules.compiler.documents.problems import decode_text
 from covenant_rules.files.office import OFFICE, SIGNERS
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import SpecError
 
 
@@ -24,7 +24,7 @@ def elects_other_officers(standings: Standings) -> bool:
     >>> cr.elects_other_officers(cr.score(cr.load("specs/kien-giang/khoi-1/2017-illustration")))
     True
     """
-    expect(standings, Standings, "standings")
+    require_type(standings, Standings, "standings")
     present = officers(standings.bloc)
     given = conclude(standings).awards
     for office in offices(standings.bloc):
@@ -41,7 +41,7 @@ def without_signers(data: bytes) -> bytes:
     'signer: {title: Head, name: ""}  # since May'
     """
     try:
-        text = decoded(data, OFFICE)
+        text = decode_text(data, OFFICE)
         office = yaml.compose(text, yaml.SafeLoader)
     except (SpecError, yaml.YAMLError, RecursionError):
         return data  # no paper is written from such a file, and `papers` names its mistake

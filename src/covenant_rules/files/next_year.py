@@ -10,10 +10,10 @@ from functools import partial
 from typing import Any
 
 from covenant_rules.compiled.baselines import BASELINE_SUFFIX
-from covenant_rules.compiled.bloc import Bloc, deciding_figures, shared_covenant
-from covenant_rules.compiled.covenant import figures_behind
-from covenant_rules.compiled.switches import at_period
-from covenant_rules.compiler.structuring import IDENTIFIER, keys
+from covenant_rules.compiled.bloc import Bloc, shared_covenant, tie_and_award_figures
+from covenant_rules.compiled.covenant import measures_needed_by
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.compiler.structuring import IDENTIFIER, fields_by_key
 from covenant_rules.files.definition import definition
 from covenant_rules.files.links.meaning import whole_year_links
 from covenant_rules.files.links.movements import (
@@ -31,7 +31,7 @@ from covenant_rules.model.links import Source
 from covenant_rules.model.policy import Facts
 from covenant_rules.model.terms import DEFAULT_EDITION, REGISTERED, Dates
 from covenant_rules.rules.indicators import TARGET
-from covenant_rules.rules.ready import Ready, placeholders, shared_name
+from covenant_rules.rules.ready import Ready, common_setting_name, placeholders
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, SpecError, diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import distinct_ids
@@ -205,7 +205,7 @@ def _next_registrations(old: Values | None, bloc: Bloc, ended: set[str]) -> Valu
 
 def _carried_over(values: Values, kind: type) -> Values:
     """Return what is left in the next year of *values*, which write the model class *kind*."""
-    fields = keys(kind)
+    fields = fields_by_key(kind)
     carried = {}
     for key, value in values.items():
         lifetime = lifetime_of(fields[key])
@@ -244,8 +244,8 @@ def _is_amount(text: str) -> bool:
 def _is_open_target(ready: Ready, setting: str) -> bool:
     """Say whether *setting* is the target of a ready criterion, by any name, and units can register it."""
     fixed = _fixed_settings([ready.definition, *ready.optional.values()])
-    is_fixed = any(shared_name(ready, name) == TARGET for name in fixed)
-    return shared_name(ready, setting) == TARGET and not is_fixed
+    is_fixed = any(common_setting_name(ready, name) == TARGET for name in fixed)
+    return common_setting_name(ready, setting) == TARGET and not is_fixed
 
 
 def _fixed_settings(lines: Iterable[Mapping[str, Any]]) -> Iterator[str]:
@@ -323,12 +323,12 @@ def _next_figures(figures: Values, bloc: Bloc) -> Values:
         ):
             continue
         for period in covenant.period_ids:
-            link: Values = {"from": LAST_YEAR, "take": "figure", "of": at_period(figure, period)}
+            link: Values = {"from": LAST_YEAR, "take": "figure", "of": id_at_period(figure, period)}
             if period is None:  # a period is compared with the same period at every stage
                 link["stages"] = list(year_end)
             if baseline.merge:  # a mean or a share of the predecessors' figures has more decimals
                 link["rounding"] = str(covenant.rounding.mode)
-            figures.setdefault(at_period(name, period), link)
+            figures.setdefault(id_at_period(name, period), link)
     return figures
 
 
@@ -337,11 +337,11 @@ def _measures_of_ended(bloc: Bloc, ended: set[str]) -> set[str]:
     if not ended:
         return set()
     gone: set[str] = set()
-    kept = set(deciding_figures(bloc))
+    kept = set(tie_and_award_figures(bloc))
     for registration in bloc.registrations:
         measures = gone if registration.unit in ended else kept
         for line in shared_covenant(bloc.covenant, registration).lines:
-            measures.update(figures_behind(line.formula, bloc.covenant))
+            measures.update(measures_needed_by(line.formula, bloc.covenant))
     return gone - kept
 
 

@@ -11,12 +11,12 @@ from pathlib import Path
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml, read_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.model.values import Plain, Scalar
-from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown
+from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown_name_diagnostic
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import name_key
 
@@ -71,7 +71,7 @@ BLANK_OFFICE = Office()
 OfficeSource = str | PathLike[str] | Mapping[str, object] | None
 
 
-def office_beside(path: Path) -> Path | None:
+def find_office_file(path: Path) -> Path | None:
     """Return the office file of a folder, or the one beside a covenant, if there is one."""
     file = (path if path.is_dir() else path.parent) / OFFICE
     return file if file.exists() else None
@@ -84,11 +84,11 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
         SpecError: a key, a value or a member is wrong.
     """
     if isinstance(source, str | PathLike) and Path(source).is_dir():
-        source = office_beside(Path(source))
+        source = find_office_file(Path(source))
     if source is None:
         return BLANK_OFFICE
     if isinstance(source, Mapping):
-        document = parse_yaml(written(source, shown="office"), "office", in_paths=True)
+        document = parse_yaml(to_yaml_text(source, shown="office"), "office", in_paths=True)
     else:
         document = read_yaml(Path(source), str(source))
     _drop_empty_names(document.value)
@@ -106,7 +106,7 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
         named = {name} if name in units else by_name[name_key(name)]
         location = document.places.of(("members", name), key=True)
         if len(named) != 1:
-            raise SpecError(unknown(UNKNOWN_UNIT, location, unit=name, units=units))
+            raise SpecError(unknown_name_diagnostic(UNKNOWN_UNIT, location, unit=name, units=units))
         if named <= members.keys():
             raise SpecError(diagnostic(MEMBER_TWICE, location, unit=name))
         members |= dict.fromkeys(named, member)

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.readers import read_reports, report_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.text.diagnostics import Diagnostic
@@ -49,4 +49,4 @@ def _reports_left_aside(bloc: Bloc, files: Files) -> Iterator[Report]:
     if files.reports is not None or not isinstance(files.covenant, Path):
         return
     for path in report_files(files.covenant.parent):
-        yield from take_reports(bloc, read_reports(path, bloc, [], {}), []).reports
+        yield from attach_reports(bloc, read_reports(path, bloc, [], {}), []).reports

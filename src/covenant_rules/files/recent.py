@@ -18,14 +18,14 @@ from attrs import field, frozen
 from covenant_rules import model
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.value_keys import value_key
-from covenant_rules.compiler.lone_criterion import covenant_around
-from covenant_rules.files.changed_files import Seen
+from covenant_rules.compiler.lone_criterion import single_criterion_covenant
+from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.definition_cache import MAX_DEFINITIONS
 from covenant_rules.files.loader import load
 from covenant_rules.files.year_files import Files, is_workbook
 from covenant_rules.model.converters import ExactNumber
 from covenant_rules.rules.ready import Ready
-from covenant_rules.rules.registry import ALLOWED, STRICT, Registry
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, STRICT_VARIABLE, Registry
 from covenant_rules.text.semantics import is_replay
 
 # A program may go through all criteria of a covenant for each unit, and one criterion is small.
@@ -61,7 +61,7 @@ def _load_criterion(
                 f"the source of `{criterion.id}` gives no points; pass them, as `points=10`"
             )
         criterion = model.Criterion("1", criterion.title, points, use=criterion, with_=settings)
-    return load(covenant_around(criterion, measures or {}, registry), registry=registry)
+    return load(single_criterion_covenant(criterion, measures or {}, registry), registry=registry)
 
 
 def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
@@ -80,7 +80,7 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
     files = Files.of(Path(covenant))
     if files.links or is_workbook(files.covenant):
         return loader()  # links name files elsewhere, whose changes would go unseen
-    seen = Seen.of(files, others=files.rivals)
+    seen = FileHashes.of(files, others=files.rivals)
 
     def load_unchanged() -> Bloc:
         bloc = loader()
@@ -95,7 +95,7 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
 
 def _installation() -> Hashable:
     """Return the settings that decide which sectors `Registry.discover` finds."""
-    return (os.environ.get(ALLOWED), os.environ.get(STRICT), *sys.path)
+    return (os.environ.get(ALLOWED_PLUGINS_VARIABLE), os.environ.get(STRICT_VARIABLE), *sys.path)
 
 
 @frozen

@@ -12,15 +12,15 @@ import attrs
 
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
-from covenant_rules.compiler.structuring import keys
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.compiler.structuring import fields_by_key
+from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model import conditions, policy
 from covenant_rules.model.plain_converters import to_plain, to_rule_name
 from covenant_rules.model.values import Scalar, python_values
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
-from covenant_rules.text.arguments import READ_BACK
+from covenant_rules.text.arguments import READ_BACK_ADVICE
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import key_text
 
@@ -43,7 +43,7 @@ def unstructure(value: object) -> object:
         case Ready():
             return value.id
         case Band():
-            return value.written(unmistakable_text)
+            return value.written(unambiguous_text)
         case policy.Share(least, strict):
             sign = ">" if strict else ">="
             return f"{sign} {least.numerator}/{least.denominator}" if least else policy.NONE
@@ -71,7 +71,7 @@ def _loaded_already(value: object) -> TypeError:
         way = "`with_frame(bloc, rows)` replaces all its reports"
     else:
         way = f"to write one, use `covenant_rules.model.{name}`"
-    return TypeError(f"this {name} is what `load` returns; {way}. {READ_BACK}")
+    return TypeError(f"this {name} is what `load` returns; {way}. {READ_BACK_ADVICE}")
 
 
 def _written_fields(value: object) -> Mapping[str, object]:
@@ -94,7 +94,7 @@ def _written_fields(value: object) -> Mapping[str, object]:
 def _fields_of(shape: type) -> list[tuple[str, str, object, bool]]:
     """Return of each field its key in a file, its name, its default, and whether only a rule can read it."""
     described = []
-    for key, field in keys(shape).items():
+    for key, field in fields_by_key(shape).items():
         default: Any = field.default
         if hasattr(default, "factory"):
             default = default.factory()

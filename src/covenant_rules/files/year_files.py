@@ -10,7 +10,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import Document
-from covenant_rules.files.reports.readers import TABLE, report_files
+from covenant_rules.files.reports.readers import REPORTS_CSV, report_files
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import word
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 COVENANT = "covenant.yaml"
 REGISTRATIONS = "registrations.yaml"
-REPORTS = TABLE
+REPORTS = REPORTS_CSV
 AWARDS = "awards.yaml"
 LINKS = "links.yaml"
 WORKBOOK = "covenant.xlsx"  # all four as people fill them in
@@ -60,7 +60,7 @@ class Files:
         if isinstance(path, Given):
             return cls(path, registrations, reports)
         folder = path if path.is_dir() else path.parent
-        named = covenant_in(path) if path.is_dir() else path
+        named = covenant_file_in(path) if path.is_dir() else path
         signed = registrations or _present(folder / REGISTRATIONS)
         found = (reports,) if reports else report_files(folder)
         rivals = found if len(found) > 1 else ()
@@ -101,7 +101,7 @@ class Files:
                 yield diagnostic("W506", Span(str(path), 1, 1), file=path.name, wanted=wanted)
 
 
-def covenant_in(folder: Path) -> Path:
+def covenant_file_in(folder: Path) -> Path:
     """Return the covenant's file in a bloc-year's folder: the workbook, if there is one."""
     return _present(folder / WORKBOOK) or folder / COVENANT
 

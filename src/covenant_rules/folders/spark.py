@@ -10,7 +10,7 @@ from attrs import evolve
 
 from covenant_rules.files.folder_search import Folder
 from covenant_rules.folders.scoring import Paths, find_folders, score_folder
-from covenant_rules.text.diagnostics import told
+from covenant_rules.text.diagnostics import render_diagnostics
 from covenant_rules.text.language import Language
 
 if TYPE_CHECKING:
@@ -54,7 +54,11 @@ def _rows(folder: Folder, stage: str | None, language: Language) -> Iterator[dic
     warnings = sorted(codes - {error.code for error in scored.errors})
     common = {"folder": scored.folder, "warnings": warnings}
     if scored.errors:
-        yield {**common, "status": "faulty", "errors": "\n\n".join(told(scored.errors, language))}
+        yield {
+            **common,
+            "status": "faulty",
+            "errors": "\n\n".join(render_diagnostics(scored.errors, language)),
+        }
     elif not scored.rows:
         yield common
     for row in scored.rows:

@@ -9,7 +9,7 @@ from decimal import Decimal
 from io import StringIO
 
 from covenant_rules.folders.results import COLUMNS, ScoredFolder
-from covenant_rules.output.data.standings_csv import safe
+from covenant_rules.output.data.standings_csv import escape_for_spreadsheet
 
 
 def csv_pieces(folders: Iterable[ScoredFolder]) -> Iterator[str]:
@@ -40,9 +40,9 @@ def json_pieces(folders: Iterable[ScoredFolder]) -> Iterator[str]:
 def _csv_cell(value: object) -> object:
     match value:
         case str():
-            return safe(value)
+            return escape_for_spreadsheet(value)
         case tuple():
-            return safe(" ".join(value))
+            return escape_for_spreadsheet(" ".join(value))
         case bool():
             return "true" if value else "false"
         case Decimal():

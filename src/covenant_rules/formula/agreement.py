@@ -17,7 +17,7 @@ from types import CodeType
 from attrs import frozen
 
 from covenant_rules.formula.paths import OUTSIDE_A_TRACE
-from covenant_rules.formula.quantity import IN_WORDS, Quantity
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Apply, Calculation, Constant, Node, Op, arrange, rewrite
 from covenant_rules.text.diagnostics import CovenantError, FormulaError
@@ -101,7 +101,7 @@ class Trial:
 def _values_among(quantity: Quantity, limits: list[Fraction]) -> Sequence[Fraction]:
     allowed = quantity.range
     ends = [end for end in (allowed.low, allowed.high) if end is not None]
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return ends or [Fraction(0)]
     return [*filter(allowed.contains, limits), *ends]
 

@@ -17,14 +17,14 @@ from covenant_rules.formula.expression import (
     UNKNOWN_TEXT,
     USED_AS_TEXT,
     Expression,
-    build,
+    build_expression,
     node_of,
     refusal,
 )
 from covenant_rules.formula.floats import is_infinite
 from covenant_rules.formula.levels import Level, number_of_level
 from covenant_rules.formula.places import author_place
-from covenant_rules.formula.quantity import exact
+from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band, Row, Table
 from covenant_rules.formula.tree import Constant, Op, compute
@@ -48,9 +48,9 @@ def _word(op: Op, *values: object, data: Hashable = None) -> Number:
     values = tuple(value.figure if isinstance(value, Level) else value for value in values)
     if isinstance(data, TableSetting):
         data = data.name
-        return cast("Number", build(op, *values, data=data))
+        return cast("Number", build_expression(op, *values, data=data))
     if any(isinstance(value, Expression) for value in values):
-        return cast("Number", build(op, *values, data=data))
+        return cast("Number", build_expression(op, *values, data=data))
     constants = [cast("Constant", node_of(value)).value for value in values]
     return compute(op, constants, data)
 
@@ -269,7 +269,9 @@ def _own_table(written: Mapping[Any, Number | float]) -> Table:
         points[str(band)] = node.value
     otherwise = points.pop("otherwise", None)
     try:
-        rows = [Row((Band.parse(band, exact),), number) for band, number in points.items()]
+        rows = [
+            Row((Band.parse(band, to_exact_number),), number) for band, number in points.items()
+        ]
     except CovenantError as error:
         raise FormulaError([evolve(d, span=author_place()) for d in error.diagnostics]) from error
     return Table(("value",), tuple(rows), otherwise)

@@ -36,7 +36,7 @@ def split_amount(text: str) -> tuple[str, str]:
     return (match[1], match[2] or "") if match else ("", "")
 
 
-def readings_of(digits: str) -> dict[str, Fraction]:
+def numbers_by_decimal_mark(digits: str) -> dict[str, Fraction]:
     """Return the number that *digits* write, under each decimal mark that makes them one."""
     readings = {}
     for mark, spelling in _SPELLINGS.items():
@@ -85,7 +85,7 @@ def _total(parts: list[tuple[str, str]]) -> Fraction | None:
         sizes = [multiplier_of(unit) for _, unit in parts]
     total = Fraction(0)
     for index, (digits, _) in enumerate(parts):
-        readings = set(readings_of(digits).values())
+        readings = set(numbers_by_decimal_mark(digits).values())
         if len(readings) > 1 and sizes[index] == 1:  # nobody parts a đồng in thousandths
             readings = {max(readings)}
         if len(readings) != 1:

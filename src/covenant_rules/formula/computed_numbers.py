@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 from fractions import Fraction
 
-SURE_DIGITS = 15  # of a decimal number that every float keeps
+RELIABLE_FLOAT_DIGITS = 15  # of a decimal number that every float keeps
 TYPED_DECIMALS = 9  # a number with more was computed
 MAX_DIVISOR = 10**5
 NOISE_DIVISOR = 10**12  # a computed number is off by at most one over this
@@ -27,10 +27,10 @@ def is_huge_decimal(value: object) -> bool:
     return abs(value.adjusted()) > MAX_DIGITS or len(str(value)) > MAX_DIGITS
 
 
-def sure_digits(number: Fraction, digits: int = SURE_DIGITS) -> Fraction:
+def round_to_float_precision(number: Fraction, digits: int = RELIABLE_FLOAT_DIGITS) -> Fraction:
     """Return *number* as far as a float keeps it, so that it does not matter who divided or who printed.
 
-    >>> sure_digits(Fraction("11999999999.999998"))
+    >>> round_to_float_precision(Fraction("11999999999.999998"))
     Fraction(12000000000, 1)
     """
     return Fraction(*Decimal(f"{float(number):.{digits}g}").as_integer_ratio())
@@ -87,5 +87,5 @@ def _exact_rate(number: Fraction) -> Fraction | None:
     nearest = number.limit_denominator(MAX_RATE_DIVISOR)
     distance = abs(nearest - number)
     is_simple = nearest.denominator <= MAX_DIVISOR and distance * NOISE_DIVISOR <= 1
-    has_same_digits = distance * 10 ** (SURE_DIGITS - 1) <= abs(number)
+    has_same_digits = distance * 10 ** (RELIABLE_FLOAT_DIGITS - 1) <= abs(number)
     return nearest if is_simple or has_same_digits else None

@@ -22,9 +22,9 @@ from covenant_rules.formula.table import Band, Table, regions_of
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol
 
 # Suffixes of a symbol's name. `x<!` is 1 where `x` has no lower end; `x<` may then hold anything.
-LEAST = "<"
-MOST = ">"
-UNBOUNDED = "!"
+LOW_END_SUFFIX = "<"
+HIGH_END_SUFFIX = ">"
+UNBOUNDED_SUFFIX = "!"
 UNDECIDED = "#undecided"
 
 
@@ -90,7 +90,7 @@ def end_formulas(
         if limit.exact is not None:
             ends = _point(Constant(limit.exact))
         elif isinstance(node, Symbol) and node.name in open_names:
-            ends = _Range(_symbol_end(node, LEAST), _symbol_end(node, MOST))
+            ends = _Range(_symbol_end(node, LOW_END_SUFFIX), _symbol_end(node, HIGH_END_SUFFIX))
             open_nodes.add(node)
         elif isinstance(node, Apply) and not open_nodes.isdisjoint(node.args):
             ends = _apply(node, [built[arg] for arg in node.args], undecided)
@@ -105,10 +105,10 @@ def end_formulas(
         hash(built[node])  # hashes are cached, so a deep formula is never hashed by recursion
     formulas = {UNDECIDED: tree.any_of(*undecided)}
     for name, root in roots.items():
-        for side, end in ((LEAST, built[root].low), (MOST, built[root].high)):
+        for side, end in ((LOW_END_SUFFIX, built[root].low), (HIGH_END_SUFFIX, built[root].high)):
             formulas[name + side] = tree.when(end.unbounded, ZERO, end.value)
             if end.unbounded != ZERO:
-                formulas[name + side + UNBOUNDED] = end.unbounded
+                formulas[name + side + UNBOUNDED_SUFFIX] = end.unbounded
     return formulas
 
 
@@ -278,7 +278,7 @@ def _choose_end(condition: Node, then: _End, otherwise: _End) -> _End:
 
 def _symbol_end(symbol: Symbol, side: str) -> _End:
     name = symbol.name + side
-    return _End(Symbol(name, symbol.quantity), Symbol(name + UNBOUNDED, SWITCH))
+    return _End(Symbol(name, symbol.quantity), Symbol(name + UNBOUNDED_SUFFIX, SWITCH))
 
 
 def _point(value: Node) -> _Range:

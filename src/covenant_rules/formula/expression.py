@@ -28,7 +28,7 @@ from covenant_rules.formula.interval import NOTHING, Interval
 from covenant_rules.formula.levels import Level, RespellError, number_of_level
 from covenant_rules.formula.paths import MAX_DECISIONS, NoneTest, current_trace, required_trace
 from covenant_rules.formula.places import author_frame, author_place, is_authors, is_tool_asking
-from covenant_rules.formula.quantity import Unit, exact
+from covenant_rules.formula.quantity import Unit, to_exact_number
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol
@@ -135,7 +135,7 @@ def _operator(op: Op, *, swapped: bool = False) -> Callable[[Expression, object]
         if isinstance(other, str) and not isinstance(other, Level):
             self.check_not_a_level()
         left, right = (other, self) if swapped else (self, other)
-        return Expression(build(op, left, right).node, _kind_of_result(left, right))
+        return Expression(build_expression(op, left, right).node, _kind_of_result(left, right))
 
     return method
 
@@ -149,7 +149,7 @@ def _ordering(op: Op, *, swapped: bool = False) -> Callable[[Expression, Any], E
         if _is_word(self, other):
             return False
         left, right = (other, self) if swapped else (self, other)
-        return Expression(build(op, left, right).node, Kind.TRUTH)
+        return Expression(build_expression(op, left, right).node, Kind.TRUTH)
 
     return method
 
@@ -261,12 +261,12 @@ class Expression(MayBeDays):
         trace = current_trace()
         if trace is not None:
             trace.spellings.note_match(with_figure=isinstance(other, Expression | Level))
-        return Expression(build(Op.EQUAL, self, other).node, Kind.TRUTH)
+        return Expression(build_expression(Op.EQUAL, self, other).node, Kind.TRUTH)
 
     def __ne__(self, other: object) -> Expression | bool:  # type: ignore[override]
         equal = self.__eq__(other)
         if isinstance(equal, Expression):
-            return Expression(build(Op.NOT, equal).node, Kind.TRUTH)
+            return Expression(build_expression(Op.NOT, equal).node, Kind.TRUTH)
         return NotImplemented if equal is NotImplemented else not equal
 
     def __neg__(self) -> Expression:
@@ -277,7 +277,7 @@ class Expression(MayBeDays):
 
     def __abs__(self) -> Expression:
         # With the zero, ranges see that the result is never negative.
-        return Expression(build(Op.MAXIMUM, self, -self, 0).node, _kind_of_result(self))
+        return Expression(build_expression(Op.MAXIMUM, self, -self, 0).node, _kind_of_result(self))
 
     def __truediv__(self, other: object) -> Expression:
         return _quotient(self, other)
@@ -345,7 +345,7 @@ class Expression(MayBeDays):
             step = 10**-decimals
             node = (round(_quotient(self, step)) * step).node
         else:
-            node = build(Op.ROUND, self, data=(decimals, RoundingMode.HALF_EVEN)).node
+            node = build_expression(Op.ROUND, self, data=(decimals, RoundingMode.HALF_EVEN)).node
         return Expression(node, _kind_of_result(self))
 
     def quantize(self, exp: Fraction | Decimal, rounding: str | None = None) -> Expression:
@@ -354,7 +354,7 @@ class Expression(MayBeDays):
         mode = DECIMAL_MODES.get(rounding or decimal.getcontext().rounding)
         if mode is None or not 0 <= decimals <= MOST:
             raise refusal(NO_FORMULA, used=f".quantize({exp}, {rounding})")
-        return build(Op.ROUND, self, data=(decimals, mode))
+        return build_expression(Op.ROUND, self, data=(decimals, mode))
 
     def to_integral_value(self, rounding: str | None = None) -> Expression:
         """Round as `Decimal.to_integral_value` does."""
@@ -365,7 +365,7 @@ class Expression(MayBeDays):
         return self == self.__floor__()
 
     def _whole(self, mode: RoundingMode) -> Expression:
-        return Expression(build(Op.ROUND, self, data=(0, mode)).node, Kind.INTEGER)
+        return Expression(build_expression(Op.ROUND, self, data=(0, mode)).node, Kind.INTEGER)
 
     def __int__(self) -> int:
         """Python insists on a real `int` here, so each value is a path."""
@@ -552,7 +552,7 @@ def _kind_of_result(*values: object) -> Kind:
 def _of_truths(op: Op, left: object, right: object, *, used: str, word: str) -> Expression:
     if not all(x.is_truth if isinstance(x, Expression) else type(x) is bool for x in (left, right)):
         raise refusal(UNSUPPORTED, used=used, word=word)
-    return Expression(build(op, left, right).node, Kind.TRUTH)
+    return Expression(build_expression(op, left, right).node, Kind.TRUTH)
 
 
 def _quotient(part: object, whole: object) -> Expression:
@@ -578,15 +578,15 @@ def _quotient(part: object, whole: object) -> Expression:
         doubtful = [range_of(divisor)]
     if trace.decide(is_zero):
         raise GuardlessDivisionError(may_be_zero(quotient, divisor, doubtful[0]))
-    return build(Op.RATIO, part, whole, 0)
+    return build_expression(Op.RATIO, part, whole, 0)
 
 
 def _remainder(part: object, whole: object) -> Expression:
-    rest = build(Op.SUBTRACT, part, _quotient(part, whole).__floor__() * whole)
+    rest = build_expression(Op.SUBTRACT, part, _quotient(part, whole).__floor__() * whole)
     divisor = node_of(whole)
     if isinstance(divisor, Constant):  # ranges would not see that the rest lies between 0 and it
         low, high = sorted((NOTHING, divisor.value))
-        rest = build(Op.MINIMUM, build(Op.MAXIMUM, rest, low), high)
+        rest = build_expression(Op.MINIMUM, build_expression(Op.MAXIMUM, rest, low), high)
     return Expression(rest.node, _kind_of_result(part, whole))
 
 
@@ -603,7 +603,7 @@ def node_of(value: object) -> Node:
     if isinstance(value, int | Fraction):
         return Constant(Fraction(value))
     if isinstance(value, Decimal) and value.is_finite():
-        return Constant(exact(value))
+        return Constant(to_exact_number(value))
     if isinstance(value, float | Decimal):
         return Constant(_number_of_float(float(value)))
     if isinstance(value, date | timedelta):
@@ -622,7 +622,7 @@ def _number_of_float(value: float) -> Fraction:
     return Fraction(nearest)
 
 
-def build(op: Op, *values: object, data: Hashable = None) -> Expression:
+def build_expression(op: Op, *values: object, data: Hashable = None) -> Expression:
     """Return *op* of *values*, with the place where the author wrote it."""
     node = Apply(op, tuple(node_of(value) for value in values), data, author_place())
     # The symbols of an earlier release are a subclass, and so must be all that is computed from them.

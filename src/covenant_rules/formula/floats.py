@@ -6,14 +6,16 @@ import math
 from decimal import Decimal
 from fractions import Fraction
 
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 
 # Each bound is set so that about one arbitrary float in ten thousand passes it, or fewer.
 SHORT_DIGITS = 12
 SHORT_BITS = 40
 SIMPLE_FRACTION = 10**9  # numerator times denominator
 MAX_BINARY_DENOMINATOR = 2**32
-_NOISE = Fraction(5, 10**SURE_DIGITS)  # relative; what a few operations on floats leave behind
+_NOISE = Fraction(
+    5, 10**RELIABLE_FLOAT_DIGITS
+)  # relative; what a few operations on floats leave behind
 
 
 def number_meant(value: float) -> Fraction | None:
@@ -35,7 +37,7 @@ def number_meant(value: float) -> Fraction | None:
     simple = binary.limit_denominator(10**5)
     if abs(simple.numerator) * simple.denominator > SIMPLE_FRACTION:
         return None
-    if digits <= SURE_DIGITS:  # somebody may have written these very digits
+    if digits <= RELIABLE_FLOAT_DIGITS:  # somebody may have written these very digits
         return simple if float(simple) == value else None
     return simple if abs(simple - binary) <= abs(binary) * _NOISE else None
 

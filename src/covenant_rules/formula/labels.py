@@ -19,13 +19,13 @@ class FigureLabel(Text):
     quantity: Quantity
 
 
-def figure_at(node: Node) -> FigureLabel | None:
+def figure_label_of(node: Node) -> FigureLabel | None:
     """Return the label of *node*, if it is a figure that a rule computes."""
     if isinstance(node, Apply) and isinstance(node.data, FigureLabel):
         return node.data
     return None
 
 
-def inside_figures(roots: Iterable[Node]) -> set[Node]:
+def nodes_of_computed_figures(roots: Iterable[Node]) -> set[Node]:
     """Return the computed figures under *roots*, and all nodes that they are made of."""
-    return set(arrange(node for node in arrange(roots) if figure_at(node)))
+    return set(arrange(node for node in arrange(roots) if figure_label_of(node)))

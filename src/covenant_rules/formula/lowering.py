@@ -16,15 +16,17 @@ from typing import NamedTuple, cast
 from attrs import frozen
 
 from covenant_rules.formula.interval import Interval, hull
-from covenant_rules.formula.program import BeyondError, Bounds, Builder, Code, Program
+from covenant_rules.formula.program import Bounds, Builder, Code, Program, UnsupportedFormulaError
 from covenant_rules.formula.ranges import ranges
 from covenant_rules.formula.rounding import RoundingMode
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
 from covenant_rules.text.diagnostics import RuleError
 
-ENDLESS = 10**12  # stands for the end of a quantity that has none
-COUNT = "/"  # behind the name of a column: a column of which each row is a denominator too
+UNBOUNDED_LIMIT = 10**12  # stands for the end of a quantity that has none
+DENOMINATOR_SUFFIX = (
+    "/"  # behind the name of a column: a column of which each row is a denominator too
+)
 _ONE = Fraction(1)
 
 
@@ -53,7 +55,7 @@ class Ratio(NamedTuple):
     under: tuple[int, ...] = ()
 
 
-def lower(roots: Mapping[str, Node], columns: Mapping[str, Shape | Fraction]) -> Program:
+def lower_to_program(roots: Mapping[str, Node], columns: Mapping[str, Shape | Fraction]) -> Program:
     """Return the program of *roots*.
 
     Args:
@@ -68,14 +70,14 @@ def lower(roots: Mapping[str, Node], columns: Mapping[str, Shape | Fraction]) ->
     for name, shape in columns.items():
         if not isinstance(shape, Shape):
             known[name] = Interval.point(shape)
-        elif name + COUNT in columns:
+        elif name + DENOMINATOR_SUFFIX in columns:
             known[name] = shape.limits or hull((shape.range, Interval.of(0, 0)))
         else:
             known[name] = shape.range
     try:
         limits = ranges(tuple(roots.values()), known)
     except RuleError as error:
-        raise BeyondError from error
+        raise UnsupportedFormulaError from error
     made = _Lowering(columns)
     found: dict[Node, Ratio] = {}
     for node, limit in limits.items():
@@ -151,7 +153,11 @@ class _Lowering:
         shape = self.columns[name]
         if isinstance(shape, Fraction):
             return self.constant(shape)
-        under = (self.inputs[name + COUNT],) if name + COUNT in self.inputs else ()
+        under = (
+            (self.inputs[name + DENOMINATOR_SUFFIX],)
+            if name + DENOMINATOR_SUFFIX in self.inputs
+            else ()
+        )
         return Ratio(Fraction(1, shape.scale), self.inputs[name], under)
 
     def times(self, step: int, factor: int) -> int:
@@ -267,8 +273,8 @@ class _Lowering:
     def foreign(self, limit: Interval, decimals: int) -> Ratio:
         """Return a number that only the exact fold can compute, so that it runs the whole program."""
         self.beyond, unit = True, Fraction(1, 10**decimals)
-        low = -ENDLESS if limit.low is None else int(limit.low / unit)
-        high = ENDLESS if limit.high is None else int(limit.high / unit)
+        low = -UNBOUNDED_LIMIT if limit.low is None else int(limit.low / unit)
+        high = UNBOUNDED_LIMIT if limit.high is None else int(limit.high / unit)
         name = f"#{len(self.steps.bounds)}"  # each is a number of its own
         return Ratio(unit, self.steps.input(name, low, high))
 

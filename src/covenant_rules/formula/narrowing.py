@@ -60,7 +60,7 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
     return visit(formula, ())
 
 
-def as_written(formula: Node) -> Node:
+def without_narrowing(formula: Node) -> Node:
     """Return *formula* without the limits that `narrowed` put in; no author wrote them."""
     limits_under: dict[Node, frozenset[Node]] = {}
     for node in arrange([formula]):

@@ -29,7 +29,7 @@ MAX_REMEMBERED = 2**15
 
 
 @lru_cache(MAX_SHARED_POINTS)
-def point(pair: Pair) -> Interval:
+def point_interval(pair: Pair) -> Interval:
     """Return a number as an interval; the same few points occur on thousands of cards."""
     number = Fraction(*pair)
     return Interval(number, number)
@@ -75,7 +75,7 @@ class OpenRanges:
             remaining = self.calculation.remaining(loose, numbers)
             tight = tight_ranges([remaining[place] for place in loose], narrowed)
             ranges |= {place: tight[remaining[place]] for place in loose}
-        return [ranges.get(place) or point(numbers[place]) for place in places]
+        return [ranges.get(place) or point_interval(numbers[place]) for place in places]
 
     def _states(
         self,

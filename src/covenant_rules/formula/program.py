@@ -14,7 +14,7 @@ from attrs import frozen
 Bounds = tuple[int, int]  # the least and the greatest value
 
 
-class BeyondError(Exception):
+class UnsupportedFormulaError(Exception):
     """Formulas cannot be run as a program: there are numbers or functions that it does not know."""
 
 

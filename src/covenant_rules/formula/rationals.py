@@ -25,7 +25,7 @@ NO_LOW: Pair = (-1, 0)
 NO_HIGH: Pair = (1, 0)
 
 
-def bounds(low: Fraction | None, high: Fraction | None) -> Bounds:
+def bounds_from_ends(low: Fraction | None, high: Fraction | None) -> Bounds:
     """Return two ends as pairs; None is an open end."""
     least = NO_LOW if low is None else low.as_integer_ratio()
     most = NO_HIGH if high is None else high.as_integer_ratio()
@@ -55,7 +55,7 @@ def add(terms: Sequence[Pair], _: object = None) -> Pair:
     return top // common, bottom // common
 
 
-def total(numbers: Iterable[Fraction]) -> Fraction:
+def sum_fractions(numbers: Iterable[Fraction]) -> Fraction:
     """Return the sum of fractions."""
     return Fraction(*add([number.as_integer_ratio() for number in numbers]))
 

@@ -11,10 +11,10 @@ from fractions import Fraction
 from math import ceil, floor, gcd
 from typing import Any, Protocol
 
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.lowering import COUNT, Shape, lower
-from covenant_rules.formula.program import BeyondError, Code, Program, Step
-from covenant_rules.formula.quantity import IN_WORDS, SWITCH, Quantity, Unit
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
+from covenant_rules.formula.lowering import DENOMINATOR_SUFFIX, Shape, lower_to_program
+from covenant_rules.formula.program import Code, Program, Step, UnsupportedFormulaError
+from covenant_rules.formula.quantity import SWITCH, UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, Symbol
 
@@ -72,10 +72,10 @@ def compile_formulas(
     for symbol in inputs:
         shapes[symbol.name] = _shape(symbol.quantity)
         if symbol.quantity.grain is None:
-            shapes[symbol.name + COUNT] = Shape((1, LARGEST))
-    program = lower({str(number): root for number, root in enumerate(roots)}, shapes)
+            shapes[symbol.name + DENOMINATOR_SUFFIX] = Shape((1, LARGEST))
+    program = lower_to_program({str(number): root for number, root in enumerate(roots)}, shapes)
     if program.beyond:
-        raise BeyondError
+        raise UnsupportedFormulaError
     cells = "".join(f"c{number}, " for number in range(len(readers)))
     pairs = "".join(f"(n{number}, d{number}), " for number in range(len(readers), len(inputs)))
     lines = [f"[{cells}] = cells", f"[{pairs}] = pairs"]
@@ -86,7 +86,7 @@ def compile_formulas(
         else:
             lines += _input_lines(f"n{number}", f"d{number}", symbol.quantity)
         names[symbol.name] = f"n{number}"
-        names[symbol.name + COUNT] = f"d{number}"
+        names[symbol.name + DENOMINATOR_SUFFIX] = f"d{number}"
     lines += _step_lines(program, names)
     namespace: dict[str, Any] = {"floor": floor, "reduced": _reduced, "readers": readers}
     exec("\n ".join(["def function(pairs, cells=()):", *lines]), namespace)  # noqa: S102
@@ -105,7 +105,7 @@ def _shape(quantity: Quantity) -> Shape:
     least = -LARGEST if low is None else ceil(low * scale)
     most = LARGEST if high is None else floor(high * scale)
     if least > most:
-        raise BeyondError
+        raise UnsupportedFormulaError
     return Shape((least, most), scale)
 
 
@@ -117,7 +117,7 @@ def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
     keyword = "elif"
     if quantity.unit is Unit.YES_NO and quantity.range == SWITCH.range and quantity.grain == 1:
         yield f"if type({cell}) in (bool, int) and 0 <= {cell} <= 1: {top} = +{cell}"
-    elif quantity.unit in IN_WORDS:
+    elif quantity.unit in UNITS_IN_WORDS:
         keyword = "if"
     else:
         yield from _plain_number_lines(cell, top, bottom, quantity)
@@ -131,7 +131,7 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
     """Yield an `if` that takes an int, and an `elif` that takes a float, where they are surely valid."""
     decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
     power = 10**decimals
-    sure = 10**SURE_DIGITS // power - 1
+    sure = 10**RELIABLE_FLOAT_DIGITS // power - 1
     least = -sure if quantity.low is None else max(-sure, ceil(quantity.low))
     most = sure if quantity.high is None else min(sure, floor(quantity.high))
     is_int = f"type({cell}) is int and {least} <= {cell} <= {most}"

@@ -7,15 +7,15 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
+from covenant_rules.formula.amounts import compound_amount, numbers_by_decimal_mark, split_amount
 from covenant_rules.formula.quantity import (
-    GROUP,
-    IN_WORDS,
+    DIGITS_PER_GROUP,
+    UNITS_IN_WORDS,
     Quantity,
     Unit,
     percent_error,
-    scaled,
-    unmistakable_text,
+    rescale,
+    unambiguous_text,
     without_float_noise,
 )
 from covenant_rules.formula.rounding import RoundingMode, round_exact
@@ -33,7 +33,7 @@ _EXPONENT = re.compile(r"[+-]?[0-9](?:[.,][0-9]+)?[eE][+-]?[0-9]{1,3}")
 _DOT_BEFORE_THREE_DIGITS = re.compile(r"[^0-9]*?([+-]?[1-9][0-9]{0,2}\.[0-9]{3})[^0-9]*")
 
 
-def read_typed(
+def parse_typed_number(
     text: str,
     quantity: Quantity,
     title: str = "",
@@ -47,16 +47,16 @@ def read_typed(
     *unit* and *decimal_mark* are those that the table around the text states. A target may have more
     decimals than its *quantity*.
 
-    >>> read_typed("4,5 tỷ", Quantity("money"), "Thu (triệu đồng)")
+    >>> parse_typed_number("4,5 tỷ", Quantity("money"), "Thu (triệu đồng)")
     Fraction(4500, 1)
     """
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return quantity.read(clean_text(text))
     # A small float is printed with an exponent.
     digits, own_unit = split_amount(without_float_noise(text))
     if undone("computed-number-is-its-fraction"):
         digits = without_float_noise(digits)
-    readings = readings_of(digits)
+    readings = numbers_by_decimal_mark(digits)
     if not readings or "rưỡi" in own_unit.casefold():
         return _read_words(clean_text(text), quantity, title)
     factor = unit_factor(digits, own_unit or unit, quantity, title)
@@ -67,7 +67,7 @@ def read_typed(
             allowed = evolve(quantity, decimals=None, step=None) if is_target else quantity
             raise NumberError(_two_readings(digits, readings, factor, allowed))
         number = max(readings.values(), key=abs)  # the đồng has no thousandths
-    return scaled(number, factor)
+    return rescale(number, factor)
 
 
 def thousands_warning(typed: object, number: Fraction, quantity: Quantity) -> Diagnostic | None:
@@ -80,7 +80,7 @@ def thousands_warning(typed: object, number: Fraction, quantity: Quantity) -> Di
     match = _DOT_BEFORE_THREE_DIGITS.fullmatch(text) if isinstance(text, str) else None
     if match is None or number != Fraction(match[1]):
         return None
-    thousands = number * 10**GROUP
+    thousands = number * 10**DIGITS_PER_GROUP
     if not quantity.range.contains(thousands):
         return None
     decimal = f"{match[1]}0"
@@ -119,8 +119,10 @@ def _choose(
     thousands = max(readings.values(), key=abs)
     if decimal == thousands or undone("dot-may-group-thousands"):
         return decimal
-    sign = digits[-GROUP - 1]
-    takes_three_decimals = quantity.decimals is None or quantity.decimals >= GROUP or factor > 1
+    sign = digits[-DIGITS_PER_GROUP - 1]
+    takes_three_decimals = (
+        quantity.decimals is None or quantity.decimals >= DIGITS_PER_GROUP or factor > 1
+    )
     if not quantity.range.contains(thousands * factor):
         # Nobody pads a count with zeros: there `2.000` is rather two thousand, and too much.
         is_whole = quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY)
@@ -132,10 +134,10 @@ def _choose(
         if takes_three_decimals:
             return decimal
     elif not quantity.range.contains(decimal * factor) or (
-        quantity.decimals == 0 and not fits(decimal * factor, quantity)
+        quantity.decimals == 0 and not is_value_of(decimal * factor, quantity)
     ):
         return thousands
-    elif sign == "." and (quantity.decimals or 0) >= GROUP and factor == 1:
+    elif sign == "." and (quantity.decimals or 0) >= DIGITS_PER_GROUP and factor == 1:
         return decimal  # the documented spelling of a measure with three decimals
     return None
 
@@ -146,9 +148,9 @@ def _two_readings(
     """Return the error for *digits*, which advises no spelling that would then be refused."""
     decimal, thousands = sorted(readings.values(), key=abs)
     error = diagnostic(
-        TWO_READINGS, value=digits, grouped=thousands, decimal=unmistakable_text(decimal)
+        TWO_READINGS, value=digits, grouped=thousands, decimal=unambiguous_text(decimal)
     )
-    if fits(decimal * factor, quantity) and fits(thousands * factor, quantity):
+    if is_value_of(decimal * factor, quantity) and is_value_of(thousands * factor, quantity):
         return error
     advice = word("numbers.two_readings").filled(
         _advice(thousands, factor, quantity), _advice(decimal, factor, quantity)
@@ -163,15 +165,15 @@ def _advice(number: Fraction, factor: Fraction, quantity: Quantity) -> Text:
     except NumberError as error:
         reason = Text.each(error.diagnostics[0].message)
     else:
-        return word("numbers.write").filled(unmistakable_text(number))
+        return word("numbers.write").filled(unambiguous_text(number))
     if quantity.decimals and factor == 1:  # a count is never rounded
         rounded = round_exact(number, quantity.decimals, RoundingMode.HALF_UP)
-        if fits(rounded, quantity):
-            return word("numbers.write_rounded").filled(unmistakable_text(rounded), reason)
+        if is_value_of(rounded, quantity):
+            return word("numbers.write_rounded").filled(unambiguous_text(rounded), reason)
     return word("numbers.not_taken").filled(reason)
 
 
-def fits(number: Fraction, quantity: Quantity) -> bool:
+def is_value_of(number: Fraction, quantity: Quantity) -> bool:
     """Say whether *number* is a value of *quantity*."""
     if quantity.decimals is not None and 10**quantity.decimals % number.denominator:
         return False  # the wrong reading of most grouped numbers, and wording the error is slow

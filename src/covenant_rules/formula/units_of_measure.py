@@ -8,7 +8,7 @@ from functools import cache, lru_cache
 
 from attrs import frozen
 
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.text.names import NameIndex, clean_name, name_key
 from covenant_rules.text.semantics import undone
 
@@ -110,7 +110,7 @@ def seconds_in(unit: str) -> int:
     return max((SECONDS.get(kind, 0) for kind in _nouns().matches(unit)), default=0)
 
 
-def counted_kind(unit: str) -> Unit | None:
+def money_or_count_kind(unit: str) -> Unit | None:
     """Return whether *unit* is one of money or of a count, such as `triệu đồng` or `lượt`; None for any other."""
     kinds = _nouns().matches(split_multiplier(unit)[1])
     return next((kind for kind in (Unit.MONEY, Unit.COUNT) if kind in kinds), None)
@@ -198,11 +198,11 @@ def money_unit(title: str) -> str:
     )
 
 
-def bears_on(unit: str, quantity: Quantity, title: str) -> bool:
+def unit_affects_value(unit: str, quantity: Quantity, title: str) -> bool:
     """Say whether the *unit* that a table states can change what a number of *quantity* means."""
     scale, noun = split_multiplier(unit)
     kinds = set(_nouns().matches(noun))
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return False
     if quantity.unit in _DURATIONS and seconds_in(unit):
         return True

@@ -15,8 +15,8 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from covenant_rules.formula.labels import figure_at
-from covenant_rules.formula.quantity import ANY, IN_WORDS, Quantity, Unit
+from covenant_rules.formula.labels import figure_label_of
+from covenant_rules.formula.quantity import ANY, UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import (
     COMPARING,
@@ -45,7 +45,9 @@ class Working:
     given: bool = False
 
 
-def describe(root: Node, language: Language, name_of: Callable[[str], Text] = Text.same) -> str:
+def describe_formula(
+    root: Node, language: Language, name_of: Callable[[str], Text] = Text.same
+) -> str:
     """Return the formula itself in *language*; *name_of* gives what stands for each symbol."""
     found: dict[Node, str] = {}
     for node in arrange([root]):
@@ -91,7 +93,7 @@ def _inside_summaries(order: Sequence[Node]) -> set[Node]:
     return set(arrange(node.args[0] for node in summaries))
 
 
-def arithmetic(order: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Text, ...]:
+def arithmetic_steps(order: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Text, ...]:
     """Return what is computed on the way to the last node of *order*, which `arrange` returned."""
     hidden = _inside_summaries(order)
     computed = list(_computed(order, values))
@@ -114,9 +116,9 @@ def _on_the_path(computed: Sequence[_Known]) -> list[_Known]:
     return [known for known in computed if known.node in needed]
 
 
-def spoken(value: Fraction, quantity: Quantity, language: Language) -> str:
+def readable_value(value: Fraction, quantity: Quantity, language: Language) -> str:
     """Return *value* as people read it: a day, a level or an answer by its name, else the number."""
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return quantity.format(value, language)
     return spoken_text(value, language)
 
@@ -131,7 +133,7 @@ class _Known(NamedTuple):
 
     def said(self, language: Language) -> str:
         """Return the value as people read it."""
-        return spoken(self.value, self.quantity, language)
+        return readable_value(self.value, self.quantity, language)
 
 
 def _computed(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator[_Known]:
@@ -151,7 +153,7 @@ def _computed(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator
                     for arg in args
                 ]
                 value = compute(op, [one.value for one in given], data)
-                figure = figure_at(node)
+                figure = figure_label_of(node)
                 quantity = _read_as(op, given) if figure is None else figure.quantity
                 known = found[node] = _Known(node, value, quantity, given)
         yield known
@@ -217,7 +219,8 @@ def _worked(known: _Known, language: Language) -> str:
     if node.op in COMPARING:  # what stands beside a day is a day
         kind = _read_as(Op.MAXIMUM, given)
         given = [
-            one if one.quantity.unit in IN_WORDS else one._replace(quantity=kind) for one in given
+            one if one.quantity.unit in UNITS_IN_WORDS else one._replace(quantity=kind)
+            for one in given
         ]
     if node.op is Op.ADD:
         given = sorted(given, key=_is_negated_day)
@@ -311,7 +314,7 @@ def _phrase(op: Op, parts: Sequence[str], data: Hashable, language: Language) ->
     return say(f"ledger.op_{op}", language, *parts)
 
 
-def canonical(root: Node) -> str:
+def canonical_text(root: Node) -> str:
     """Return *root* as text, a line for each node, arguments by line number.
 
     Two formulas have the same text exactly when they are the same tree over the same quantities.

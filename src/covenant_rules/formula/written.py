@@ -11,7 +11,7 @@ from typing import Any
 
 from covenant_rules.formula.days import MayBeDays, day_attribute, type_of, with_days
 from covenant_rules.formula.floats import number_meant
-from covenant_rules.formula.quantity import exact
+from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
@@ -142,7 +142,7 @@ def as_written(value: object) -> Any:
         number = number_meant(value)
         return value if number is None else Written.of(number, value)
     if isinstance(value, Decimal):
-        return Written.of(exact(value), value) if value.is_finite() else float(value)
+        return Written.of(to_exact_number(value), value) if value.is_finite() else float(value)
     if isinstance(value, Integral) and not isinstance(value, int):  # of numpy
         return int(value)
     return value

@@ -13,10 +13,10 @@ from attrs import frozen
 
 from covenant_rules.formula.computed_numbers import is_huge_decimal
 from covenant_rules.formula.quantity import (
-    exact,
-    meant_decimal,
+    denoised_decimal,
     shortest_decimal,
-    unmistakable_text,
+    to_exact_number,
+    unambiguous_text,
 )
 from covenant_rules.text.language import normalise
 from covenant_rules.text.names import clean_text
@@ -67,7 +67,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
         case float() | Decimal() if not isfinite(value) or is_huge_decimal(value):
             return str(value)  # refused as no number
         case float():
-            return unmistakable_text(Fraction(shortest_decimal(value)))
+            return unambiguous_text(Fraction(shortest_decimal(value)))
         case Decimal():
-            value = meant_decimal(value)
-    return unmistakable_text(exact(value))
+            value = denoised_decimal(value)
+    return unambiguous_text(to_exact_number(value))

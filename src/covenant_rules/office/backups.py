@@ -6,7 +6,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 from covenant_rules.files.disk import Backups, mode_of
-from covenant_rules.output.atomic_write import DAY_ZERO, WriteError, write_whole
+from covenant_rules.output.atomic_write import DAY_ZERO, WriteError, write_atomically
 
 FORMS_MOVED_ASIDE = "W572"
 
@@ -48,11 +48,11 @@ def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
 def _write(path: Path, data: bytes, backups: Backups | None) -> None:
     try:
         if backups is None or not _would_be_lost(path, data):
-            write_whole(path, data)
+            write_atomically(path, data)
             return
         mode = mode_of(path)
-        with backups.keeping(path):
-            write_whole(path, data, mode=mode)
+        with backups.backing_up(path):
+            write_atomically(path, data, mode=mode)
     except WriteError:
         raise
     except OSError as error:

@@ -23,14 +23,21 @@ from covenant_rules.office.docx.staff_forms import write_form_01, write_form_02
 from covenant_rules.office.docx.summary import write_summary
 from covenant_rules.office.docx.template_builder import TEMPLATES
 from covenant_rules.office.docx.year import Year
-from covenant_rules.office.xlsx.standings import workbook
+from covenant_rules.office.xlsx.standings import standings_workbook
 from covenant_rules.output.file_names import file_stems
 from covenant_rules.output.wording.last_year import linked_year_before, same_months_of
-from covenant_rules.output.wording.tables import by_bloc
+from covenant_rules.output.wording.tables import standings_by_bloc
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.arguments import expect
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, told, unknown
+from covenant_rules.text.arguments import require_type
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    ReportError,
+    Span,
+    diagnostic,
+    render_diagnostics,
+    unknown_name_diagnostic,
+)
 from covenant_rules.text.language import Language, environment_language
 from covenant_rules.text.stages import is_half_year
 
@@ -122,7 +129,7 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     if language not in ("vi", "en"):
         raise ValueError(f"`language` is {language!r}; wanted is 'vi' or 'en'")
     for scored in several:
-        expect(scored, Standings, "standings")
+        require_type(scored, Standings, "standings")
     earlier = _years_before(several, previous)
     for scored in several:
         _log_warnings(scored.bloc.warnings)
@@ -170,7 +177,7 @@ def _years_before(
     given = list(previous) if isinstance(previous, Sequence) else [previous]
     for before in given:
         if before is not None:
-            expect(before, Standings, "previous")
+            require_type(before, Standings, "previous")
     if len(given) != len(several):
         several = [scored for scored in several if not scored.covenant.themed] or several
     if len(several) == 1 and not isinstance(previous, Standings):
@@ -215,7 +222,7 @@ def _log_warnings(warnings: Sequence[Diagnostic]) -> None:
 
 
 def _log(warnings: Sequence[Diagnostic]) -> None:
-    for text in told(warnings, environment_language()):
+    for text in render_diagnostics(warnings, environment_language()):
         logging.getLogger(__name__).warning("%s", text)
 
 
@@ -235,7 +242,9 @@ def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
             continue
         if name not in known:
             raise ReportError(
-                unknown(UNKNOWN_TEMPLATE, Span(str(path), 1, 1), name=path.name, names=known)
+                unknown_name_diagnostic(
+                    UNKNOWN_TEMPLATE, Span(str(path), 1, 1), name=path.name, names=known
+                )
             )
         templates[known[name]] = (read_data(path, str(path)), str(path))
     if not templates:
@@ -246,7 +255,7 @@ def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
 def _blocs(year: Year) -> list[Year]:
     return [
         evolve(year, standings=part, bloc=name, whole=year)
-        for name, part in by_bloc(year.standings).items()
+        for name, part in standings_by_bloc(year.standings).items()
     ]
 
 
@@ -310,7 +319,9 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
         suffix = f"-{stems[bloc.bloc]}" if bloc.bloc else ""
         for name, write in _bloc_writers(bloc):
             writers[f"{name}{suffix}.docx"] = partial(write, bloc)
-    writers["xep-hang.xlsx"] = partial(workbook, year.standings, year.language, year.office)
+    writers["xep-hang.xlsx"] = partial(
+        standings_workbook, year.standings, year.language, year.office
+    )
     if year.body is Body.STAFF:
         for unit, stem in file_stems(
             [registration.unit for registration in year.registrations]
@@ -342,7 +353,7 @@ def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
 
 def _write_earlier_report(stage: str, year: Year) -> bytes:
     """Return the mid-year report of a year that has ended; half a year is compared with half a year only."""
-    standings = by_bloc(score(year.standings.bloc, stage=stage))[year.bloc]
+    standings = standings_by_bloc(score(year.standings.bloc, stage=stage))[year.bloc]
     previous = None
     if year.previous is not None:
         previous = same_months_of(year.previous, stage)

@@ -31,7 +31,7 @@ class WriteError(CovenantError, OSError):
         return cls(diagnostic("E560", file=path, reason=system_reason(error)))
 
 
-def write_whole(path: Path, data: bytes | Iterable[bytes], *, mode: int | None = None) -> None:
+def write_atomically(path: Path, data: bytes | Iterable[bytes], *, mode: int | None = None) -> None:
     """Write *data* to *path* under a temporary name, and rename it when it is complete.
 
     *mode* says who may read and write it. Without it, a file that is replaced keeps its own.
@@ -43,7 +43,7 @@ def write_whole(path: Path, data: bytes | Iterable[bytes], *, mode: int | None =
         temporary.replace(path)
 
 
-def check_place(path: Path) -> None:
+def check_writable(path: Path) -> None:
     """Look whether a file can be written at *path*, before the work that fills it; nothing is left there.
 
     Raises:
@@ -55,7 +55,7 @@ def check_place(path: Path) -> None:
         pass
 
 
-def create_whole(path: Path, data: bytes) -> bool:
+def create_atomically(path: Path, data: bytes) -> bool:
     """Write *data* to *path* unless there is such a file; of several writers one alone succeeds.
 
     Returns:
@@ -101,7 +101,7 @@ def _complete(path: Path, data: bytes | Iterable[bytes], mode: int | None = None
             temporary.unlink(missing_ok=True)
 
 
-def rezipped(data: bytes) -> bytes:
+def reproducible_zip(data: bytes) -> bytes:
     """Return a zip file, such as a docx, whose entries all bear `DAY_ZERO`: one content, one file."""
     stream = BytesIO()
     with ZipFile(BytesIO(data)) as old, ZipFile(stream, "w") as new:

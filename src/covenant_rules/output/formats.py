@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, cast
 
 from attrs import frozen
 
-from covenant_rules.rules.loading import fault, find_claims
-from covenant_rules.rules.registry import ALLOWED
-from covenant_rules.text.arguments import expect
+from covenant_rules.rules.loading import find_entry_points, plugin_load_error
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import PluginError, ReportError, diagnostic, did_you_mean
 from covenant_rules.text.frozen import FrozenDict
 
@@ -78,9 +78,9 @@ FORMATS: Mapping[str, Format] = FrozenDict(
         "table": Format(
             "covenant_rules.output.terminal.standings:StandingsTable", filed=False, concludes=False
         ),
-        "html": Format("covenant_rules.output.html.page:page", printed=False),
+        "html": Format("covenant_rules.output.html.page:render_page", printed=False),
         "xlsx": Format(
-            "covenant_rules.office.xlsx.standings:workbook", printed=False, official=True
+            "covenant_rules.office.xlsx.standings:standings_workbook", printed=False, official=True
         ),
         "docx": Format("covenant_rules.office.docx.minutes:minutes", printed=False, official=True),
         "json": Format("covenant_rules.output.data.standings:json_text"),
@@ -97,12 +97,12 @@ def format_of(name: str) -> Format | None:
     """
     if name in FORMATS:
         return FORMATS[name]
-    claims = [claim for claim in find_claims(GROUP)[0] if claim.name == name]
+    claims = [claim for claim in find_entry_points(GROUP)[0] if claim.name == name]
     if not claims:
         return None
-    allowed = os.environ.get(ALLOWED)
+    allowed = os.environ.get(ALLOWED_PLUGINS_VARIABLE)
     if allowed is not None and name not in map(str.strip, allowed.split(",")):
-        raise PluginError(diagnostic("P141", sector=name, variable=ALLOWED))
+        raise PluginError(diagnostic("P141", sector=name, variable=ALLOWED_PLUGINS_VARIABLE))
     origin = claims[0].origin
     if len(claims) > 1:
         packages = ", ".join(claim.origin.package for claim in claims)
@@ -110,14 +110,14 @@ def format_of(name: str) -> Format | None:
     try:
         found = claims[0].load()
     except Exception as error:
-        raise PluginError(fault(origin, error)) from error
+        raise PluginError(plugin_load_error(origin, error)) from error
     if not isinstance(found, Format):
         wrong = TypeError(f"{claims[0].target} is a {type(found).__name__}, no Format")
-        raise PluginError(fault(origin, wrong))
+        raise PluginError(plugin_load_error(origin, wrong))
     return found
 
 
-def filed(name: str, file: object) -> Format:
+def require_file_format(name: str, file: object) -> Format:
     """Return the format called *name*, in which *file* is to be written.
 
     Raises:
@@ -153,11 +153,11 @@ def render(standings: Standings, kind: str, *, language: Language = "vi") -> byt
     """
     from covenant_rules.scoring import standing  # noqa: PLC0415  (light where nothing is scored)
 
-    expect(standings, standing.Standings, "standings")
-    return filed(kind, f".{kind}").file(standings, language)
+    require_type(standings, standing.Standings, "standings")
+    return require_file_format(kind, f".{kind}").file(standings, language)
 
 
 def format_names(*, filed: bool) -> list[str]:
     """Return the names that `--out` knows as endings of files, or else those that `--format` knows."""
     own = [name for name, one in FORMATS.items() if (one.filed if filed else one.printed)]
-    return [*own, *sorted({claim.name for claim in find_claims(GROUP)[0]} - {*FORMATS})]
+    return [*own, *sorted({claim.name for claim in find_entry_points(GROUP)[0]} - {*FORMATS})]

@@ -11,8 +11,15 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
-from covenant_rules.output.atomic_write import create_whole
-from covenant_rules.records.record import LARGEST, Record, RecordError, continuing, read, write
+from covenant_rules.output.atomic_write import create_atomically
+from covenant_rules.records.record import (
+    LARGEST,
+    Record,
+    RecordError,
+    continuing,
+    read,
+    serialize_record,
+)
 from covenant_rules.text.diagnostics import Span, diagnostic
 
 _NAME = re.compile(r"(?:[0-9]{4}|[1-9][0-9]{4,})\.json", re.ASCII)
@@ -34,7 +41,9 @@ def records_of(folder: Path) -> tuple[Path, ...]:
     return tuple(sorted(found, key=_number))
 
 
-def append(folder: Path, record: Record, seal: Callable[[Record], Record]) -> tuple[Path, Record]:
+def append_record(
+    folder: Path, record: Record, seal: Callable[[Record], Record]
+) -> tuple[Path, Record]:
     """Put *record* at the end of the chain in *folder*; return its file and what was written.
 
     Args:
@@ -52,7 +61,7 @@ def append(folder: Path, record: Record, seal: Callable[[Record], Record]) -> tu
         number = _number(last[0]) + 1 if last else 1
         sealed = seal(continuing(record, before))
         path = folder / f"{number:04}.json"
-        if create_whole(path, write(sealed)):
+        if create_atomically(path, serialize_record(sealed)):
             return path, sealed
 
 
@@ -62,10 +71,10 @@ def read_record(path: Path) -> Record:
     Raises:
         RecordError: there is no such file, it cannot be read, or it is no record.
     """
-    return read(contents(path), str(path))
+    return read(read_record_bytes(path), str(path))
 
 
-def contents(path: Path) -> bytes:
+def read_record_bytes(path: Path) -> bytes:
     """Return what a file holds, but never much more than a record may.
 
     Raises:

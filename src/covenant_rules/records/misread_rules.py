@@ -13,7 +13,7 @@ from covenant_rules.compat.corrections import rule_corrections_since
 from covenant_rules.compat.former_tracing import former_readings
 from covenant_rules.formula.reading import Reading, read
 from covenant_rules.records.record import Record
-from covenant_rules.rules.loading import Plugin, ask_hook, find_claims
+from covenant_rules.rules.loading import Plugin, call_plugin_hook, find_entry_points
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import Rule, fingerprint_of
 from covenant_rules.rules.sector import LoadedSector, Sector, load_sector
@@ -110,10 +110,10 @@ def _declared_sector(plugin: Plugin) -> Sector | None:
     """Return the sector as its author declared it, if nothing but its rules kept it from loading."""
     if any(reason.code in NOT_OF_RULES for reason in plugin.reasons):
         return None
-    claims, _ = find_claims()
+    claims, _ = find_entry_points()
     for claim in claims:
         if (claim.name, claim.origin) == (plugin.sector, plugin.origin):
-            declared = ask_hook(claim)
+            declared = call_plugin_hook(claim)
             return declared if isinstance(declared, Sector) else None
     return None
 

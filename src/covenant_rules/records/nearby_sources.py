@@ -10,7 +10,7 @@ from pathlib import Path, PureWindowsPath
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.files.conversion import read
-from covenant_rules.files.year_files import COVENANT, LINKS, WORKBOOK, covenant_in
+from covenant_rules.files.year_files import COVENANT, LINKS, WORKBOOK, covenant_file_in
 from covenant_rules.model.covenant import Covenant
 from covenant_rules.model.links import Links
 from covenant_rules.records.chain import read_record
@@ -76,7 +76,7 @@ def _folders_under(root: Path) -> Iterator[Path]:
 def _links_of_year(folder: Path, bloc: Bloc) -> Links | None:
     recorded = bloc.covenant
     with suppress(CovenantError, OSError):
-        covenant = read(Covenant, covenant_in(folder))
+        covenant = read(Covenant, covenant_file_in(folder))
         identity = (covenant.covenant, covenant.edition, covenant.title)
         if identity == (recorded.id, recorded.edition, recorded.title):
             return read(Links, folder / (LINKS if (folder / LINKS).exists() else WORKBOOK))

@@ -123,7 +123,7 @@ def plain(value: object) -> Json:
     raise TypeError(f"a record cannot hold {type(value).__name__}")
 
 
-def write(record: Record) -> bytes:
+def serialize_record(record: Record) -> bytes:
     """Return the file of *record*: the one way in which these parts are written.
 
     Raises:
@@ -380,7 +380,7 @@ def cut(text: str) -> str:
     return text if len(text) <= LONGEST_SHOWN else text[:LONGEST_SHOWN] + "…"
 
 
-def lost_beginning(chain: Sequence[tuple[str, Record]]) -> Diagnostic | None:
+def missing_start_error(chain: Sequence[tuple[str, Record]]) -> Diagnostic | None:
     """Return a diagnostic if the chain's first record continues a missing record."""
     name, wanted = chain[0][0], chain[0][1].previous
     if wanted in (None, *(record.hash for _, record in chain)):
@@ -388,7 +388,7 @@ def lost_beginning(chain: Sequence[tuple[str, Record]]) -> Diagnostic | None:
     return diagnostic("E719", record=name, hash=cut(str(wanted)))
 
 
-def broken_link(chain: Sequence[tuple[str, Record]], number: int) -> Diagnostic | None:
+def broken_link_error(chain: Sequence[tuple[str, Record]], number: int) -> Diagnostic | None:
     """Return why record *number* of a chain of names and records does not continue the one before it."""
     (before, first), (name, second) = chain[max(0, number - 1)], chain[number]
     wanted = second.previous

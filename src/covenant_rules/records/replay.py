@@ -27,11 +27,11 @@ from covenant_rules.records.record import (
     Json,
     Record,
     RecordError,
-    broken_link,
+    broken_link_error,
     plain,
     read,
     readable,
-    write,
+    serialize_record,
 )
 from covenant_rules.records.reproduction import load_texts, reproduce
 from covenant_rules.records.results import results_of
@@ -41,7 +41,7 @@ from covenant_rules.rules.registry import Registry, registry_for
 from covenant_rules.scoring.score import score
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import Diagnostic, SpecError, diagnostic
 from covenant_rules.text.semantics import SEMANTICS, undoing
 from covenant_rules.version import engine
@@ -83,18 +83,18 @@ def record(
     >>> cr.verify(kept).standings["cong-an-tinh"].rank
     1
     """
-    expect(bloc, Bloc, "bloc")
+    require_type(bloc, Bloc, "bloc")
     if at is not None:
-        expect(at, date, "at")
+        require_type(at, date, "at")
     if isinstance(at, datetime):
         raise TypeError(
             "`at` has a time; wanted is the day, such as `django.utils.timezone.localdate()`"
         )
     before = None if previous is None else _read(previous, "previous")
     registry = registry or registry_for(*applied_rules(bloc).values())
-    found = make(bloc, registry, stage=stage, at=at, previous=before)
+    found = make_record(bloc, registry, stage=stage, at=at, previous=before)
     signature = None if sign is None else signing.sign(found.hash, _bytes(sign, "sign"), "sign")
-    return write(evolve(found, signature=signature))
+    return serialize_record(evolve(found, signature=signature))
 
 
 def _read(given: Kept, name: str) -> Record:
@@ -110,7 +110,7 @@ def _bytes(given: bytes | memoryview, name: str) -> bytes:
     return bytes(given)
 
 
-def make(
+def make_record(
     bloc: Bloc,
     registry: Registry,
     *,
@@ -257,7 +257,7 @@ def verify(
     found = _read(record, "record")
     before = None if previous is None else _read(previous, "previous")
     chain = [] if before is None else [("previous", before)]
-    link = broken_link([*chain, ("record", found)], len(chain))
+    link = broken_link_error([*chain, ("record", found)], len(chain))
     signer = None if key is None else signing.public_key(_bytes(key, "key"), "key")
     forged = None if signer is None else signer.check(found.hash, found.signature, "record")
     wrong = [*filter(None, (link, forged))]

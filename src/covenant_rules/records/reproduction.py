@@ -15,7 +15,7 @@ from covenant_rules.compat.corrections import Correction, corrections_since, dec
 from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import Given
-from covenant_rules.files.loader import GivenSource, inspect
+from covenant_rules.files.loader import GivenSource, inspect_files
 from covenant_rules.files.year_files import Files
 from covenant_rules.records.installed import compare_sectors, missing_rules, versions_of
 from covenant_rules.records.misread_rules import as_released
@@ -106,7 +106,7 @@ def load_texts(texts: Mapping[str, Json], registry: Registry, prefix: str = "") 
     registrations, reports, awards, links = map(parts.get, INPUTS[1:])
     sources = restore_extracts(texts["sources"]) if "sources" in texts else {}
     files = Files(parts[INPUTS[0]], registrations, reports, awards, links=links, sources=sources)
-    return inspect(files, registry, doubts=False).sound()
+    return inspect_files(files, registry, doubts=False).require_bloc()
 
 
 def reproduce(

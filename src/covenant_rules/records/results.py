@@ -7,7 +7,7 @@ from functools import cache
 from typing import Any
 
 from covenant_rules.awards.conclude import conclude
-from covenant_rules.output.data.standings import awards_recorded, standings_data
+from covenant_rules.output.data.standings import awards_record_data, standings_data
 from covenant_rules.records.record import Json, plain
 from covenant_rules.scoring.scorecard import Status
 from covenant_rules.scoring.standing import Standings
@@ -38,7 +38,7 @@ def results_of(standings: Standings, *, format_1: bool = False) -> Json:
             recorded_name(name): recorded(tuple(score.items())) for name, score in scores.items()
         }
     if standings.bloc.awards is not None:
-        results["awards"] = plain(awards_recorded(conclude(standings)))
+        results["awards"] = plain(awards_record_data(conclude(standings)))
     return results
 
 

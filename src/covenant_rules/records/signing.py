@@ -9,7 +9,12 @@ from typing import Any
 
 from attrs import frozen
 
-from covenant_rules.text.diagnostics import CovenantError, Diagnostic, diagnostic, extra_advice
+from covenant_rules.text.diagnostics import (
+    CovenantError,
+    Diagnostic,
+    diagnostic,
+    install_extra_advice,
+)
 
 ALGORITHM = "Ed25519"
 
@@ -134,5 +139,5 @@ def _library() -> tuple[ModuleType, ModuleType]:
         from cryptography.hazmat.primitives import serialization  # noqa: PLC0415  (an extra)
         from cryptography.hazmat.primitives.asymmetric import ed25519  # noqa: PLC0415
     except ImportError as error:
-        raise SigningError(diagnostic("E720", advice=extra_advice("sign"))) from error
+        raise SigningError(diagnostic("E720", advice=install_extra_advice("sign"))) from error
     return serialization, ed25519

@@ -20,13 +20,18 @@ from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.files.links.checks import UNKNOWN_SOURCE
-from covenant_rules.files.links.structuring import links_hooks
+from covenant_rules.files.links.structuring import register_links_hooks
 from covenant_rules.files.loader import GivenSource, source_finder
 from covenant_rules.files.year_files import LINKS, Files
 from covenant_rules.model.links import Links
 from covenant_rules.records.record import Json, RecordError, cut, plain
 from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import Diagnostic, Severity, diagnostic, unknown
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Severity,
+    diagnostic,
+    unknown_name_diagnostic,
+)
 from covenant_rules.text.semantics import undoing
 
 MALFORMED_SOURCES = "E473"
@@ -67,7 +72,7 @@ def compare_sources(
     """Hold the extracts of a recomputed year against *sources*, and name those that were not given."""
     recorded = bloc.links.extracts
     for name in sorted(sources.keys() - recorded.keys()):
-        yield unknown(UNKNOWN_SOURCE, None, source=name, sources=recorded)
+        yield unknown_name_diagnostic(UNKNOWN_SOURCE, None, source=name, sources=recorded)
     for name, expected in recorded.items():
         if name in sources:
             yield from compare_source(bloc, name, sources[name], registry, semantics)
@@ -95,7 +100,7 @@ def _differences(
 ) -> Iterator[Diagnostic]:
     document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS, limit=MAX_UNIT_VALUES)
     problems = Problems(document.places, [])
-    shape = structure(document, Links, problems, links_hooks)
+    shape = structure(document, Links, problems, register_links_hooks)
     assert shape is not None  # the year was loaded from it
     finder = source_finder(Files(None, sources={name: source}), registry)
     expected = bloc.links.extracts[name]

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from attrs import evolve
 
 from covenant_rules.rules.definitions import Definition, definitions_of
-from covenant_rules.rules.editions import lasting_name, respelt
+from covenant_rules.rules.editions import stable_rule_name, with_rules_renamed
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.rules.ready import PLACEHOLDER, Ready
 from covenant_rules.rules.rule import Rule
@@ -20,9 +20,10 @@ def comparable_definitions(
     """Return the definitions of *sector*, with plain indicators written out and the bare names of *rules* pinned."""
     ready = {name: written_out(one) for name, one in sector.ready.items()}
     definitions = definitions_of(evolve(sector, ready=ready))
-    pinned = {name: lasting_name(rule) for name, rule in rules.items()}
+    pinned = {name: stable_rule_name(rule) for name, rule in rules.items()}
     return {
-        name: evolve(one, parts=respelt(one.parts, pinned)) for name, one in definitions.items()
+        name: evolve(one, parts=with_rules_renamed(one.parts, pinned))
+        for name, one in definitions.items()
     }
 
 

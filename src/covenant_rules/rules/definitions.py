@@ -28,7 +28,7 @@ class Definition:
     """An edition of a rule, a measure, a profile, a ready definition or its indicator.
 
     Attributes:
-        parts: what it says, `as_written`. Plugins store a hash of them, so their shape is fixed.
+        parts: what it says, `with_scalars_as_text`. Plugins store a hash of them, so their shape is fixed.
         limits: the range of a measure. Those of a rule are among its parts, as they are in its formula.
         notes: what a record holds too, though it changes no points.
         scale: the multiplier that the title of a measure states, by which `6 tỷ` is read.
@@ -63,19 +63,19 @@ def definition_of(sector: LoadedSector, name: str) -> Definition | None:
         return _measure_definition(sector.measures[name])
     profile = sector.profiles.get(name.removeprefix(f"{PROFILE}{sector.id}."))
     if profile is not None:
-        return Definition("profile", _without_caps(as_written(profile.slots)))
-    ready = sector.ready.get(id_in(name))
+        return Definition("profile", _without_caps(with_scalars_as_text(profile.slots)))
+    ready = sector.ready.get(definition_id(name))
     if ready is not None and name.startswith(USE):
         return _ready_definition(ready)
     if ready is not None and name.startswith(INDICATOR) and ready.indicator:
-        return Definition("ready", as_written(ready.indicator))
+        return Definition("ready", with_scalars_as_text(ready.indicator))
     return None
 
 
-def id_in(name: str) -> str:
+def definition_id(name: str) -> str:
     """Return the *name* of a definition without the word for its kind.
 
-    >>> id_in("use: police.clearance")
+    >>> definition_id("use: police.clearance")
     'police.clearance'
     """
     return name.split(": ", 1)[-1]
@@ -86,7 +86,7 @@ def rule_definition(rule: Rule) -> Definition:
     parts: list[object] = [rule.reading.promise, *map(_parameter_parts, rule.parameters)]
     if rule.reading.result is not None:
         parts.append(_quantity_parts(rule.reading.result))
-    return Definition("rule", as_written(parts), notes=rule.formerly)
+    return Definition("rule", with_scalars_as_text(parts), notes=rule.formerly)
 
 
 def _parameter_parts(parameter: Parameter) -> list[object]:
@@ -118,7 +118,7 @@ def _quantity_parts(quantity: Quantity) -> list[object]:
 def _measure_definition(measure: Measure) -> Definition:
     unlimited = measure.quantity.within(None, None)
     parts = [_quantity_parts(unlimited), measure.merge, measure.computed]
-    written = _without_caps(as_written(parts))
+    written = _without_caps(with_scalars_as_text(parts))
     scale = title_scale(measure.title.vi)
     return Definition("measure", written, measure.quantity.range, scale=scale)
 
@@ -133,15 +133,15 @@ def _ready_definition(ready: Ready) -> Definition:
     ]
     source = ready.source
     cited = (str(source), source.read, source.since, source.until)
-    return Definition("ready", _without_caps(as_written(parts)), notes=cited)
+    return Definition("ready", _without_caps(with_scalars_as_text(parts)), notes=cited)
 
 
-def as_written(value: object) -> Any:
+def with_scalars_as_text(value: object) -> Any:
     """Return part of a definition as the loader sees it, with every scalar as its text."""
     if isinstance(value, Mapping):
-        return {str(key): as_written(inner) for key, inner in value.items()}
+        return {str(key): with_scalars_as_text(inner) for key, inner in value.items()}
     if isinstance(value, list | tuple):
-        return [as_written(inner) for inner in value]
+        return [with_scalars_as_text(inner) for inner in value]
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 

@@ -34,22 +34,22 @@ def bare_names(editions: Iterable[tuple[str, int]]) -> dict[str, str]:
     return {rule_id: f"{rule_id}@{edition}" for rule_id, edition in meant.items()}
 
 
-def has_moved(name: str, rule: Rule) -> bool:
+def may_have_meant_earlier_edition(name: str, rule: Rule) -> bool:
     """Say whether *name*, which finds *rule* today, may once have found an earlier edition."""
     return "@" not in name and rule.edition != 1 and follows_newest(rule.id)
 
 
-def lasting_name(rule: Rule) -> str:
+def stable_rule_name(rule: Rule) -> str:
     """Return the shortest name that will always mean this edition of *rule*."""
     if rule.edition == 1 and not follows_newest(rule.id):
         return rule.id
     return edition_name(rule)
 
 
-def respelt(part: Any, names: Mapping[str, str], key: object = None) -> Any:
+def with_rules_renamed(part: Any, names: Mapping[str, str], key: object = None) -> Any:
     """Return *part* of a definition with its rules renamed by *names*; *key* is the key that it stands under."""
     if isinstance(part, Mapping):
-        return {name: respelt(inner, names, name) for name, inner in part.items()}
+        return {name: with_rules_renamed(inner, names, name) for name, inner in part.items()}
     if isinstance(part, list | tuple):
-        return [respelt(inner, names) for inner in part]
+        return [with_rules_renamed(inner, names) for inner in part]
     return names.get(part, part) if key in NAMING_A_RULE else part

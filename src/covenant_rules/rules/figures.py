@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from covenant_rules.formula.decimals import decimals_of
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.reading import Reading
 from covenant_rules.formula.tree import Apply, Node, Op, arrange
@@ -11,7 +11,7 @@ from covenant_rules.text.diagnostics import Diagnostic, RuleError, Span, diagnos
 
 BEYOND_LIMITS = "E264"
 NOT_WHOLE = "E265"
-WHOLE_UNITS = (*IN_WORDS, Unit.COUNT)
+WHOLE_UNITS = (*UNITS_IN_WORDS, Unit.COUNT)
 
 
 def prove_figure(rule_id: str, reading: Reading) -> None:

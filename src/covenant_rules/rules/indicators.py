@@ -15,30 +15,34 @@ TARGET = "target"
 AGAINST = "against"
 EACH = "each"
 LEADER = "leader"
-OF_THE_BONUS = (EACH, "per", "counted", "steps_of", "most")
-SETTINGS = (TARGET, AGAINST, "below", *OF_THE_BONUS)
+BONUS_SETTINGS = (EACH, "per", "counted", "steps_of", "most")
+SETTINGS = (TARGET, AGAINST, "below", *BONUS_SETTINGS)
 CHOICES = {
     AGAINST: ("best", "mean", LEADER),
     "below": ("nothing", "proportion", "ratio"),
     "counted": ("points", "relative"),
     "steps_of": ("part", "whole"),
 }
-MET = "core.target_met@1"
+TARGET_MET_RULE = "core.target_met@1"
 TOWARDS_TARGET = "core.towards_target"
 IN_PROPORTION = f"{TOWARDS_TARGET}@1"
 TARGET_RATIO = "core.target_ratio"
 # The rule for each choice of `below`.
-AWARDS = {"nothing": MET, "proportion": IN_PROPORTION, "ratio": f"{TARGET_RATIO}@1"}
+RULE_BY_BELOW = {
+    "nothing": TARGET_MET_RULE,
+    "proportion": IN_PROPORTION,
+    "ratio": f"{TARGET_RATIO}@1",
+}
 LEADER_RULE = "core.against_leader"
-OF_THE_LEADER = ("best_rate", "best_result")  # its settings that the bloc gives
+LEADER_SETTINGS = ("best_rate", "best_result")  # its settings that the bloc gives
 AGAINST_LEADER = f"{LEADER_RULE}@1"
-EXCESS = "core.exceed_points@1"
-RELATIVE_EXCESS = "core.exceed_relative@1"
+EXCESS_RULE = "core.exceed_points@1"
+RELATIVE_EXCESS_RULE = "core.exceed_relative@1"
 # The settings that stand in no line, with the rules among which they choose.
 CHOOSING = {
-    AGAINST: (*AWARDS.values(), AGAINST_LEADER),
-    "below": tuple(AWARDS.values()),
-    "counted": (EXCESS, RELATIVE_EXCESS),
+    AGAINST: (*RULE_BY_BELOW.values(), AGAINST_LEADER),
+    "below": tuple(RULE_BY_BELOW.values()),
+    "counted": (EXCESS_RULE, RELATIVE_EXCESS_RULE),
 }
 USUAL = {"below": "nothing", "per": 1, "counted": "points", "steps_of": "part"}
 # What some ready criteria call these settings.
@@ -115,7 +119,7 @@ class Indicator:
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
         usual = "proportion" if AGAINST in words else self.defaults["below"]
         return {
-            "award": AWARDS.get(words.get("below", usual), MET),
+            "award": RULE_BY_BELOW.get(words.get("below", usual), TARGET_MET_RULE),
             "with": {TARGET: self._target(words), "better": self.better},
             "from": {"actual": self.figure},
         }
@@ -124,7 +128,7 @@ class Indicator:
         """Return the bonus line for exceeding the target, as a file writes it."""
         is_relative = words.get("counted", self.defaults["counted"]) == "relative"
         line = {
-            "bonus": RELATIVE_EXCESS if is_relative else EXCESS,
+            "bonus": RELATIVE_EXCESS_RULE if is_relative else EXCESS_RULE,
             "only_if": "full",
             "with": {
                 TARGET: self._target(words),
@@ -158,12 +162,12 @@ class Indicator:
         return {**self.figure, "ratio": {**self.figure["ratio"], "if_zero": worst}}
 
 
-def with_usual(rule: Mapping[str, str]) -> dict[str, str]:
+def with_default_settings(rule: Mapping[str, str]) -> dict[str, str]:
     """Return the settings of a slot's rule, completed with their defaults."""
     settings = {name: str(value) for name, value in USUAL.items()} | dict(rule)
     if EACH in rule:
         return settings
-    return {name: text for name, text in settings.items() if name not in OF_THE_BONUS}
+    return {name: text for name, text in settings.items() if name not in BONUS_SETTINGS}
 
 
 def is_well_written(written: Mapping[str, Any], lines: int) -> bool:

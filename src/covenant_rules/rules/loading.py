@@ -34,7 +34,7 @@ from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 
-GROUP = "covenant_rules"
+ENTRY_POINT_GROUP = "covenant_rules"
 FINGERPRINTS = "fingerprints.json"
 PATIENCE = "COVENANT_RULES_PLUGIN_SECONDS"
 DEFAULT_SECONDS = 20
@@ -150,7 +150,7 @@ class Claim:
 
     def load(self) -> object:
         """Import what the entry point names."""
-        return EntryPoint(self.name, self.target, GROUP).load()
+        return EntryPoint(self.name, self.target, ENTRY_POINT_GROUP).load()
 
     def plugin(self) -> Plugin:
         """Return the plugin that is imported when it is first needed."""
@@ -158,7 +158,7 @@ class Claim:
         return Plugin(self.name, self.origin, read)
 
 
-def find_claims(group: str = GROUP) -> tuple[list[Claim], list[Plugin]]:
+def find_entry_points(group: str = ENTRY_POINT_GROUP) -> tuple[list[Claim], list[Plugin]]:
     """Return the entry points of *group* of all packages, and the packages whose metadata cannot be read.
 
     One package with broken metadata is named, if it speaks of the group, and hides no other package. The
@@ -199,7 +199,7 @@ def _one_by_one(group: str) -> tuple[list[EntryPoint], list[Plugin]]:
             path = getattr(package, "_path", None)  # all that is known where a name cannot be read
             origin = Origin("?" if path is None else path.name, "?")
             if _speaks_of(group, package):
-                told = fault(origin, error)
+                told = plugin_load_error(origin, error)
                 broken.append(Plugin.refused("?", origin, PluginStatus.FAILED, told))
     return points, broken
 
@@ -212,7 +212,7 @@ def _speaks_of(group: str, package: Distribution) -> bool:
         return True
 
 
-def fault(origin: Origin, error: BaseException) -> Diagnostic:
+def plugin_load_error(origin: Origin, error: BaseException) -> Diagnostic:
     """Return the diagnostic for a package that raised *error* while it was loaded."""
     told = type(error).__name__
     with suppress(Exception):  # its text is made by code of the package, too
@@ -321,7 +321,7 @@ def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
 def _in_thread(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
     """Run *work* in a thread, where SIGALRM cannot be used; after *seconds* abandon it and return None."""
     found: list[Outcome] = []
-    thread = Thread(target=lambda: found.append(work()), daemon=True, name=GROUP)
+    thread = Thread(target=lambda: found.append(work()), daemon=True, name=ENTRY_POINT_GROUP)
     thread.start()
     thread.join(seconds)
     return found[0] if found else None
@@ -343,7 +343,7 @@ def _outcome(claim: Claim) -> Outcome:
     except (KeyboardInterrupt, _TimeIsUp):
         raise
     except BaseException as error:  # noqa: BLE001  (even an exit is the plugin's own fault, and named)
-        return Outcome(PluginStatus.FAILED, reasons=(fault(claim.origin, error),))
+        return Outcome(PluginStatus.FAILED, reasons=(plugin_load_error(claim.origin, error),))
 
 
 def _sound_rules(sector: LoadedSector) -> Outcome:
@@ -358,7 +358,7 @@ def _sound_rules(sector: LoadedSector) -> Outcome:
         except (KeyboardInterrupt, _TimeIsUp):
             raise
         except BaseException as error:  # noqa: BLE001  (as in `_outcome`)
-            reasons.append(fault(sector.origin, error))
+            reasons.append(plugin_load_error(sector.origin, error))
     # An earlier edition never stands in for a faulty one, so the whole rule is left out.
     faulty = {name.partition("@")[0] for name in sector.editions if name not in editions}
     rules = {name: sector.rules[name] for name in sector.rules if name not in faulty}
@@ -373,7 +373,7 @@ def _load(claim: Claim) -> Outcome:
         IncompatibleError: it speaks another API.
         CovenantError: it returns no sector, or one that is wrong.
     """
-    package, sector = claim.origin.package, ask_hook(claim)
+    package, sector = claim.origin.package, call_plugin_hook(claim)
     if not isinstance(sector, Sector):
         raise CovenantError(diagnostic("P144", package=package, found=type(sector).__name__))
     if sector.api != API:
@@ -407,7 +407,7 @@ def read_fingerprints(file: Path) -> dict[str, Any] | None:
 _proved = lru_cache(maxsize=100)(load_sector)  # a process reads and proves each plugin once
 
 
-def ask_hook(claim: Claim) -> object:
+def call_plugin_hook(claim: Claim) -> object:
     """Import one plugin and call its hook."""
     answers = sectors_of(claim.load(), claim.name)
     return answers[0] if len(answers) == 1 else answers

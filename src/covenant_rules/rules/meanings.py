@@ -55,7 +55,7 @@ class Meaning:
         """Return it with each rule pinned to the edition that *registry* finds."""
         stored: dict[str, Any] = {"fingerprint": self.fingerprint}
         if self.rules:
-            stored["rules"] = [pinned(name, registry) for name in self.rules]
+            stored["rules"] = [pinned_rule_name(name, registry) for name in self.rules]
         if self.limits is not None:
             stored["limits"] = _range_text(self.limits)
         if self.scale is not None:
@@ -63,7 +63,7 @@ class Meaning:
         return stored
 
 
-def pinned(name: str, registry: Registry) -> str:
+def pinned_rule_name(name: str, registry: Registry) -> str:
     """Return today's `sector.rule@edition` of the rule *name*; an unknown name stays."""
     return _edition_of(name, registry) or name
 

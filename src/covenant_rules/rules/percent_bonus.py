@@ -10,7 +10,7 @@ from typing import Any
 from covenant_rules.rules.indicators import EACH
 
 MOST = "most"
-AMOUNTS = (EACH, MOST)
+AMOUNT_SETTINGS = (EACH, MOST)
 
 
 def percent_of(amount: object) -> Fraction | None:
@@ -26,7 +26,7 @@ def percents_in_points(settings: Mapping[str, Any], points: Fraction) -> dict[st
     {'each': Fraction(4, 5)}
     """
     amounts = {}
-    for name in AMOUNTS:
+    for name in AMOUNT_SETTINGS:
         percent = percent_of(settings.get(name))
         if percent is not None:
             amounts[name] = points * percent / 100

@@ -16,7 +16,7 @@ from covenant_rules.rules.definitions import (
     rule_definition,
 )
 from covenant_rules.rules.indicators import EACH
-from covenant_rules.rules.meanings import Meaning, pinned
+from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.ready import indicator_of
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.sector import LoadedSector
@@ -66,8 +66,8 @@ class Comparison:
                 return f"the parameters or the result of `{name}` changed: {_NEW_EDITION}"
             return f"`{name}` changed: {NEW_ID}"
         for old_name, new_name in zip(before.rules, now.rules, strict=True):
-            old_rule = pinned(old_name, self.registry)
-            new_rule = pinned(new_name, self.registry)
+            old_rule = pinned_rule_name(old_name, self.registry)
+            new_rule = pinned_rule_name(new_name, self.registry)
             if old_rule != new_rule:
                 return f'`{name}` now applies `{new_rule}`: write "{old_rule}" in its place'
         if before.scale not in (None, now.scale):

@@ -191,7 +191,7 @@ class Ready(AddedFields):
     def required(self) -> tuple[str, ...]:
         """The names of the settings that every covenant must give."""
         if self._is_bare:
-            return scored_by(self, {}).required
+            return with_indicator_lines(self, {}).required
         names = dict.fromkeys(placeholders(self.definition))
         return tuple(name for name in names if name not in self.defaults)
 
@@ -239,13 +239,15 @@ class Ready(AddedFields):
         {'target': 75, 'below': 'nothing'}
         """
         ready = with_bonus_for_work(self)
-        if is_shared_way(self, settings):
-            settings = {shared_name(self, name): value for name, value in settings.items()}
-            ready = scored_by(self, {name: str(value) for name, value in settings.items()})
+        if is_scored_from_indicator(self, settings):
+            settings = {common_setting_name(self, name): value for name, value in settings.items()}
+            ready = with_indicator_lines(
+                self, {name: str(value) for name, value in settings.items()}
+            )
         values = {**ready.defaults, **settings}
         template = ready.template(settings)
         is_whole = set(placeholders(template)) <= values.keys()
-        unknown = settings.keys() - {*ready.settings, *choices_among(ready, settings)}
+        unknown = settings.keys() - {*ready.settings, *rule_selecting_settings(ready, settings)}
         if not is_whole or unknown:
             known = ", ".join(all_settings(self))
             raise RuleError(diagnostic("P200", name=self.id, settings=known))
@@ -280,7 +282,7 @@ def all_settings(ready: Ready) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*ready.settings, *shared)))
 
 
-def shared_name(ready: Ready, setting: str) -> str:
+def common_setting_name(ready: Ready, setting: str) -> str:
     """Return the common name of a ready criterion's own *setting*, such as `target` for `ceiling`."""
     indicator = indicator_of(ready)
     # Few settings have another name, and `settings` walks the whole definition.
@@ -289,7 +291,9 @@ def shared_name(ready: Ready, setting: str) -> str:
     return indicator.names[setting]
 
 
-def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = None) -> bool:
+def is_scored_from_indicator(
+    ready: Ready, given: Mapping[str, object], points: object = None
+) -> bool:
     """Say whether *ready* is scored from its indicator, as its own lines cannot take these settings or *points*."""
     indicator = indicator_of(ready)
     if indicator is None:
@@ -302,16 +306,18 @@ def is_shared_way(ready: Ready, given: Mapping[str, object], points: object = No
     return any(name in indicators.SETTINGS and name not in ready.settings for name in given)
 
 
-def scored_by(ready: Ready, words: Mapping[str, str]) -> Ready:
+def with_indicator_lines(ready: Ready, words: Mapping[str, str]) -> Ready:
     """Return *ready* with a scoring line and a bonus that are built from its indicator.
 
     *words* has the text of each setting that the covenant gives.
     """
     indicator = indicator_of(ready)
     assert indicator is not None
-    own_defaults = {shared_name(ready, name): value for name, value in ready.defaults.items()}
+    own_defaults = {
+        common_setting_name(ready, name): value for name, value in ready.defaults.items()
+    }
     indicator = evolve(indicator, defaults={**indicator.defaults, **own_defaults})
-    renamed = {name: PLACEHOLDER + shared_name(ready, name) for name in ready.settings}
+    renamed = {name: PLACEHOLDER + common_setting_name(ready, name) for name in ready.settings}
     lines = _filled(ready.definition.get("lines") or [{}], renamed)
     lines[indicator.line] = indicator.award(words)
     optional = _filled(ready.optional, renamed)
@@ -342,7 +348,7 @@ def with_bonus_for_work(ready: Ready) -> Ready:
     return evolve(ready, optional=FrozenDict(optional))
 
 
-def choices_among(ready: Ready, given: Mapping[str, object]) -> set[str]:
+def rule_selecting_settings(ready: Ready, given: Mapping[str, object]) -> set[str]:
     """Return the *given* settings that only selected a rule for the lines of *ready*, such as `below`."""
     rules = {line.get("award") for line in ready.definition["lines"]}
     rules |= {line.get("bonus") for name, line in ready.optional.items() if name in given}

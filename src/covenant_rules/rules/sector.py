@@ -19,15 +19,21 @@ from attrs import field, frozen, has
 from covenant_rules.formula.called_rules import DECLARED_AS
 from covenant_rules.formula.calling import as_meant
 from covenant_rules.formula.copying import is_of_the_library
-from covenant_rules.formula.quantity import NO_SUCH_CHOICE, Exact, Measure, Quantity, exact
+from covenant_rules.formula.quantity import (
+    NO_SUCH_CHOICE,
+    Exact,
+    Measure,
+    Quantity,
+    to_exact_number,
+)
 from covenant_rules.formula.source import keep_source
 from covenant_rules.rules.editions import bare_names, edition_name
 from covenant_rules.rules.lazy import LazyRules
 from covenant_rules.rules.ready import Citation, Kind, Ready, check_ready, day_text
-from covenant_rules.rules.rule import Better, Origin, Rule, build
+from covenant_rules.rules.rule import Better, Origin, Rule, build_rule
 from covenant_rules.rules.wholes import check_wholes
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, RuleError, diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, word
@@ -121,7 +127,7 @@ def _build(rule_id: str, functions: tuple[Callable[..., object], ...], **declare
     """Build a rule from the one of *functions* that its module holds, since a pickle finds it by name."""
     written = functions[0]
     named = getattr(sys.modules.get(written.__module__), written.__name__, None)
-    return build(rule_id, written if named is written else functions[-1], **declared)
+    return build_rule(rule_id, written if named is written else functions[-1], **declared)
 
 
 def _with_names(value: Any) -> Any:
@@ -247,7 +253,7 @@ class Sector:
         ('tourism.visitors',)
         """
         self._check_owner(_caller())
-        expect(quantity, Quantity, "quantity")
+        require_type(quantity, Quantity, "quantity")
         if rule is None and (with_ or from_):
             raise TypeError("`with_` and `from_` belong to a computed measure; give its `rule` too")
         if rule is not None and merge is not None:
@@ -337,7 +343,7 @@ class Sector:
             reading,
             defaults=FrozenDict(_with_names(defaults or {})),
             optional=FrozenDict(_with_names(optional or {})),
-            points=None if points is None else exact(points),
+            points=None if points is None else to_exact_number(points),
             cases=_with_names(tuple(cases)),
             indicator=FrozenDict(_with_names(indicator or {})),
         )
@@ -430,7 +436,7 @@ class Sector:
         reading: Mapping[str, str] | None,
         **more: Any,
     ) -> Ready:
-        expect(source, Citation, "source")
+        require_type(source, Citation, "source")
         ready = Ready(
             f"{self.id}.{name}",
             kind,

@@ -30,7 +30,7 @@ def wholes_above(part: str, wholes_of: Callable[[str], Iterable[str]]) -> dict[s
     return below
 
 
-def check_circle(
+def check_part_of_cycle(
     part: str, wholes_of: Callable[[str], Iterable[str]], at: Span | None
 ) -> Iterator[Diagnostic]:
     """Yield an error if the declarations of `part_of` lead from *part* back to itself."""
@@ -61,7 +61,7 @@ def check_wholes(sector_id: str, measures: Sequence[Measure]) -> Iterator[Diagno
         return known[name].part_of if name in known else ()
 
     for part in measures:
-        yield from check_circle(part.id, wholes_of, None)
+        yield from check_part_of_cycle(part.id, wholes_of, None)
         for whole in part.part_of:
             if whole in known:
                 yield from check_units(part.id, part.quantity, whole, known[whole].quantity, None)

@@ -13,10 +13,10 @@ from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring._shortcuts.generated_code import evaluate_often
+from covenant_rules.scoring._shortcuts.generated_code import evaluate_with_generated_code
 from covenant_rules.scoring.compiled import compile_covenant
 from covenant_rules.scoring.evaluation import Formulas
-from covenant_rules.scoring.parts import STAYS
+from covenant_rules.scoring.parts import KEEPS_STANDARD_POINTS
 from covenant_rules.scoring.standards import TOTAL, Standards
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
@@ -124,7 +124,10 @@ def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
     participation = evidence.participation
     formula, parts, formulas = _formulas(evidence.shared, participation.stated)
     # Exemptions and dates are never open, so each of these is one number.
-    numbers = [value.exact or Fraction(0) for value in evaluate_often(formulas, evidence).values()]
+    numbers = [
+        value.exact or Fraction(0)
+        for value in evaluate_with_generated_code(formulas, evidence).values()
+    ]
     standards = {}
     for part, declared, portion, applies in zip(
         parts, numbers[::3], numbers[1::3], numbers[2::3], strict=True
@@ -154,7 +157,9 @@ def _former_standard(participation: Participation, part: str, declared: Fraction
     counting = [period for period in covenant.periods if period.id in participation.counting]
     kept = Fraction(0)
     for period in counting:
-        has_left = node.not_applicable not in STAYS and participation.is_exempt(part, period.id)
+        has_left = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
+            part, period.id
+        )
         if not has_left and period.id not in participation.overridden.get(part, ()):
             kept += period.weight
     portion = kept / sum(period.weight for period in counting) if kept else Fraction(1)

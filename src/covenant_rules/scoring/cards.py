@@ -16,18 +16,18 @@ from collections.abc import Callable, Mapping
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.open_ranges import point
+from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.scoring._shortcuts import quick_totals
 from covenant_rules.scoring._shortcuts.generated_code import code_up_to
 from covenant_rules.scoring._shortcuts.plain_units import plain_units
 from covenant_rules.scoring.compiled import Totals, compile_covenant
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules.scoring.gaps import required_gaps, slots_that_may_veto, why_unclassified
+from covenant_rules.scoring.gaps import required_gaps, slots_that_may_veto, unclassified_reason
 from covenant_rules.scoring.lazy_card import CardDetails, lazy_card
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 from covenant_rules.text.semantics import undone
 
 
@@ -48,7 +48,7 @@ def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     units = evidence_of(bloc, stage).registrations
     cards = _cards_so_far(bloc, stage)
     plain_card = _plain_card_maker(bloc, stage)
-    for unit in tracked(units, "scores"):
+    for unit in track_progress(units, "scores"):
         if unit not in cards:
             cards[unit] = plain_card(unit) or scorecard_of(bloc, unit, stage)
     return tuple(map(cards.__getitem__, units))
@@ -72,7 +72,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
     vetoes, open_vetoes = _split_vetoes(totals.vetoes)
 
     gaps: tuple[str, ...] = ()
-    because = why_unclassified(evidence)
+    because = unclassified_reason(evidence)
     if because is not None:
         status = Status.NOT_CLASSIFIED
         gaps = required_gaps(evidence)
@@ -104,7 +104,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
 def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | None]:
     """Return a shortcut to `_card` for units that differ only in their numbers; it gives None for any other."""
     plain = plain_units(bloc, stage)
-    if plain is None or why_unclassified(plain.example) or _open_slots(plain.example):
+    if plain is None or unclassified_reason(plain.example) or _open_slots(plain.example):
         return lambda _unit: None
     every = plain.example.every
     compiled = compile_covenant(plain.example.shared, frozenset())
@@ -115,7 +115,7 @@ def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | Non
         if numbers is None:
             return None
         registration = every.registrations[unit]
-        totals = compiled.totals(map(point, numbers))
+        totals = compiled.totals(map(point_interval, numbers))
         vetoes, open_vetoes = _split_vetoes(totals.vetoes)
         return lazy_card(
             CardDetails((every, unit), totals),

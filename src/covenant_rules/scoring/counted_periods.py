@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from covenant_rules.compiled.covenant import Content, Criterion
-from covenant_rules.compiled.switches import Role, at_period, switch
+from covenant_rules.compiled.switches import Role, id_at_period, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Node
 from covenant_rules.scoring.participation import is_marked
@@ -36,4 +36,8 @@ def counts_inside(
 def _is_derived(node: Content | Criterion, stated: frozenset[str], period: str | None) -> Node:
     if is_marked(stated, node.id, period):
         return ZERO
-    return ONE if node.not_applicable is None else switch(Role.APPLIES, at_period(node.id, period))
+    return (
+        ONE
+        if node.not_applicable is None
+        else switch_symbol(Role.APPLIES, id_at_period(node.id, period))
+    )

@@ -13,7 +13,7 @@ from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, Node, Op
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Combine, Rounding, Stage
-from covenant_rules.scoring.parts import Child, combined, grouped
+from covenant_rules.scoring.parts import Child, combine_lines, combined
 from covenant_rules.text.semantics import undone
 
 
@@ -59,4 +59,4 @@ def _of_lines(items: Sequence[Item], combine: Combine, rounded: Callable[[Node],
             values.append(tree.at_most(value, item.at_most))
         else:
             values.append(rounded(tree.at_most(tree.amount(item.points), item.at_most)))
-    return grouped(values, items, combine, lambda _: ONE)
+    return combine_lines(values, items, combine, lambda _: ONE)

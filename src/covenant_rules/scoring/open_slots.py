@@ -8,7 +8,7 @@ from fractions import Fraction
 from attrs import evolve
 
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.printed_numbers import ENDLESS_POINTS
+from covenant_rules.compiled.printed_numbers import UNBOUNDED_POINTS
 from covenant_rules.formula.quantity import ANY
 from covenant_rules.model.terms import Unknown
 from covenant_rules.rules.indicators import EACH
@@ -17,7 +17,7 @@ from covenant_rules.text.memo import once_per_value
 
 
 @once_per_value
-def awaiting_slots(covenant: Covenant) -> Covenant:
+def with_slots_kept_open(covenant: Covenant) -> Covenant:
     """Return *covenant* with no slot forfeited, since whoever signs it may still fill each."""
 
     def awaited(criterion: Criterion) -> Criterion:
@@ -41,12 +41,12 @@ def with_slot_bonuses(covenant: Covenant) -> Covenant:
         most = _most_bonus(rule.get("most"), covenant.rounding.decimals)
         return evolve(criterion, limits=evolve(criterion.limits, bonus=most))
 
-    return _with_criteria(awaiting_slots(covenant), paying)
+    return _with_criteria(with_slots_kept_open(covenant), paying)
 
 
 def _most_bonus(written: str | None, decimals: int) -> Fraction:
     if written is None:
-        return Fraction(ENDLESS_POINTS)
+        return Fraction(UNBOUNDED_POINTS)
     try:
         return ANY.read(written)
     except NumberError:  # each unit registers its own cap, which may be as low as this

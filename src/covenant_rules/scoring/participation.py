@@ -13,7 +13,7 @@ from attrs import frozen
 
 from covenant_rules.compiled.bloc import Registration, Report
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.switches import Role, at_period
+from covenant_rules.compiled.switches import Role, id_at_period
 from covenant_rules.model.terms import ALWAYS, Dates, Unknown
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.semantics import undone
@@ -34,7 +34,7 @@ def _post_exemptions(
     covenant: Covenant, posts: tuple[tuple[str | None, str], ...]
 ) -> frozenset[str]:
     return frozenset(
-        at_period(node, period)
+        id_at_period(node, period)
         for period, post in posts
         for nodes in covenant.posts.values()
         for node in nodes
@@ -166,7 +166,7 @@ class Participation:
             for period in periods
         }
 
-    def derives(self, criterion: Criterion, period: str | None) -> bool:
+    def is_scored_from_evidence(self, criterion: Criterion, period: str | None) -> bool:
         """Return whether the points of *criterion* in *period* come from evidence."""
         return criterion.id in map(attrgetter("id"), self.derived.get(period, ()))
 

@@ -14,7 +14,7 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.covenant import Item
 from covenant_rules.formula import tree
 from covenant_rules.formula.tree import ONE, ZERO, Node
-from covenant_rules.model.caps import Limits, Parts, Sides, limit_steps
+from covenant_rules.model.caps import Limits, Parts, Sides, apply_caps_stepwise
 from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.text.semantics import undone
 
@@ -33,7 +33,7 @@ def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Pa
 
 NOTHING = Parts(ZERO)
 # Whose standard points stay in the covenant when a node does not apply.
-STAYS = (None, NotApplicable.FULL, NotApplicable.ZERO)
+KEEPS_STANDARD_POINTS = (None, NotApplicable.FULL, NotApplicable.ZERO)
 
 
 def chosen(condition: Node, then: Parts, otherwise: Parts) -> Parts:
@@ -63,7 +63,7 @@ class Child:
     @property
     def leaves(self) -> bool:
         """Whether an exemption removes its standard points, as `drop` does and `full` or `zero` do not."""
-        return self.treatment not in STAYS
+        return self.treatment not in KEEPS_STANDARD_POINTS
 
 
 def mean(values: Sequence[Node], weights: Sequence[Node]) -> Node:
@@ -79,7 +79,7 @@ def mean_of(parts: Sequence[Parts], weights: Sequence[Node]) -> Parts:
     return _each(lambda *numbers: mean(numbers, weights), *parts, applies=applies)
 
 
-def grouped(
+def combine_lines(
     values: Sequence[Node], items: Sequence[Item], combine: Combine, on: Callable[[Item], Node]
 ) -> Node:
     """Combine the points of lines; in a mean, lines that are not in force are left out."""
@@ -174,4 +174,4 @@ def made_up(parts: Parts, factor: Node) -> Parts:
 
 def limited(parts: Parts, limits: Limits) -> Parts:
     """Return *parts* after all caps of *limits*."""
-    return [("", parts), *limit_steps(parts, limits)][-1][1]
+    return [("", parts), *apply_caps_stepwise(parts, limits)][-1][1]

@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.model.terms import Dates, Period
-from covenant_rules.text.diagnostics import ReportError, unknown
+from covenant_rules.text.diagnostics import ReportError, unknown_name_diagnostic
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.memo import once_per_value
 
@@ -53,7 +53,7 @@ def _covering(periods: Sequence[Period], first: int, last: int) -> Iterator[tupl
 
 
 @once_per_value
-def for_period(covenant: Covenant, name: str) -> Covenant:
+def covenant_for_period(covenant: Covenant, name: str) -> Covenant:
     """Return the covenant that scores one term, or the periods `FIRST..LAST`.
 
     The other periods stay with no weight, so that reports still fit and facts of the year keep their value.
@@ -74,6 +74,6 @@ def _span(covenant: Covenant, name: str) -> Term:
     ids = [str(period.id) for period in covenant.periods if period.weight]
     first, _, last = name.partition("..")
     if first not in ids or last not in ids[ids.index(first) :]:
-        raise ReportError(unknown(UNKNOWN_PERIOD, None, period=name, periods=terms))
+        raise ReportError(unknown_name_diagnostic(UNKNOWN_PERIOD, None, period=name, periods=terms))
     title = Text.joined(" – ", [terms[first].title, terms[last].title])
     return Term(title, tuple(ids[ids.index(first) : ids.index(last) + 1]))

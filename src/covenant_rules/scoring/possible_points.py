@@ -9,7 +9,7 @@ from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report, fill
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.interval import Interval, hull
 from covenant_rules.formula.tree import Calculation, Node
 from covenant_rules.scoring.compiled import Compiled, compile_covenant
@@ -23,12 +23,12 @@ from covenant_rules.scoring.evidence import (
 )
 from covenant_rules.scoring.open_slots import with_slot_bonuses
 from covenant_rules.scoring.parts import mean
-from covenant_rules.scoring.whole import step_symbols, whole
+from covenant_rules.scoring.whole import build_whole_formula, step_symbols
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 
 
-def reach(bloc: Bloc) -> Interval:
+def possible_total_range(bloc: Bloc) -> Interval:
     """Return the range of totals that the units of a bloc can have, whatever is reported."""
     every = BlocEvidence(evolve(bloc, reports=()), "final")
     known_by_formula: dict[Compiled, dict[object, dict[str, Interval]]] = {}
@@ -51,14 +51,16 @@ def can_exceed(bloc: Bloc, limit: Fraction) -> bool:
     blocs = [Bloc(with_slot_bonuses(bloc.covenant), (anybody,))]
     if any(registration.slots for registration in bloc.registrations):
         blocs.append(bloc)
-    return any(totals.high is None or totals.high > limit for totals in map(reach, blocs))
+    return any(
+        totals.high is None or totals.high > limit for totals in map(possible_total_range, blocs)
+    )
 
 
 def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[str, Interval]:
     """Return the range of every variable for a unit that has yet to report, without applying `when_missing: zero`."""
     known = known_values(compiled.covenant, compiled.symbols, evidence)
     for name, value in known.items():
-        if role_of(name)[0] is Role.ABSENT:
+        if split_variable_name(name)[0] is Role.ABSENT:
             known[name] = hull([OFF, value])
     return known
 
@@ -66,7 +68,7 @@ def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[st
 @once_per_value
 def _with_usual_slots(covenant: Covenant) -> Compiled:
     if any(criterion.slot and not criterion.items for criterion in covenant.criteria):
-        return Compiled(covenant, whole(covenant, usual_slots=True))
+        return Compiled(covenant, build_whole_formula(covenant, usual_slots=True))
     return compile_covenant(covenant, frozenset())
 
 

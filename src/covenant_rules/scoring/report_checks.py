@@ -9,7 +9,7 @@ from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc, is_checked
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.diagnostics import (
     Diagnostic,
@@ -42,7 +42,7 @@ def choose_stage(bloc: Bloc, stage: str | None) -> str:
     Raises:
         ReportError: no report has the stage, or it must be named, as among several without `final`.
     """
-    return choose_among(bloc.stages, stage, bloc.covenant.corrects)
+    return choose_stage_among(bloc.stages, stage, bloc.covenant.corrects)
 
 
 def matching_stage(earlier: Bloc, bloc: Bloc, stage: str) -> str:
@@ -53,7 +53,9 @@ def matching_stage(earlier: Bloc, bloc: Bloc, stage: str) -> str:
     return choose_stage(earlier, stage)
 
 
-def choose_among(stages: Sequence[str], stage: str | None, corrects: Mapping[str, str]) -> str:
+def choose_stage_among(
+    stages: Sequence[str], stage: str | None, corrects: Mapping[str, str]
+) -> str:
     """Return the one of *stages* to score; see `choose_stage`."""
     if not stages:
         return FINAL if stage is None else stage
@@ -105,5 +107,5 @@ def _whole_limits(covenant: Covenant) -> dict[str, tuple[int | None, int | None,
         low = None if allowed.low is None else ceil(allowed.low)
         high = None if allowed.high is None else floor(allowed.high)
         for period in (None, *covenant.period_ids):
-            limits[at_period(name, period)] = (low, high, measure.quantity)
+            limits[id_at_period(name, period)] = (low, high, measure.quantity)
     return limits

@@ -15,16 +15,16 @@ from functools import partial
 
 from attrs import evolve
 
-from covenant_rules.compiled.bloc import Bloc, digest, shared_covenant, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, reports_digest, shared_covenant, unknown_unit_error
 from covenant_rules.compiled.covenant import rules_of
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.scoring.cards import score_units, scorecard_of
-from covenant_rules.scoring.periods import for_period
+from covenant_rules.scoring.periods import covenant_for_period
 from covenant_rules.scoring.ranking import rank
 from covenant_rules.scoring.report_checks import checked_stage
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import Receipt, Result, Standings
-from covenant_rules.text.added_fields import defer
+from covenant_rules.text.added_fields import defer_field
 from covenant_rules.text.diagnostics import UnknownUnitError
 from covenant_rules.text.names import UnitKey, unit_id
 from covenant_rules.version import engine
@@ -36,7 +36,7 @@ def score(bloc: Bloc, *, stage: str | None = None, period: str | None = None) ->
     Args:
         bloc: the covenant with its registrations and reports.
         stage: which reports to take; see `choose_stage`.
-        period: a part of the year to score alone; see `for_period`. Classes and awards are of the year only.
+        period: a part of the year to score alone; see `covenant_for_period`. Classes and awards are of the year only.
 
     Raises:
         ReportError: the stage has no reports, or is not clear; or a report that a program changed has a value
@@ -44,9 +44,9 @@ def score(bloc: Bloc, *, stage: str | None = None, period: str | None = None) ->
     """
     stage = checked_stage(bloc, stage)
     if period is not None:
-        bloc = evolve(bloc, covenant=for_period(bloc.covenant, period), awards=None)
+        bloc = evolve(bloc, covenant=covenant_for_period(bloc.covenant, period), awards=None)
     cards = score_units(bloc, stage)
-    results = ranked(bloc, cards)
+    results = rank_cards(bloc, cards)
     receipt = _receipt(bloc, stage)
     return Standings(bloc, stage, results, receipt)
 
@@ -72,12 +72,12 @@ def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorec
     unit = unit_id(unit)
     if unit not in roster_of(bloc).registrations:
         units = {one.unit: one.title for one in bloc.registrations}
-        raise UnknownUnitError(unknown_unit(str(unit), units))
+        raise UnknownUnitError(unknown_unit_error(str(unit), units))
     # A service asks for unit after unit, and its bloc should not grow with the requests.
     return scorecard_of(bloc, unit, stage, keep=False)
 
 
-def ranked(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
+def rank_cards(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
     """Return *cards* with their positions, bloc by bloc and best first."""
     positions = zip(cards, rank(cards, bloc.covenant), strict=True)
     results = [Result(card, position, bloc) for card, position in positions]
@@ -100,5 +100,5 @@ def _receipt(bloc: Bloc, stage: str) -> Receipt:
         rules=dict(sorted(rules.items())),
     )
     # Hashing every report is slow, so it waits until somebody reads the field.
-    defer(receipt, "reports", partial(digest, bloc.at(stage).values()))
+    defer_field(receipt, "reports", partial(reports_digest, bloc.at(stage).values()))
     return receipt

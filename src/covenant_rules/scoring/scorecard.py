@@ -11,11 +11,15 @@ from typing import TYPE_CHECKING
 from attrs import field, fields_dict, frozen
 
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.titles import numbered
+from covenant_rules.compiled.titles import numbered_title
 from covenant_rules.formula.interval import Interval
 from covenant_rules.scoring.subtotals import criteria_of
 from covenant_rules.text.added_fields import AddedFields
-from covenant_rules.text.former import also_accepts, former_scorecard, was_called
+from covenant_rules.text.former import (
+    accepts_former_arguments,
+    former_scorecard,
+    warn_of_former_name,
+)
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.names import UnitKey, key_text
@@ -30,7 +34,7 @@ class Status(StrEnum):
     EXCLUDED = "excluded"  # scored, but not ranked with the others
 
 
-KNOWN = (Status.FINAL, Status.EXCLUDED)  # units whose total counts as such
+STATUSES_WITH_KNOWN_TOTAL = (Status.FINAL, Status.EXCLUDED)  # units whose total counts as such
 
 
 @frozen
@@ -67,7 +71,7 @@ class _LazyDetails(AddedFields):
             return value
 
 
-@also_accepts(former_scorecard)
+@accepts_former_arguments(former_scorecard)
 @frozen
 class Scorecard(_LazyDetails):
     """The points of one unit at one stage; each is a range while figures are missing.
@@ -119,7 +123,7 @@ class Scorecard(_LazyDetails):
     @property
     def exact(self) -> Interval:
         """Former name of `unrounded`."""
-        was_called("exact", "unrounded")
+        warn_of_former_name("exact", "unrounded")
         return self.unrounded
 
     @property
@@ -178,7 +182,7 @@ class Scorecard(_LazyDetails):
         if not blockers:
             return self.because
         titles = (
-            Text.same("“{}”").filled(numbered(criterion.id, criterion.title))
+            Text.same("“{}”").filled(numbered_title(criterion.id, criterion.title))
             for criterion in self.filled.criteria
             if blockers & {criterion.id, *(line.id for line in criterion.lines)}
         )

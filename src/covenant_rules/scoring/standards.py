@@ -19,7 +19,7 @@ from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Combine
 from covenant_rules.scoring.counted_periods import counts_inside
 from covenant_rules.scoring.participation import is_marked
-from covenant_rules.scoring.parts import STAYS, Child, combined, mean
+from covenant_rules.scoring.parts import KEEPS_STANDARD_POINTS, Child, combined, mean
 
 TOTAL = ""
 
@@ -141,7 +141,7 @@ class Standards:
         if isinstance(node, Content) and not is_marked(self.stated, part, period):
             portion = self._of_children(part, node.criteria, node.combine, period)
         # `full` and `zero` give points for the whole standard.
-        if_exempt = ONE if node.not_applicable in STAYS else ZERO
+        if_exempt = ONE if node.not_applicable in KEEPS_STANDARD_POINTS else ZERO
         return tree.when(self.periods[period].nodes[part].applies, portion, if_exempt)
 
     def _of_children(

@@ -10,14 +10,18 @@ from typing import TYPE_CHECKING, Any, overload
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc, unknown_unit
+from covenant_rules.compiled.bloc import Bloc, unknown_unit_error
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.total import formattable, printed_decimal
 from covenant_rules.text.added_fields import DeferredField
 from covenant_rules.text.arguments import with_help
 from covenant_rules.text.diagnostics import UnknownUnitError
-from covenant_rules.text.former import also_accepts, former_position, was_called
+from covenant_rules.text.former import (
+    accepts_former_arguments,
+    former_position,
+    warn_of_former_name,
+)
 from covenant_rules.text.language import Text, environment_language, word
 from covenant_rules.text.names import UnitKey, unit_id
 
@@ -25,7 +29,7 @@ if TYPE_CHECKING:
     from covenant_rules.account.ledger import Ledger
 
 
-@also_accepts(former_position)
+@accepts_former_arguments(former_position)
 @frozen
 class Position:
     """The place of one unit.
@@ -109,7 +113,7 @@ class Result:
     @property
     def standing(self) -> Position:
         """Former name of `position`."""
-        was_called("standing", "position")
+        warn_of_former_name("standing", "position")
         return self.position
 
     @property
@@ -155,9 +159,9 @@ class Result:
     @property
     def ledger(self) -> Ledger:
         """Every point of the unit accounted for."""
-        from covenant_rules.account.ledger import explain  # noqa: PLC0415  (ranks need no reasons)
+        from covenant_rules.account.ledger import build_ledger  # noqa: PLC0415  (ranks need no reasons)
 
-        return explain(self.bloc, self.card)
+        return build_ledger(self.bloc, self.card)
 
 
 @frozen
@@ -220,7 +224,7 @@ class Standings:
         found = self.get(unit)
         if found is not None:
             return found
-        problem = unknown_unit(str(unit), {result.unit: result.title for result in self})
+        problem = unknown_unit_error(str(unit), {result.unit: result.title for result in self})
         if isinstance(unit, int) and -len(self) <= unit < len(self):
             problem = evolve(problem, suggestion=None)
             advice = word("calls.index_is_an_id").filled(Text.each(problem.help), unit)

@@ -20,13 +20,13 @@ from covenant_rules.compiler.covenant.lines import LineScope, settings_of
 from covenant_rules.compiler.documents.problems import Document, PathKey, Problems
 from covenant_rules.compiler.documents.yaml_parser import read_yaml
 from covenant_rules.compiler.structuring import structure
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import Symbol, constant, evaluate
 from covenant_rules.model.covenant import Free
 from covenant_rules.model.values import Scalar
 from covenant_rules.rules.registry import Registry
-from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind
+from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind_rule
 from covenant_rules.testing.subject import registry_with
 from covenant_rules.text.diagnostics import CovenantError, SpecError, UnknownRuleError, diagnostic
 from covenant_rules.text.language import exact_text
@@ -112,7 +112,7 @@ class Case:
     def _shown(self, value: Fraction) -> str:
         """Return what the rule gives; a level with its position, which is what a number under `gives` means."""
         result = self.rule.reading.result
-        if result is None or result.unit not in IN_WORDS:
+        if result is None or result.unit not in UNITS_IN_WORDS:
             return exact_text(value)
         return f"{exact_text(value)} ({result.format(value, 'en')})"
 
@@ -141,7 +141,7 @@ class Case:
             raise SpecError(problems.found)
         settings[POINTS_SETTING] = constant(self.shape.points)
         nodes = {name: constant(value) for name, value in evidence.items()}
-        return evaluate([bind(self.rule, nodes, settings)], {})[0]
+        return evaluate([bind_rule(self.rule, nodes, settings)], {})[0]
 
 
 def read_cases(path: Path) -> tuple[Case, ...]:

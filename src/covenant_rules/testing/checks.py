@@ -21,20 +21,20 @@ from attrs import evolve, frozen
 from covenant_rules.columns.program import ColumnProgram
 from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.levels import NEVER_FOUND
-from covenant_rules.formula.lowering import Shape, lower
-from covenant_rules.formula.program import BeyondError
+from covenant_rules.formula.lowering import Shape, lower_to_program
+from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.reading import ParameterKind, Yield
 from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, arrange, evaluate, symbols
-from covenant_rules.formula.words import spoken, steps_of
+from covenant_rules.formula.words import readable_value, steps_of
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import CORE
-from covenant_rules.rules.rule import Better, Rule, build, keeps
+from covenant_rules.rules.rule import Better, Rule, build_rule, fits_declared_result
 from covenant_rules.rules.sector import IDENTIFIER
 from covenant_rules.testing.published import Publication
-from covenant_rules.testing.samples import Call, quantity_of, samples, written
+from covenant_rules.testing.samples import Call, exact_value_text, quantity_of, samples
 from covenant_rules.testing.schemas import disagreements
 from covenant_rules.testing.subject import Subject, beside_broken, elsewhere, forbidden_imports
 from covenant_rules.text.diagnostics import CovenantError
@@ -125,7 +125,7 @@ def limited(_: Subject, rule: Rule) -> Failures:
             yield f"{_shown(call)}: {exact_text(points)} is outside the proved {proved}"
             return
         tables = any(isinstance(value, Table) for value in call.settings.values())
-        if not tables and not keeps(rule.reading.promise, proved, call.standard):
+        if not tables and not fits_declared_result(rule.reading.promise, proved, call.standard):
             yield f"{_shown(call)}: only {proved} is proved, the standard is {call.standard}"
             return
 
@@ -145,8 +145,8 @@ def columnar(_: Subject, rule: Rule) -> Failures:
             columns[name] = np.array([int(row[name] * scale) for row, _ in kept], object)
             shapes[name] = Shape((min(columns[name]), max(columns[name])), scale)
         try:
-            program = lower({"points": formula}, shapes)
-        except BeyondError:  # beyond its quantity a divisor may be zero
+            program = lower_to_program({"points": formula}, shapes)
+        except UnsupportedFormulaError:  # beyond its quantity a divisor may be zero
             continue
         if program.beyond:
             continue
@@ -207,14 +207,14 @@ def _move_against(rule: Rule, wanted: int) -> str | None:
             change = (moved - call.by_formula()) * (1 if other > now else -1)
             if change * wanted < 0:
                 before = f"{_shown(call)} gives {exact_text(call.by_formula())}"
-                return f"{before}, and with {name}={written(other, quantity)} {exact_text(moved)}"
+                return f"{before}, and with {name}={exact_value_text(other, quantity)} {exact_text(moved)}"
     return None
 
 
 def pure(subject: Subject, rule: Rule) -> Failures:
     """Check that reading again, elsewhere and otherwise seeded, gives the same fingerprint."""
     if rule.function is not None:
-        again = build(
+        again = build_rule(
             rule.id, rule.function, title=rule.title, origin=rule.origin, better=rule.better
         )
         if evolve(again, edition=rule.edition).fingerprint != rule.fingerprint:
@@ -247,7 +247,7 @@ def explained(_: Subject, rule: Rule) -> Failures:
             text = "\n".join(step.text for step in steps)
             used = {symbol.name for symbol in symbols(call.formula)}
             for name, value in call.evidence.items():
-                told = spoken(value, quantity_of(rule, name), language)
+                told = readable_value(value, quantity_of(rule, name), language)
                 if name in used and told not in text:
                     yield f"{_shown(call)}: `{name}` is not told in {language}"
                     return
@@ -324,7 +324,7 @@ def stable(subject: Subject, rule: Rule) -> Failures:
 def _shown(call: Call) -> str:
     def shown(name: str, value: Fraction | Table | str) -> str:
         if isinstance(value, Fraction):
-            return f"{name}={written(value, quantity_of(call.rule, name))}"
+            return f"{name}={exact_value_text(value, quantity_of(call.rule, name))}"
         return f"{name}={value}"
 
     evidence, settings = (

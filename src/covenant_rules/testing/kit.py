@@ -159,7 +159,9 @@ def _failed_wrongly_before(found: Subject, check: Check, rule: Checked) -> bool:
     return is_penalty and LAST_CHECK not in found.committed
 
 
-def run(name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES) -> Conformance:
+def run_conformance_checks(
+    name: str, *, expected_failures: Mapping[str, str] = NO_FAILURES
+) -> Conformance:
     """Run every check on every rule of the sector *name*.
 
     Raises:

@@ -10,9 +10,9 @@ from attrs import frozen
 
 from covenant_rules.compat.former_tracing import had_fingerprint
 from covenant_rules.rules.definitions import Definition, definitions_of
-from covenant_rules.rules.editions import has_moved
+from covenant_rules.rules.editions import may_have_meant_earlier_edition
 from covenant_rules.rules.loading import Plugin
-from covenant_rules.rules.meanings import Meaning, pinned
+from covenant_rules.rules.meanings import Meaning, pinned_rule_name
 from covenant_rules.rules.published import NEW_ID, PUBLISHED, Comparison, changed_formula
 from covenant_rules.rules.registry import Registry
 from covenant_rules.testing.ready_fingerprints import former_key, had_ready_fingerprint
@@ -131,6 +131,6 @@ class Publication:
         if name not in self._meanings or name not in self._definitions:
             return
         for written in Meaning.of(self._definitions[name], self._registry).rules:
-            if has_moved(written, self._registry[written]):
-                rule = pinned(written, self._registry)
+            if may_have_meant_earlier_edition(written, self._registry[written]):
+                rule = pinned_rule_name(written, self._registry)
                 yield f'`{name}` names `{written}` without an edition: write "{rule}" in its place'

@@ -13,7 +13,7 @@ from covenant_rules.awards.conclude import conclude
 from covenant_rules.engine import score
 from covenant_rules.evaluation import evaluate
 from covenant_rules.files.loader import load
-from covenant_rules.formula.quantity import exact
+from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.rules.definitions import INDICATOR, USE
 from covenant_rules.rules.published import PUBLISHED
 from covenant_rules.rules.ready import Kind, Ready
@@ -60,7 +60,7 @@ def worked(subject: Subject, ready: Ready) -> Iterator[str]:
             continue
         wanted = case["gives"]
         if ready.kind is not Kind.CONDITION:
-            wanted = exact(repr(wanted) if isinstance(wanted, float) else wanted)
+            wanted = to_exact_number(repr(wanted) if isinstance(wanted, float) else wanted)
         if result is None:
             yield f"case {number} lacks a figure"
         elif result != wanted:

@@ -13,7 +13,7 @@ from attrs import evolve
 
 from covenant_rules.formula.words import fingerprint
 from covenant_rules.rules.definitions import INDICATOR, USE
-from covenant_rules.rules.editions import respelt
+from covenant_rules.rules.editions import with_rules_renamed
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import LoadedSector
@@ -44,15 +44,15 @@ def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> boo
         names = dict(zip(applied, spellings, strict=True))
         bare = {names[name]: rule for name, rule in applied.items() if "@" not in names[name]}
         measures = {
-            name: evolve(measure, computed=respelt(measure.computed, names))
+            name: evolve(measure, computed=with_rules_renamed(measure.computed, names))
             for name, measure in sector.measures.items()
         }
         former_sector = evolve(sector, rules={**sector.rules, **bare}, measures=measures)
         former_ready = evolve(
             ready,
-            definition=respelt(ready.definition, names),
-            optional=respelt(ready.optional, names),
-            indicator=respelt(ready.indicator, names),
+            definition=with_rules_renamed(ready.definition, names),
+            optional=with_rules_renamed(ready.optional, names),
+            indicator=with_rules_renamed(ready.indicator, names),
         )
         if fingerprints_of(former_ready, former_sector)[key] == committed:
             return True

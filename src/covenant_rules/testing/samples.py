@@ -14,11 +14,11 @@ from hypothesis import settings as configure
 from hypothesis import strategies as st
 
 from covenant_rules.formula.calling import as_meant
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, like
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit, intersect_quantities
 from covenant_rules.formula.reading import ParameterKind, Shape, number_of_result
 from covenant_rules.formula.table import EVERYTHING, Band, Row, Table
 from covenant_rules.formula.tree import Apply, Node, Symbol, arrange, constant, evaluate
-from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind
+from covenant_rules.rules.rule import POINTS_SETTING, Rule, bind_rule
 from covenant_rules.text.language import exact_text
 
 T = TypeVar("T")
@@ -85,7 +85,7 @@ def _from_tape(draw: st.DrawFn, make: Callable[[Tape], T]) -> T:
     return make(Tape(draw))
 
 
-def drawn(make: Callable[[Tape], T]) -> st.SearchStrategy[T]:
+def tape_strategy(make: Callable[[Tape], T]) -> st.SearchStrategy[T]:
     """Return the strategy of what *make* makes from a tape."""
     return _from_tape(make)
 
@@ -94,7 +94,7 @@ LEVELS = ("none", "some", "full")
 YEAR = (date(2026, 1, 1).toordinal(), date(2026, 12, 31).toordinal())
 
 
-def table(
+def draw_table(
     tape: Tape, columns: Mapping[str, Quantity], points: tuple[int, int], shape: Shape | None
 ) -> Table:
     """Return a table in which every value of *columns* finds a row, or else the `otherwise`."""
@@ -161,7 +161,7 @@ def settings(tape: Tape, rule: Rule) -> dict[str, Setting]:
         elif parameter.table is not None:
             names = parameter.table.evidence or tuple(columns)
             over = {name: columns[name] for name in names}
-            found[parameter.name] = table(tape, over, (-3, 3), parameter.table.shape)
+            found[parameter.name] = draw_table(tape, over, (-3, 3), parameter.table.shape)
         elif not parameter.is_evidence:
             quantity = quantity_of(rule, parameter.name)
             found[parameter.name] = _setting(tape, parameter.name, quantity)
@@ -170,7 +170,7 @@ def settings(tape: Tape, rule: Rule) -> dict[str, Setting]:
 
 def _setting(tape: Tape, name: str, quantity: Quantity) -> Fraction:
     """Return a number for a setting: a day, a level or an answer that there is, else any in its limits."""
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return tape.value(quantity)
     low, high = quantity.low, quantity.high
     if name == POINTS_SETTING:
@@ -185,7 +185,7 @@ def quantity_of(rule: Rule, name: str) -> Quantity:
     quantity = parameter.quantity
     if parameter.like is not None:
         other = quantity_of(rule, parameter.like)
-        quantity = like(quantity, other) or other
+        quantity = intersect_quantities(quantity, other) or other
     if quantity.unit is Unit.LEVEL and not quantity.names:
         return evolve(quantity, low=0, high=len(LEVELS) - 1, names=LEVELS)
     if quantity.unit is Unit.DATE and quantity.low is None is quantity.high:
@@ -193,9 +193,9 @@ def quantity_of(rule: Rule, name: str) -> Quantity:
     return quantity.within(quantity.range.low, quantity.range.high)
 
 
-def written(value: Fraction, quantity: Quantity) -> str:
+def exact_value_text(value: Fraction, quantity: Quantity) -> str:
     """Return *value* exactly, as a file holds it."""
-    return quantity.format(value, "en") if quantity.unit in IN_WORDS else exact_text(value)
+    return quantity.format(value, "en") if quantity.unit in UNITS_IN_WORDS else exact_text(value)
 
 
 def evidence(tape: Tape, rule: Rule, given: Mapping[str, Setting]) -> tuple[Fraction, ...]:
@@ -245,7 +245,7 @@ class Call:
         """The formula with the settings in place, over symbols for the evidence."""
         nodes = {name: Symbol(name, quantity_of(self.rule, name)) for name in self.evidence}
         bound = {n: constant(v) if isinstance(v, Fraction) else v for n, v in self.settings.items()}
-        return bind(self.rule, nodes, bound)
+        return bind_rule(self.rule, nodes, bound)
 
     def by_formula(self) -> Fraction:
         """Return the points by the exact fold."""
@@ -274,8 +274,8 @@ def samples(rule: Rule, count: int = SAMPLES) -> list[Call]:
     )
     @given(st.data())
     def collect(data: st.DataObject) -> None:
-        chosen = data.draw(drawn(lambda tape: settings(tape, rule)))
-        values = data.draw(drawn(lambda tape: evidence(tape, rule, chosen)))
+        chosen = data.draw(tape_strategy(lambda tape: settings(tape, rule)))
+        values = data.draw(tape_strategy(lambda tape: evidence(tape, rule, chosen)))
         names = [p.name for p in rule.evidence]
         if rule.takes_every_evidence:
             tables = [v for v in chosen.values() if isinstance(v, Table)]

@@ -9,16 +9,16 @@ from typing import Any
 
 from covenant_rules.compiled.covenant import Source
 from covenant_rules.compiler.covenant.lines import LineScope, settings_of
-from covenant_rules.compiler.covenant.registrations import plain
+from covenant_rules.compiler.covenant.registrations import to_yaml_value
 from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.files.json_schema import settings_object
-from covenant_rules.formula.quantity import IN_WORDS, Quantity
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity
 from covenant_rules.formula.reading import Parameter, Shape
 from covenant_rules.formula.table import EVERYTHING, Band, Table
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.rule import POINTS_SETTING
-from covenant_rules.testing.samples import Call, quantity_of, written
+from covenant_rules.testing.samples import Call, exact_value_text, quantity_of
 from covenant_rules.text.diagnostics import Severity
 from covenant_rules.text.language import decimal_places, exact_text
 
@@ -57,8 +57,8 @@ def _setting(call: Call, parameter: Parameter) -> object:
     if isinstance(value, str):
         return value
     quantity = quantity_of(call.rule, parameter.name)
-    if quantity.unit in IN_WORDS:
-        return written(value, quantity)
+    if quantity.unit in UNITS_IN_WORDS:
+        return exact_value_text(value, quantity)
     return None if decimal_places(value) is None else _decimal(value)
 
 
@@ -68,7 +68,7 @@ def _decimal(value: Fraction) -> int | Decimal:
 
 def _table(table: Table, shape: Shape, columns: Sequence[Quantity]) -> object:
     def text(band: Band, quantity: Quantity) -> str:
-        return band.written(lambda limit: written(limit, quantity))
+        return band.written(lambda limit: exact_value_text(limit, quantity))
 
     rest = {} if table.otherwise is None else {"otherwise": _decimal(table.otherwise)}
     if shape is Shape.BANDS:
@@ -103,7 +103,9 @@ def _loads(call: Call, given: Mapping[str, Any]) -> bool:
     problems = Problems(Places("settings", ()))
     quantities = {name: quantity_of(call.rule, name) for name in call.evidence}
     sources = {name: Source(Symbol(name, found), found) for name, found in quantities.items()}
-    written = {name: plain(value) for name, value in given.items() if name != POINTS_SETTING}
+    written = {
+        name: to_yaml_value(value) for name, value in given.items() if name != POINTS_SETTING
+    }
     scope = LineScope(Registry.of(), problems, {})
     settings_of(call.rule, written, sources, "line", (), scope)
     errors = {d.code for d in problems.found if d.severity is Severity.ERROR}

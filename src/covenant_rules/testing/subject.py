@@ -19,15 +19,15 @@ from attrs import frozen
 
 from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.loading import (
+    ENTRY_POINT_GROUP,
     FINGERPRINTS,
-    GROUP,
     Claim,
     Plugin,
     PluginStatus,
-    find_claims,
+    find_entry_points,
     read_fingerprints,
 )
-from covenant_rules.rules.registry import ALLOWED, CORE, Registry
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, CORE, Registry
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import HOOK, LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import PluginError
@@ -84,7 +84,7 @@ class Subject:
             file = folder / "pyproject.toml"
             if file.is_file():
                 project = tomllib.loads(file.read_text(encoding="utf-8")).get("project", {})
-                is_own = self.name in project.get("entry-points", {}).get(GROUP, {})
+                is_own = self.name in project.get("entry-points", {}).get(ENTRY_POINT_GROUP, {})
                 return str(project.get("version", "")) if is_own else ""
         return ""
 
@@ -101,7 +101,7 @@ def subject(name: str) -> Subject:
     Raises:
         ConformanceFailure: K01, there is no such sector, or it cannot be loaded; the reason follows.
     """
-    claims = [claim for claim in find_claims()[0] if claim.name == name]
+    claims = [claim for claim in find_entry_points()[0] if claim.name == name]
     installed = bool(claims) or name == CORE
     if installed:
         plugin = next(p for p in Registry.discover(strict=False).plugins if p.sector == name)
@@ -182,8 +182,10 @@ def _look(name: str, broken: str, seed: str, locale: str, days: int) -> Mapping[
     """Return the fingerprints that a fresh process reads, and the modules that it loads for them."""
     path = [broken] if broken else []
     setting = {"PYTHONHASHSEED": seed, "LC_ALL": locale}
-    if broken and ALLOWED in os.environ:  # the broken neighbour is to be met, not left out
-        setting[ALLOWED] = f"{os.environ[ALLOWED]},broken"
+    if (
+        broken and ALLOWED_PLUGINS_VARIABLE in os.environ
+    ):  # the broken neighbour is to be met, not left out
+        setting[ALLOWED_PLUGINS_VARIABLE] = f"{os.environ[ALLOWED_PLUGINS_VARIABLE]},broken"
     found: Mapping[str, Any] = json.loads(_run(_LOOK, name, str(days), path=path, **setting))
     return found
 

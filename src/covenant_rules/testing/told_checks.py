@@ -10,12 +10,12 @@ from typing import Any, get_args
 
 from covenant_rules.advice.requirements import Requirement, requirement_of
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.computed_figures import applications_in
+from covenant_rules.compiled.computed_figures import computed_figure_lines
 from covenant_rules.compiled.covenant import Covenant, Line
 from covenant_rules.engine import score
 from covenant_rules.files.loader import load
-from covenant_rules.files.reports.form_layout import pages
-from covenant_rules.formula.quantity import IN_WORDS, unmistakable_text
+from covenant_rules.files.reports.form_layout import form_pages
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, unambiguous_text
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, substitute
 from covenant_rules.rules.ready import Kind, Ready
@@ -58,8 +58,8 @@ def _is_borne_out(
     typed = {}
     for name, value in requirement.values.items():
         quantity = bloc.covenant.measures[name].quantity
-        is_word = quantity.unit in IN_WORDS
-        typed[name] = quantity.format(value, "en") if is_word else unmistakable_text(value)
+        is_word = quantity.unit in UNITS_IN_WORDS
+        typed[name] = quantity.format(value, "en") if is_word else unambiguous_text(value)
     try:
         advised = reload(typed)
     except CovenantError:
@@ -113,12 +113,12 @@ def _load_case(subject: Subject, ready: Ready, case: Case, changes: Mapping[str,
 
 
 def _lines_with_terms(covenant: Covenant) -> list[Line]:
-    lines = [*covenant.lines, *applications_in(covenant.lines, covenant)]
+    lines = [*covenant.lines, *computed_figure_lines(covenant.lines, covenant)]
     return [line for line in lines if line.rule.terms]
 
 
 def _numbers_on_form(bloc: Bloc, language: Language) -> set[Fraction]:
-    rows = (row for page in pages(bloc, [UNIT], language, {}) for row in page.rows)
+    rows = (row for page in form_pages(bloc, [UNIT], language, {}) for row in page.rows)
     text = " ".join(part for row in rows for part in row.texts)
     group, point = ".," if language == "vi" else ",."
     written = (number.replace(group, "").replace(point, ".") for number in _NUMBER.findall(text))
@@ -132,7 +132,7 @@ def _unnamed_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
     choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
     settings = {name: node for name, node in line.bound.items() if isinstance(node, Constant)}
     formula = line.rule.reading.formula(choices)
-    is_in_words = any(source.quantity.unit in IN_WORDS for source in line.sources.values())
+    is_in_words = any(source.quantity.unit in UNITS_IN_WORDS for source in line.sources.values())
     as_written = _compared_numbers(formula, {} if is_in_words else settings)
     worked_out = _compared_numbers(substitute(formula, settings), {})
     if not is_in_words:

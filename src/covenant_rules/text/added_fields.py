@@ -25,7 +25,7 @@ class AddedFields:
 
 
 class DeferredField(AddedFields):
-    """Base of attrs classes of which one field is dear to work out and seldom read; see `defer`."""
+    """Base of attrs classes of which one field is dear to work out and seldom read; see `defer_field`."""
 
     __slots__ = ("_deferred",)
 
@@ -40,7 +40,7 @@ class DeferredField(AddedFields):
             return value
 
 
-def defer(value: DeferredField, name: str, compute: Callable[[], object]) -> None:
+def defer_field(value: DeferredField, name: str, compute: Callable[[], object]) -> None:
     """Let *compute* give the field *name* of a new *value* when it is first read, copied or pickled."""
     object.__setattr__(value, "_deferred", (name, compute))
     object.__delattr__(value, name)

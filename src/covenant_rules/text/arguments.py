@@ -18,10 +18,10 @@ WHENCE = {
     "Line": ' (such as `model.Line(award="core.full")`)',
     "Indicator": ' (such as `model.Indicator("revenue", "higher")`)',
 }
-READ_BACK = "`model.read(model.Covenant, bloc)` gives a loaded covenant's definition back"
+READ_BACK_ADVICE = "`model.read(model.Covenant, bloc)` gives a loaded covenant's definition back"
 
 
-def expect(value: object, kind: type, name: str) -> None:
+def require_type(value: object, kind: type, name: str) -> None:
     """Refuse an argument that is no *kind*, before it fails somewhere inside.
 
     Raises:
@@ -31,12 +31,12 @@ def expect(value: object, kind: type, name: str) -> None:
         return
     is_loaded = type(value).__module__ == "covenant_rules.compiled.covenant"
     if is_loaded and kind.__module__ == "covenant_rules.model.covenant":
-        raise TypeError(f"`{name}` is a loaded {type(value).__name__}; {READ_BACK}")
+        raise TypeError(f"`{name}` is a loaded {type(value).__name__}; {READ_BACK_ADVICE}")
     wanted = f"{kind.__name__}{WHENCE.get(kind.__name__, '')}"
     raise TypeError(f"`{name}` is of type {type(value).__name__}; wanted is {wanted}")
 
 
-def expect_list(values: object, name: str) -> None:
+def require_list(values: object, name: str) -> None:
     """Refuse one value or a text in place of a list.
 
     Raises:

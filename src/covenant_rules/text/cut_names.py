@@ -9,12 +9,12 @@ from collections.abc import Sequence
 _VERBS = "được|bị|tính|chấm|cho|đạt|hưởng|nhận|ghi|là|bằng|tương ứng(?: với)?|tương đương|điểm"
 
 
-def level_once_called(written: str, names: Sequence[str]) -> str | None:
+def level_by_former_spelling(written: str, names: Sequence[str]) -> str | None:
     """Return the one level that was offered as *written*, exactly as a form spelled it.
 
-    >>> level_once_called("Được công", ["Được công nhận", "Không được công nhận"])
+    >>> level_by_former_spelling("Được công", ["Được công nhận", "Không được công nhận"])
     'Được công nhận'
-    >>> level_once_called("Loại", ["Loại đạt", "Loại tốt"]) is None
+    >>> level_by_former_spelling("Loại", ["Loại đạt", "Loại tốt"]) is None
     True
     """
     name, colon, amount = written.partition(": ")

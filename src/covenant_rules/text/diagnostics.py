@@ -259,7 +259,7 @@ def _short(text: str) -> str:
     return text if len(text) <= LONGEST_LIST else text[:LONGEST_LIST] + "…"
 
 
-def fitted_list(items: Sequence[Text], separator: str, more: Text, room: int) -> Text:
+def truncated_list(items: Sequence[Text], separator: str, more: Text, room: int) -> Text:
     """Return as many whole *items* as fit into *room* characters, at least one; *more* counts the rest."""
     text = Text.joined(separator, items)
     for count in reversed(range(1, min(len(items), max(room, 2)))):
@@ -290,13 +290,13 @@ def _worded(value: object) -> Text:
 
 OWN_HELP = "own_help"  # among the values of a diagnostic that the help of its code would mislead
 AFFECTED = "affected"  # among the values of advice on a rule that has cost a unit something
-MOST_PROBLEMS = 100  # errors at once; more are read by nobody, and take long
+MAX_PROBLEMS = 100  # errors at once; more are read by nobody, and take long
 
 
 class Findings(list[Diagnostic]):
     """What was found in the files of a bloc-year: the one list that every reader adds to.
 
-    It ends the reading: the error after `MOST_PROBLEMS` says so at its place, and is raised with all of them.
+    It ends the reading: the error after `MAX_PROBLEMS` says so at its place, and is raised with all of them.
     """
 
     def __init__(self, found: Iterable[Diagnostic] = ()) -> None:
@@ -312,9 +312,9 @@ class Findings(list[Diagnostic]):
         """
         if found.severity is Severity.ERROR:
             self.errors += 1
-            if self.errors == MOST_PROBLEMS + 1:
-                super().append(diagnostic("E115", found.span, limit=MOST_PROBLEMS))
-            if self.errors > MOST_PROBLEMS:
+            if self.errors == MAX_PROBLEMS + 1:
+                super().append(diagnostic("E115", found.span, limit=MAX_PROBLEMS))
+            if self.errors > MAX_PROBLEMS:
                 raise TooManyError(self)
         super().append(found)
 
@@ -350,7 +350,7 @@ def did_you_mean(name: str, known: Iterable[str]) -> str | None:
     return near[0] if near else None
 
 
-def unknown(code: str, span: Span | None, **values: Any) -> Diagnostic:
+def unknown_name_diagnostic(code: str, span: Span | None, **values: Any) -> Diagnostic:
     """Return the diagnostic of a name that is not on a list, with the nearest one that is.
 
     Args:
@@ -442,7 +442,7 @@ _OF_ONE_EDIT = (_MISSING_TARGET, "W981", "W983")
 MOST_LINES, MOST_PLACES = 20, 5  # of the others
 
 
-def told(found: Iterable[Diagnostic], language: Language) -> Iterator[str]:
+def render_diagnostics(found: Iterable[Diagnostic], language: Language) -> Iterator[str]:
     """Yield *found* as texts, in order: some of each kind in full, and under them the others by their places.
 
     A kind is a code of error in one file, or a code of warning in one folder, where each unit may have a file.
@@ -525,9 +525,9 @@ def _missing_target_lines(warnings: Sequence[Diagnostic], language: Language) ->
     for unit, numbers in numbers_by_unit.items():
         units_by_numbers.setdefault(tuple(dict.fromkeys(numbers)), []).append(unit)
     lines = []
-    for missing, units in list(units_by_numbers.items())[:MOST_PROBLEMS]:
-        criteria = fitted_list(missing, ", ", word("rule_review.more_criteria"), LONGEST_LIST)
-        names = fitted_list(units, ", ", word("commands.more_units"), LONGEST_LIST)
+    for missing, units in list(units_by_numbers.items())[:MAX_PROBLEMS]:
+        criteria = truncated_list(missing, ", ", word("rule_review.more_criteria"), LONGEST_LIST)
+        names = truncated_list(units, ", ", word("commands.more_units"), LONGEST_LIST)
         line = word("commands.without_targets").filled(criteria, names)
         lines.append("    " + _shown(line.in_(language)))
     if len(lines) < len(units_by_numbers):
@@ -655,7 +655,7 @@ class CovenantError(Exception):
 
     def text(self, language: Language) -> str:
         """Return all diagnostics with their places, as the command line prints them."""
-        return "\n\n".join(told(self.diagnostics, language))
+        return "\n\n".join(render_diagnostics(self.diagnostics, language))
 
 
 class SpecError(CovenantError, ValueError):
@@ -709,7 +709,7 @@ _PACKAGES_OF_EXTRAS = {
 }
 
 
-def extra_advice(extra: str) -> Text:
+def install_extra_advice(extra: str) -> Text:
     """Return how to install *extra*, with the source folder and without it."""
     return word("installation.extra").filled(extra, extra, _PACKAGES_OF_EXTRAS[extra])
 
@@ -719,7 +719,7 @@ class MissingPackageError(CovenantError, ImportError):
 
 
 @contextmanager
-def from_extra(extra: str) -> Iterator[None]:
+def importing_extra(extra: str) -> Iterator[None]:
     """Import packages of *extra* inside; one that is missing is named with the command that installs it.
 
     Raises:
@@ -730,7 +730,7 @@ def from_extra(extra: str) -> Iterator[None]:
     except ModuleNotFoundError as error:
         module = (error.name or "?").partition(".")[0]
         package = module.replace("_", "-")
-        problem = diagnostic("E928", package=package, advice=extra_advice(extra))
+        problem = diagnostic("E928", package=package, advice=install_extra_advice(extra))
         raise MissingPackageError(problem) from error
 
 

@@ -17,12 +17,14 @@ _SHARED_OF_COVENANT = 13
 _SHARED_OF_SCORECARD = 11
 
 
-def was_called(former: str, name: str) -> None:
+def warn_of_former_name(former: str, name: str) -> None:
     """Warn whoever uses a *former* name of *name*, two calls away."""
     warn(f"`{former}` is now called `{name}`", DeprecationWarning, stacklevel=3)
 
 
-def also_accepts(translate: Callable[[Arguments, Keywords], Arguments]) -> Callable[[Class], Class]:
+def accepts_former_arguments(
+    translate: Callable[[Arguments, Keywords], Arguments],
+) -> Callable[[Class], Class]:
     """Let an attrs class be called and unpickled as in an earlier release, too.
 
     *translate* updates the keywords in place and returns the positional arguments that remain.
@@ -96,7 +98,7 @@ def former_position(args: Arguments, keywords: Keywords) -> Arguments:
     return args
 
 
-def former_says(args: Arguments, keywords: Keywords) -> Arguments:
+def former_sentence_arguments(args: Arguments, keywords: Keywords) -> Arguments:
     """Translate the finished sentences that facts and reasons held; a text is a phrase too."""
     if "says" in keywords:
         keywords["phrase"] = keywords.pop("says")

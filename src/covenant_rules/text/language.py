@@ -21,7 +21,7 @@ CATALOGUE = Path(__file__).with_name(
 )  # every text for people, in files of one subject each
 
 # What begins a formula in a spreadsheet, also in the wide forms of East Asian keyboards, or a new cell.
-LIVE = "=+-@\t\r\n\uff1d\uff0b\uff0d\uff20"
+SPREADSHEET_TRIGGERS = "=+-@\t\r\n\uff1d\uff0b\uff0d\uff20"
 
 
 def environment_language() -> Language:
@@ -43,7 +43,7 @@ _STEERING = re.compile(
 _USUAL_MARKS = "[\u0300-\u0323]+"
 
 
-def harmless(text: str) -> str:
+def without_control_characters(text: str) -> str:
     """Return *text* with nothing that steers a screen."""
     return _STEERING.sub("\ufffd", text)
 
@@ -52,13 +52,13 @@ def normalise(text: str) -> str:
     """Return *text* in NFC, the one form in which ids and titles are compared, with nothing that steers a screen."""
     if text.isascii() and text.isprintable():
         return text
-    return harmless(unicodedata.normalize("NFC", text))
+    return without_control_characters(unicodedata.normalize("NFC", text))
 
 
-def unmarked(text: str) -> str:
+def fold_for_search(text: str) -> str:
     """Return *text* in small letters without marks, as people search for names.
 
-    >>> unmarked("Toà án Đà Nẵng") == unmarked("tòa án đà nẵng") == "toa an da nang"
+    >>> fold_for_search("Toà án Đà Nẵng") == fold_for_search("tòa án đà nẵng") == "toa an da nang"
     True
     """
     if text.isascii():
@@ -76,7 +76,7 @@ def id_of(name: str) -> str:
     >>> id_of("Xã Tân Hòa")
     'xa-tan-hoa'
     """
-    return "-".join(re.findall(r"[a-z0-9]+", unmarked(name)))
+    return "-".join(re.findall(r"[a-z0-9]+", fold_for_search(name)))
 
 
 @frozen(order=True)

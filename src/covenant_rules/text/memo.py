@@ -73,7 +73,7 @@ def once_per_value(function: F) -> F:
     return cast("F", cached)
 
 
-class Remembered(dict[Key, Value]):
+class MemoizedFunction(dict[Key, Value]):
     """The results of a function; `__getitem__` finds them without a call in Python.
 
     Unlike `functools.lru_cache` it keeps no order, which costs as much as looking up. When full it begins again.

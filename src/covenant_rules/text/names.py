@@ -10,7 +10,7 @@ from functools import lru_cache
 from uuid import UUID
 from zlib import crc32
 
-from covenant_rules.text.language import Text, id_of, unmarked
+from covenant_rules.text.language import Text, fold_for_search, id_of
 
 UnitKey = str | int | UUID | Enum
 
@@ -135,7 +135,7 @@ class NameIndex:
             names = (titles.vi, titles.en) if isinstance(titles, Text) else titles
             for name in filter(None, {identifier, *names}):
                 key = name_key(name)
-                for table, entry in zip(tables, (name, key, unmarked(key)), strict=True):
+                for table, entry in zip(tables, (name, key, fold_for_search(key)), strict=True):
                     table.setdefault(entry, {})[identifier] = None
         return tables
 

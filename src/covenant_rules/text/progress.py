@@ -14,7 +14,7 @@ Watcher = Callable[[Iterable[Any], str, int | None], Iterable[Any]]
 _watcher: ContextVar[Watcher | None] = ContextVar("watcher", default=None)
 
 
-def tracked(items: Iterable[T], step: str, total: int | None = None) -> Iterable[T]:
+def track_progress(items: Iterable[T], step: str, total: int | None = None) -> Iterable[T]:
     """Return *items* for one pass, which the watcher follows as *step*; *total* counts those of an iterator."""
     watcher = _watcher.get()
     if watcher is None:
@@ -23,7 +23,7 @@ def tracked(items: Iterable[T], step: str, total: int | None = None) -> Iterable
 
 
 @contextmanager
-def watched_by(watcher: Watcher | None) -> Iterator[None]:
+def reporting_progress_to(watcher: Watcher | None) -> Iterator[None]:
     """Let *watcher*, or nobody, follow the loops that begin inside."""
     token = _watcher.set(watcher)
     try:

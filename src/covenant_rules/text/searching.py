@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from covenant_rules.text.language import normalise, unmarked
+from covenant_rules.text.language import fold_for_search, normalise
 from covenant_rules.text.names import name_key
 
 SHORTEST_STEM = 5  # letters; shorter words would begin too many others
@@ -28,5 +28,5 @@ def _fits(typed: str, word: str) -> bool:
     if not typed.isascii():
         return name_key(typed) == name_key(word)
     typed = typed.lower()
-    word = unmarked(word)
+    word = fold_for_search(word)
     return word in (typed, f"{typed}s") or (len(typed) >= SHORTEST_STEM and word.startswith(typed))

@@ -72,13 +72,13 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
 def corrections_of_final(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
     """Return those of *stages* that correct `final` or one of its corrections, in their order."""
     corrections = [stage for stage in stages if FINAL in corrected_stages(stage, corrects)]
-    return in_order(corrections, corrects)
+    return stages_in_order(corrections, corrects)
 
 
-def in_order(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
+def stages_in_order(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
     """Return *stages* as they follow each other in a year; each comes after those that it corrects.
 
-    >>> in_order(["cross", "final", "half_year", "self"], {})
+    >>> stages_in_order(["cross", "final", "half_year", "self"], {})
     ['half_year', 'self', 'cross', 'final']
     """
 
@@ -116,13 +116,13 @@ def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | 
     appraisals = [stage for stage in stages if stage_key(stage) not in superseded]
     if len(appraisals) > 1 and not all(map(usual_stage, appraisals)):
         return None
-    return in_order(appraisals or stages, corrects)[-1]
+    return stages_in_order(appraisals or stages, corrects)[-1]
 
 
-def latest_first(stages: Sequence[str], corrects: Mapping[str, str]) -> list[str]:
+def stages_latest_first(stages: Sequence[str], corrects: Mapping[str, str]) -> list[str]:
     """Return *stages* from the deciding one backwards, for checks that run even where none decides."""
     deciding = deciding_stage(stages, corrects)
-    backwards = in_order(stages, corrects)[::-1]
+    backwards = stages_in_order(stages, corrects)[::-1]
     return sorted(backwards, key=lambda stage: stage != deciding)
 
 

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules.text.language import Text, id_of, unmarked
+from covenant_rules.text.language import Text, fold_for_search, id_of
 from covenant_rules.text.names import NameIndex, clean_name
 
 MAX_NAME_LENGTH = 2_000
@@ -48,7 +48,7 @@ class UnitNames:
             return units
         if (code := re.match(FLOAT_CODE, name)) and code[1] in self.titles:
             return (code[1],)
-        place = without_office(_POST_IN_BLOC.sub("", undecorated(name)))
+        place = without_office(_POST_IN_BLOC.sub("", without_number_and_footnote(name)))
         index = self._short_index
         units = index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))
         # Special zones come last: in a signed year with both, `Cô Tô` has meant the commune.
@@ -89,13 +89,13 @@ def loose_names(name: str) -> list[str]:
     >>> loose_names("UBND xã Tân Hòa, tỉnh Đồng Tháp")
     ['tan hoa tinh dong thap', 'tan hoa']
     """
-    place = _unabbreviated(without_office(_POST_IN_BLOC.sub("", undecorated(name))))
-    kinds = unmarked(f"{_KINDS}|{_SPECIAL_ZONE}")
+    place = _unabbreviated(without_office(_POST_IN_BLOC.sub("", without_number_and_footnote(name))))
+    kinds = fold_for_search(f"{_KINDS}|{_SPECIAL_ZONE}")
     bare = re.sub(rf"^({kinds}) (?=\D)", "", id_of(place).replace("-", " "))
     return [bare, *(bare[: kind.start()] for kind in re.finditer(rf" ({kinds})\b", bare))]
 
 
-def undecorated(name: str) -> str:
+def without_number_and_footnote(name: str) -> str:
     """Return *name* without a list number before it and a footnote mark after it."""
     return _FOOTNOTE.sub("", _NUMBERING.sub("", clean_name(name)))
 

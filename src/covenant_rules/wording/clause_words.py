@@ -13,11 +13,18 @@ from covenant_rules.compiled.printed_numbers import (
     format_band,
     format_figure,
     format_number,
-    is_named,
-    is_undeclared,
+    has_named_values,
+    has_placeholder_limit,
 )
 from covenant_rules.compiled.titles import upper_first
-from covenant_rules.formula.quantity import ANY, BARE, IN_WORDS, POINTS, Quantity, Unit
+from covenant_rules.formula.quantity import (
+    ANY,
+    POINTS,
+    UNITS_IN_WORDS,
+    UNPRINTED_UNITS,
+    Quantity,
+    Unit,
+)
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, symbols
@@ -38,7 +45,7 @@ from covenant_rules.wording.clauses import (
     Case,
     Cases,
     Clause,
-    Corner,
+    CornerCase,
     Each,
     Limit,
     adds_to_base,
@@ -47,8 +54,8 @@ from covenant_rules.wording.conditions import (
     ALWAYS,
     DAYS,
     PERCENT,
-    Compared,
     Condition,
+    FigureComparison,
     InBand,
     Joined,
     Side,
@@ -89,7 +96,7 @@ class ClauseWords:
     _repeated: set[Node] = field(factory=set, init=False)
     _in_formulas: set[Node] = field(factory=set, init=False)
     _levels: dict[Node, Quantity] = field(factory=dict, init=False)
-    _corners: list[Corner] = field(factory=list, init=False)
+    _corners: list[CornerCase] = field(factory=list, init=False)
     _has_sentences: bool = field(default=False, init=False)
     _just_named: Node | None = field(default=None, init=False)
 
@@ -141,7 +148,7 @@ class ClauseWords:
                 return self._each(clause, gives)
             case Cases():
                 return self._cases(clause, gives, is_inner=is_inner)
-            case Corner():
+            case CornerCase():
                 self._corners.append(clause)
                 return self._clause(clause.clause, gives, is_inner=is_inner)
         text = self._clause(clause.clause, gives, is_inner=is_inner)
@@ -163,7 +170,7 @@ class ClauseWords:
             return self._say("in_every_case", text, limits)
         return f"{text}, {limits}"
 
-    def _corner(self, corner: Corner) -> str:
+    def _corner(self, corner: CornerCase) -> str:
         if corner.instead != NOTHING:
             outcome = "met"
         elif corner.miss != ALWAYS:
@@ -199,7 +206,7 @@ class ClauseWords:
         """Return what a rule computes where that is no points; a level goes by its name."""
         if isinstance(node, Constant):
             return self.operand(node, gives)
-        if is_named(gives):
+        if has_named_values(gives):
             return self._say("formula_value", self._level(node, gives))
         return self._say("formula_value", self._formula(node))
 
@@ -209,7 +216,7 @@ class ClauseWords:
             return self.operand(node, levels)
         if (
             isinstance(node, Symbol)
-            and is_named(node.quantity)
+            and has_named_values(node.quantity)
             and node.quantity.names == levels.names
         ):
             return self.operand(node)
@@ -287,7 +294,7 @@ class ClauseWords:
         return (
             count is not None
             and count.quantity.unit is Unit.NUMBER
-            and is_undeclared(count.quantity)
+            and has_placeholder_limit(count.quantity)
         )
 
     def _step(self, each: Each, quantity: Quantity) -> str:
@@ -310,11 +317,11 @@ class ClauseWords:
             quantity = Quantity(Unit.PERCENTAGE_POINT)
         elif quantity.unit is Unit.DATE:
             quantity = DAYS
-        elif each.step == ONE and quantity.unit in BARE and each.start is None:
+        elif each.step == ONE and quantity.unit in UNPRINTED_UNITS and each.start is None:
             return self._say("unit")
         elif each.step == ONE and quantity.unit is Unit.DAY and each.start is None:
             return self._say("day")
-        return self.operand(each.step, ANY if quantity.unit in IN_WORDS else quantity)
+        return self.operand(each.step, ANY if quantity.unit in UNITS_IN_WORDS else quantity)
 
     def _counted_noun(self, figure: Node) -> str:
         """Return what one of a count is called: a month where its title counts months, and else a case."""
@@ -355,7 +362,11 @@ class ClauseWords:
     def _met_or_missed(self, cases: Sequence[Case], gives: Quantity | None) -> str:
         """Return the two sides of a named target as two sentences that name it once; "" for other cases."""
         met = cases[0].condition
-        if not isinstance(met, Compared) or not isinstance(met.other, Symbol) or is_day(met.figure):
+        if (
+            not isinstance(met, FigureComparison)
+            or not isinstance(met.other, Symbol)
+            or is_day(met.figure)
+        ):
             return ""
         others = [case.condition for case in cases[1:]]
         if met.side not in (Side.FROM, Side.TO) or others != [negated(met)]:
@@ -385,7 +396,7 @@ class ClauseWords:
         for case in cases:
             for comparison in simple_parts(case.condition):
                 mentions.update(symbols(comparison.figure))
-                if isinstance(comparison, Compared):
+                if isinstance(comparison, FigureComparison):
                     mentions.update(symbols(comparison.other))
         if self.rule.subject is not None:
             del mentions[self.rule.subject]
@@ -545,14 +556,16 @@ def band_words(band: Band, quantity: Quantity, language: Language) -> str:
     single_values = (
         format_figure(end, quantity, language, exactly=True) for end in (*band.limits, Fraction(0))
     )
-    if is_named(quantity) or text not in single_values:
+    if has_named_values(quantity) or text not in single_values:
         return text
     return say("clauses.exactly", language, text)
 
 
 def stated(figure: str, where: str, quantity: Quantity, language: Language) -> str:
     """Return that a figure lies in a band or on a side of another, which is given in words."""
-    return say("clauses.is" if is_named(quantity) else "clauses.in_band", language, figure, where)
+    return say(
+        "clauses.is" if has_named_values(quantity) else "clauses.in_band", language, figure, where
+    )
 
 
 def _best_first(cases: list[Case]) -> list[Case]:
@@ -575,7 +588,7 @@ def _lists_names(condition: Joined) -> bool:
     if condition.is_all or len(figures) != 1:
         return False
     (figure,) = figures
-    return figure is not None and is_named(quantity_of(figure))
+    return figure is not None and has_named_values(quantity_of(figure))
 
 
 def _divides(ratio: Apply) -> bool:

@@ -20,7 +20,7 @@ from covenant_rules.wording.clauses import (
     Case,
     Cases,
     Clause,
-    Corner,
+    CornerCase,
     Each,
     Limit,
     first_of,
@@ -153,7 +153,7 @@ def _met_or_missed(
     always_meets_zero = better == "higher" and not _can_be(actual, Side.BELOW, ZERO)
     if has_no_share == NEVER or always_meets_zero:
         return usual
-    return Corner(usual, has_no_share, miss=negated(is_met))
+    return CornerCase(usual, has_no_share, miss=negated(is_met))
 
 
 def _against_leader(

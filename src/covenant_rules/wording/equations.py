@@ -14,7 +14,7 @@ from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
     printed_points,
-    rounded_beside,
+    round_without_crossing,
 )
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Unit
@@ -210,7 +210,7 @@ class Equations:
         return self._say("gives", operation_text(node, operands, self.language), shown_result)
 
 
-def worked_out(
+def equation_text(
     formula: Node, known: dict[Node, Fraction], rounding: Rounding, language: Language
 ) -> str:
     """Return arithmetic without choices, and its result as an account prints points."""
@@ -246,4 +246,4 @@ def shortened(value: Fraction, *limits: Fraction) -> Fraction:
     """Return *value* with few decimals, yet on its side of zero and of each limit."""
     if value in limits:
         return value
-    return rounded_beside(value, Fraction(0), *limits)
+    return round_without_crossing(value, Fraction(0), *limits)

@@ -13,8 +13,8 @@ from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol
 from covenant_rules.text.language import Language, say
 from covenant_rules.wording.clause_words import ClauseWords
-from covenant_rules.wording.figure_names import FigureNames, computed_under
-from covenant_rules.wording.line_clauses import NO_TARGETS, LineClause, Targets, clause_in
+from covenant_rules.wording.figure_names import FigureNames, walk_computed_measures
+from covenant_rules.wording.line_clauses import NO_TARGETS, LineClause, Targets, line_clause_of
 from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
 
@@ -34,7 +34,7 @@ def figure_texts(
     sources: Iterable[Source], covenant: Covenant, language: Language
 ) -> Iterator[str]:
     """Yield how each computed measure among and behind *sources* comes about."""
-    for figure in computed_under(sources, covenant):
+    for figure in walk_computed_measures(sources, covenant):
         name = f"“{bare_title(figure.title.in_(language))}”"
         line = figure.application
         if line is None:
@@ -43,7 +43,7 @@ def figure_texts(
         elif terms := terms_text(line, open_settings(line, covenant, language), language):
             yield f"{name}: {terms}"
         else:
-            rule = clause_in(covenant, line)
+            rule = line_clause_of(covenant, line)
             words = words_for(line, rule, FigureNames(covenant, language), figure.source.quantity)
             text = words.text()
             if rule.subject is not None:

@@ -11,12 +11,12 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.covenant import Computed, Covenant, Making, Source
 from covenant_rules.compiled.no_work import WITH_WORK
 from covenant_rules.compiled.printed_numbers import MINUS, format_figure, format_number
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiled.titles import bare_title, measure_title
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Node, Symbol
-from covenant_rules.formula.words import describe
-from covenant_rules.rules.indicators import OF_THE_LEADER
+from covenant_rules.formula.words import describe_formula
+from covenant_rules.rules.indicators import LEADER_SETTINGS
 from covenant_rules.text.language import Language, say, words
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.arithmetic import TIMES, listed
@@ -43,7 +43,7 @@ class FigureNames:
     def title(self, source: Source) -> str:
         """Return the title that the covenant gave to a figure, or "" if it has none."""
         node = source.node
-        if isinstance(node, Symbol) and role_of(node.name)[0] is None:
+        if isinstance(node, Symbol) and split_variable_name(node.name)[0] is None:
             return bare_title(measure_title(self.covenant, node.name).in_(self.language))
         computed = computed_figure(self.covenant, source)
         if computed is not None:
@@ -60,7 +60,9 @@ class FigureNames:
         if isinstance(source.node, Symbol):
             return self._of_symbol(source.node)
         if source.making is None:  # a release that did not keep it loaded this covenant
-            return describe(source.node, self.language, partial(measure_title, self.covenant))
+            return describe_formula(
+                source.node, self.language, partial(measure_title, self.covenant)
+            )
         making = source.making
         names = [self._inner_name(part, making) for part in making.parts]
         if making.kind == WITH_WORK:
@@ -98,7 +100,7 @@ class FigureNames:
         return self.name(part)
 
     def _of_symbol(self, symbol: Symbol) -> str:
-        role, key = role_of(symbol.name)
+        role, key = split_variable_name(symbol.name)
         if role is Role.TARGET:
             return self._registered(*key)
         title = bare_title(measure_title(self.covenant, key[-1]).in_(self.language))
@@ -107,9 +109,9 @@ class FigureNames:
             return name
         computed = self.covenant.computed.get(key[-1])
         making = computed.source.making if computed and computed.id.startswith(UNNAMED) else None
-        if making is not None and making.kind in OF_THE_LEADER:
+        if making is not None and making.kind in LEADER_SETTINGS:
             return self._say(making.kind)
-        statistic = bloc_name(symbol, self.language)
+        statistic = bloc_figure_name(symbol, self.language)
         if computed is not None and making is not None:
             if self._is_told_with_cases(computed.source, key[0]):
                 return self._say("bloc_with_cases", statistic)
@@ -175,11 +177,11 @@ def may_lack_cases(making: Making) -> bool:
     return making.kind == "ratio" and range_of(making.parts[1].node).contains(Fraction(0))
 
 
-def bloc_name(figure: Node | None, language: Language) -> str:
+def bloc_figure_name(figure: Node | None, language: Language) -> str:
     """Return what a figure of the bloc is called, such as its mean; "" for another figure."""
     if not isinstance(figure, Symbol):
         return ""
-    role, key = role_of(figure.name)
+    role, key = split_variable_name(figure.name)
     return say(f"clauses.bloc_{key[0]}", language) if role is Role.BLOC else ""
 
 
@@ -196,7 +198,7 @@ def _computed_by_node(covenant: Covenant) -> Mapping[Node, Computed]:
     return {figure.source.clamped: figure for figure in reversed(named)}
 
 
-def computed_under(sources: Iterable[Source], covenant: Covenant) -> Iterator[Computed]:
+def walk_computed_measures(sources: Iterable[Source], covenant: Covenant) -> Iterator[Computed]:
     """Yield the computed measures among *sources*, each before those that it is made of."""
     waiting = list(sources)
     seen = set()
@@ -220,6 +222,6 @@ def computed_under(sources: Iterable[Source], covenant: Covenant) -> Iterator[Co
         if source.making is not None:
             waiting += source.making.parts
         if isinstance(source.node, Symbol):
-            role, key = role_of(source.node.name)
+            role, key = split_variable_name(source.node.name)
             if role is Role.BLOC and key[-1] in covenant.computed:
                 waiting.append(covenant.computed[key[-1]].source)

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Line
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.wording.methods import Method, stands_alone
 from covenant_rules.wording.slot_rules import slot_rule_texts
@@ -46,5 +46,5 @@ def only_measure(line: Line) -> str | None:
     (source,) = line.sources.values()
     if not isinstance(source.node, Symbol):
         return None
-    role, names = role_of(source.node.name)
+    role, names = split_variable_name(source.node.name)
     return names[0] if role is None else None

@@ -9,7 +9,7 @@ from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.targets import setting_value
 from covenant_rules.formula.rounding import round_exact
 from covenant_rules.model.terms import ALWAYS, Rounding, Stage
-from covenant_rules.rules.indicators import AWARDS, TARGET
+from covenant_rules.rules.indicators import RULE_BY_BELOW, TARGET
 from covenant_rules.wording.line_clauses import Targets
 
 RELATIVE_BONUS = "core.exceed_relative"
@@ -30,7 +30,7 @@ def has_idle_gate(criterion: Criterion, targets: Targets, rounding: Rounding) ->
 
 def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -> bool:
     """Return whether meeting the target of *award* earns all the standard points."""
-    if not any(rule.startswith(f"{award.rule.id}@") for rule in AWARDS.values()):
+    if not any(rule.startswith(f"{award.rule.id}@") for rule in RULE_BY_BELOW.values()):
         return False
     if award.at_most is not None or award.round_to is not None or award.valid != ALWAYS:
         return False

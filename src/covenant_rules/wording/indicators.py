@@ -12,7 +12,7 @@ from fractions import Fraction
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Effect, Line, Source
-from covenant_rules.compiled.targets import QUOTIENTS, TARGET_NAMES, directions_in, targets_of
+from covenant_rules.compiled.targets import DIVISION_OPS, TARGET_NAMES, directions_in, targets_of
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, symbols
@@ -63,12 +63,12 @@ class Indicator:
         """The part and the whole, where the result is one figure in per cent of another."""
         match self.result:
             case Apply(Op.MULTIPLY, (factor, Apply(op, (Symbol() as part, Symbol() as whole, *_)))):
-                if factor == HUNDRED and op in QUOTIENTS:
+                if factor == HUNDRED and op in DIVISION_OPS:
                     return part, whole
         return None
 
     @property
-    def paced(self) -> tuple[Node | None, Fraction]:
+    def reference_and_due_share(self) -> tuple[Node | None, Fraction]:
         """The reference itself, and the share of it that is due: half a year may ask for half of a plan."""
         match self.reference:
             case Apply(Op.MULTIPLY, (Constant(value=pace), Symbol() as plan)):
@@ -80,7 +80,7 @@ class Indicator:
     @property
     def is_index(self) -> bool:
         """Whether the result is given on a fixed base, so that only its per cent means something."""
-        base, _ = self.paced
+        base, _ = self.reference_and_due_share
         is_pair = (
             self.basis in (Basis.PLAN, Basis.BEFORE) and self.quantity.unit is not Unit.PERCENT
         )
@@ -182,7 +182,7 @@ class _Reader:
                 continue  # twice a mark is no result that anybody has
             setting = self.symbols[target.setting]
             divides = any(
-                n.op in QUOTIENTS and setting in symbols(n.args[1]) for n in self.operations
+                n.op in DIVISION_OPS and setting in symbols(n.args[1]) for n in self.operations
             )
             yield Indicator(
                 self._over_measures(plain),
@@ -226,4 +226,4 @@ def _is_weighted(part: Node) -> bool:
 
 
 def _divides(root: Node) -> bool:
-    return any(isinstance(node, Apply) and node.op in QUOTIENTS for node in arrange([root]))
+    return any(isinstance(node, Apply) and node.op in DIVISION_OPS for node in arrange([root]))

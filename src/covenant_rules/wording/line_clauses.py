@@ -9,7 +9,7 @@ from functools import cached_property
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
-from covenant_rules.compiled.switches import Role, role_of, switch
+from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.decimals import decimals_of
 from covenant_rules.formula.ranges import range_of
@@ -17,21 +17,21 @@ from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.rules.indicators import LEADER_RULE, TARGET
-from covenant_rules.rules.rule import POINTS_SETTING, bind
+from covenant_rules.rules.rule import POINTS_SETTING, bind_rule
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.wording.branches import clause_of_rule, plain
+from covenant_rules.wording.branches import clause_of_rule, simplify_formula
 from covenant_rules.wording.clauses import (
     NOTHING,
     Cases,
     Clause,
-    Corner,
+    CornerCase,
     Each,
     Limit,
     clauses_in,
     points_of,
 )
-from covenant_rules.wording.conditions import Compared, InBand, simple_parts
+from covenant_rules.wording.conditions import FigureComparison, InBand, simple_parts
 from covenant_rules.wording.core_clauses import CORE_CLAUSES, without_work
 from covenant_rules.wording.indicators import Indicator, indicators_of
 from covenant_rules.wording.shares import with_shares_named
@@ -68,7 +68,7 @@ class LineClause:
         source = self.figures.get(node) if isinstance(node, Symbol) else None
         if source is None or not isinstance(source.node, Symbol):
             return ""
-        role, key = role_of(source.node.name)
+        role, key = split_variable_name(source.node.name)
         return key[-1] if role is Role.TARGET else ""
 
     @property
@@ -98,7 +98,7 @@ class LineClause:
         return {symbol: source.clamped for symbol, source in self.figures.items()}
 
     @cached_property
-    def comparisons(self) -> list[InBand | Compared]:
+    def comparisons(self) -> list[InBand | FigureComparison]:
         """Every comparison of its usual cases, and that of each figure with the start of its steps."""
         clauses = [
             clause.spelt_out if isinstance(clause, Each) else clause
@@ -131,10 +131,10 @@ def line_clause(
         settings[TARGET] = _as_open_target(line, settings[TARGET], figures)
     state = CORE_CLAUSES.get(line.rule.id)
     if state is None or (line.effect is Effect.VETO and not _is_table(line)):
-        formula = bind(line.rule, evidence, settings)
+        formula = bind_rule(line.rule, evidence, settings)
         if line.effect is Effect.VETO:  # it strikes or not, however many points its rule gives
             formula = tree.when(tree.apply(Op.MORE, _same_sign(formula), ZERO), ONE, ZERO)
-        formula = with_shares_named(plain(formula), figures)
+        formula = with_shares_named(simplify_formula(formula), figures)
         figures = {symbol: figures[symbol] for symbol in symbols(formula)}
         results = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
@@ -156,7 +156,7 @@ def line_clause(
     return LineClause(clause, FrozenDict(figures), subject, is_stated=state is not None, line=line)
 
 
-def clause_in(covenant: Covenant, line: Line) -> LineClause:
+def line_clause_of(covenant: Covenant, line: Line) -> LineClause:
     """Return the clauses of a line of *covenant*, which are made once for all its units."""
     made = _made(covenant)
     # A computed figure may have the id of a line.
@@ -191,7 +191,7 @@ def _settings(
     for parameter in line.rule.settings:
         bound = line.bound[parameter.name]
         quantity = line.sources.get(parameter.like or "", parameter).quantity
-        if isinstance(bound, Symbol) and role_of(bound.name)[1] in targets:
+        if isinstance(bound, Symbol) and split_variable_name(bound.name)[1] in targets:
             bound = Constant(targets[line.id, parameter.name])
         if isinstance(bound, Constant):
             bound = Constant(bound.value, quantity)
@@ -214,7 +214,7 @@ def _as_open_target(
     if isinstance(target, Constant):
         target = Symbol(TARGET, target.quantity.within(target.value, target.value))
     assert isinstance(target, Symbol)
-    registered = switch(Role.TARGET, line.id, TARGET, quantity=target.quantity)
+    registered = switch_symbol(Role.TARGET, line.id, TARGET, quantity=target.quantity)
     figures[target] = Source(registered, target.quantity)
     return target
 
@@ -236,7 +236,7 @@ def _is_table(line: Line) -> bool:
 
 
 def _capped(clause: Clause, cap: Fraction) -> Clause:
-    if isinstance(clause, Corner):
+    if isinstance(clause, CornerCase):
         instead = NOTHING if clause.instead == NOTHING else _capped(clause.instead, cap)
         return evolve(clause, clause=_capped(clause.clause, cap), instead=instead)
     if isinstance(clause, Limit) and clause.most is None:

@@ -12,7 +12,7 @@ from itertools import combinations, pairwise
 from attrs import evolve, frozen
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import IN_WORDS, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Unit
 from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import (
     COMPARING,
@@ -49,7 +49,7 @@ def straight_pieces(root: Node, answer: Symbol) -> list[Piece]:
     """Return the points for every *answer*, least answers first; nothing where no straight lines say it."""
     limits = answer.quantity.range
     try:
-        if answer.quantity.unit in IN_WORDS and answer.quantity.unit is not Unit.DATE:
+        if answer.quantity.unit in UNITS_IN_WORDS and answer.quantity.unit is not Unit.DATE:
             answers = map(Fraction, range(int(limits.high or 0) + 1))
             return [Piece(Band(value, value), _at(root, answer, value)) for value in answers]
         return list(_joined(root, answer, sorted(_limits(root, answer, limits)), limits))

@@ -34,8 +34,8 @@ from covenant_rules.wording.line_clauses import (
     NO_TARGETS,
     LineClause,
     Targets,
-    clause_in,
     line_clause,
+    line_clause_of,
 )
 from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 
@@ -94,7 +94,7 @@ class Method:
 
     def listed(self, without: Iterable[Line] = ()) -> str:
         """Return the paragraphs as one text; several are a list."""
-        return as_list(self.texts(without))
+        return join_paragraphs(self.texts(without))
 
     def limits(self) -> Iterator[str]:
         """Yield what limits the points of the criterion as a whole."""
@@ -121,13 +121,13 @@ class Method:
         return {value for share in shares for value in share.numbers}
 
     @property
-    def has_idle_gate(self) -> bool:
+    def has_redundant_gate(self) -> bool:
         """Whether the condition of its bonus decides nothing."""
         return has_idle_gate(self.criterion, self.targets, self.covenant.rounding)
 
     def untold_gate(self, line: Line) -> str:
         """Return the condition of *line*, unless it decides nothing or the general terms give it."""
-        if line.effect is Effect.BONUS and (self.is_gate_told or self.has_idle_gate):
+        if line.effect is Effect.BONUS and (self.is_gate_told or self.has_redundant_gate):
             return ""
         return self.gate(line)
 
@@ -163,7 +163,7 @@ class Method:
                     line, self.targets, is_target_told=self.is_target_told
                 )
             else:
-                self._clauses[line.id] = clause_in(self.covenant, line)
+                self._clauses[line.id] = line_clause_of(self.covenant, line)
         return self._clauses[line.id]
 
     def _by_figure(self, items: Iterable[Item]) -> list[list[Item]]:
@@ -337,7 +337,7 @@ class Method:
         return len({value if cap is None else min(value, cap) for value in points}) > 1
 
 
-def as_list(texts: Sequence[str]) -> str:
+def join_paragraphs(texts: Sequence[str]) -> str:
     """Return paragraphs as one text; several are a list."""
     if all(text.startswith(MARKERS[1:]) for text in texts[1:]):
         return "\n".join(texts)

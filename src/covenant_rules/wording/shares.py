@@ -6,7 +6,7 @@ from attrs import evolve
 
 from covenant_rules.compiled.covenant import Making, Source
 from covenant_rules.formula import tree
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import (
     ONE,
@@ -80,7 +80,7 @@ def _multiple(node: Node) -> tuple[Constant, Symbol] | None:
                 factor.value > 0
                 and low is not None
                 and low >= 0
-                and figure.quantity.unit not in IN_WORDS
+                and figure.quantity.unit not in UNITS_IN_WORDS
             ):
                 return factor, figure
     return None
@@ -100,7 +100,7 @@ def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | N
     whole = _sum(divisor, figures)
     if part is None or whole is None or not isinstance(if_zero, Constant):
         return None
-    if part.quantity.unit is not whole.quantity.unit or part.quantity.unit in IN_WORDS:
+    if part.quantity.unit is not whole.quantity.unit or part.quantity.unit in UNITS_IN_WORDS:
         return None
     at_zero = if_zero.value if is_per_cent else 100 * if_zero.value
     share = tree.multiply(HUNDRED, tree.ratio(part.clamped, whole.clamped, Constant(at_zero / 100)))

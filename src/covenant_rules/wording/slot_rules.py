@@ -12,7 +12,7 @@ from covenant_rules.formula.amounts import compound_amount
 from covenant_rules.formula.quantity import POINTS, Quantity, Unit
 from covenant_rules.formula.typed_numbers import has_percent_sign
 from covenant_rules.model.terms import REGISTERED
-from covenant_rules.rules.indicators import EACH, TARGET, with_usual
+from covenant_rules.rules.indicators import EACH, TARGET, with_default_settings
 from covenant_rules.text.language import Language, key_for_count, number_text, say
 from covenant_rules.wording.figure_methods import figure_texts
 from covenant_rules.wording.idle_gates import RELATIVE_BONUS
@@ -26,7 +26,7 @@ def slot_rule_texts(
     """Return the sentences of a slot's rule; none where *criterion* states none."""
     if criterion.slot is None or criterion.slot.with_ is None:
         return []
-    rule = with_usual(criterion.slot.with_)
+    rule = with_default_settings(criterion.slot.with_)
     target = rule.get(TARGET, REGISTERED)
     texts = [say("slots.met", language), say(f"slots.below_{rule['below']}", language)]
     if target != REGISTERED:

@@ -11,7 +11,7 @@ from covenant_rules.compiled.targets import Target
 from covenant_rules.compiled.titles import bare_title, measure_title, upper_first
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.units_of_measure import split_unit, states_denomination
-from covenant_rules.formula.words import describe
+from covenant_rules.formula.words import describe_formula
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.wording.figure_names import FigureNames
 
@@ -71,7 +71,7 @@ def _figure_name(target: Target, covenant: Covenant, language: Language) -> str:
     if target.share is not None:
         return say("clauses.ratio", language, *map(names.name, target.share))
     if target.figure is not None:
-        return describe(target.figure, language, partial(measure_title, covenant))
+        return describe_formula(target.figure, language, partial(measure_title, covenant))
     return bare_title(target.line.title.in_(language))
 
 

@@ -8,8 +8,12 @@ from fractions import Fraction
 from attrs import define, evolve, field
 
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.printed_numbers import format_figure, is_named, rounded_beside
-from covenant_rules.formula.quantity import ANY, IN_WORDS, POINTS, Quantity, Unit
+from covenant_rules.compiled.printed_numbers import (
+    format_figure,
+    has_named_values,
+    round_without_crossing,
+)
+from covenant_rules.formula.quantity import ANY, POINTS, UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, rewrite, symbols
 from covenant_rules.text.language import Language, decimal_places, say
@@ -21,18 +25,18 @@ from covenant_rules.wording.clauses import (
     Case,
     Cases,
     Clause,
-    Corner,
+    CornerCase,
     Each,
     Limit,
     points_of,
 )
 from covenant_rules.wording.conditions import (
     ALWAYS,
-    Compared,
     Condition,
+    FigureComparison,
     InBand,
     Joined,
-    holds,
+    condition_holds,
     in_band,
     joined,
     negated,
@@ -92,11 +96,11 @@ class Working:
                 return self._clause(clause.spelt_out, gives, rounded)
             case Limit():
                 return self._limited(clause, gives, rounded)
-            case Corner():
+            case CornerCase():
                 return self._corner(clause, gives, rounded)
         return self._case(clause, gives, rounded)
 
-    def _corner(self, corner: Corner, gives: Quantity | None, rounded: Rounded) -> str:
+    def _corner(self, corner: CornerCase, gives: Quantity | None, rounded: Rounded) -> str:
         if not corner.applies(self.known):
             return self._clause(corner.clause, gives, rounded)
         reason = listed(list(map(self._fact, simple_parts(corner.condition))), self.language)
@@ -106,7 +110,9 @@ class Working:
 
     def _case(self, cases: Cases, gives: Quantity | None, rounded: Rounded) -> str:
         """Return the case that holds, after those of its reasons that are not said otherwise."""
-        place = next(n for n, case in enumerate(cases.cases) if holds(case.condition, self.known))
+        place = next(
+            n for n, case in enumerate(cases.cases) if condition_holds(case.condition, self.known)
+        )
         case = cases.cases[place]
         if not cases.overlap and self._shows_its_limit(case):
             return self._clause(case.clause, gives, rounded)
@@ -129,7 +135,7 @@ class Working:
         parts = _arithmetic_parts(case.clause)
         if condition.figure not in parts:
             return False
-        if isinstance(condition, Compared):
+        if isinstance(condition, FigureComparison):
             return condition.other in parts
         limits = condition.band.limits
         return any(isinstance(part, Constant) and part.value in limits for part in parts)
@@ -139,7 +145,7 @@ class Working:
         after = points_of(limit, self.known)
         if before == after:
             return self._clause(limit.clause, gives, rounded)
-        text = self._clause(limit.clause, gives, lambda value: rounded_beside(value, after))
+        text = self._clause(limit.clause, gives, lambda value: round_without_crossing(value, after))
         size = format_figure(after, gives or POINTS, self.language, exactly=True)
         return f"{text}, {self._say('floor' if after > before else 'most', size)}"
 
@@ -184,11 +190,11 @@ class Working:
         parts = [fact for fact in parts if not self._is_plain_from(case.clause, fact)]
         for part in parts:
             fact = part
-            if isinstance(part, Compared) and part.other == self.rule.subject:
+            if isinstance(part, FigureComparison) and part.other == self.rule.subject:
                 fact = part.mirrored()
             yield self._fact(fact)
 
-    def _divides(self, fact: InBand | Compared, shares: Iterable[Symbol]) -> bool:
+    def _divides(self, fact: InBand | FigureComparison, shares: Iterable[Symbol]) -> bool:
         """Return whether *fact* says no more than that the whole of one of the *shares* is above zero."""
         if not isinstance(fact.figure, Symbol) or not _is_above_zero(fact):
             return False
@@ -196,7 +202,7 @@ class Working:
         wholes = [making.parts[1].node for making in makings if making and making.kind == "ratio"]
         return self.rule.figures[fact.figure].node in wholes
 
-    def _is_plain_from(self, clause: Clause, fact: InBand | Compared) -> bool:
+    def _is_plain_from(self, clause: Clause, fact: InBand | FigureComparison) -> bool:
         """Return whether *fact* only says "above 0" of a figure that the arithmetic of *clause* shows."""
         shown = [
             part
@@ -211,10 +217,10 @@ class Working:
             yield condition
             return
         for member in condition.members:
-            if holds(member, self.known):
+            if condition_holds(member, self.known):
                 yield from self._facts(member)
 
-    def _fact(self, fact: InBand | Compared) -> str:
+    def _fact(self, fact: InBand | FigureComparison) -> str:
         quantity = quantity_of(fact.figure)
         value = value_of(fact.figure, self.known)
         if isinstance(fact, InBand):
@@ -224,9 +230,13 @@ class Working:
             limit = value_of(fact.other, self.known)
             band = fact.side.band(limit if limit == value else shortened(limit, value))
         where = band_words(band, quantity, self.language)
-        if quantity.unit in IN_WORDS and quantity.unit is not Unit.DATE and value.denominator == 1:
+        if (
+            quantity.unit in UNITS_IN_WORDS
+            and quantity.unit is not Unit.DATE
+            and value.denominator == 1
+        ):
             where = format_figure(value, quantity, self.language)
-        if isinstance(fact, Compared) and isinstance(fact.other, Symbol):
+        if isinstance(fact, FigureComparison) and isinstance(fact.other, Symbol):
             day = "_day" if quantity.unit is Unit.DATE else ""
             other = format_figure(band.limits[0], quantity, self.language, exactly=True)
             where = self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
@@ -244,7 +254,7 @@ class Working:
             )
         return self._say("which_is", figure, where)
 
-    def _placed(self, fact: InBand | Compared, band: Band, where: str) -> str:
+    def _placed(self, fact: InBand | FigureComparison, band: Band, where: str) -> str:
         """Return that the figure of *fact* lies *where*, with its value unless those words give it."""
         assert isinstance(fact.figure, Symbol)
         quantity = fact.figure.quantity
@@ -256,15 +266,15 @@ class Working:
         if decimal_places(value) is None:
             value = shortened(value, *band.limits)
         shown = format_figure(value, quantity, self.language, exactly=True)
-        is_told = is_named(quantity) or where in (shown, self._say("exactly", shown))
+        is_told = has_named_values(quantity) or where in (shown, self._say("exactly", shown))
         if is_told or fact.figure in self.told:
             return stated(name, where, quantity, self.language)
-        if isinstance(fact, Compared):
+        if isinstance(fact, FigureComparison):
             return stated(f"{name} ({shown})", where, quantity, self.language)
         return self._say("figure_in_band", name, shown, where)
 
 
-def _is_above_zero(fact: InBand | Compared) -> bool:
+def _is_above_zero(fact: InBand | FigureComparison) -> bool:
     return fact == in_band(fact.figure, Band(Fraction(0), with_low=False))
 
 

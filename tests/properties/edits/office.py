@@ -17,7 +17,7 @@ from tests.properties.edits.workbook import Workbook, WronglyRefusedError
 import covenant_rules as cr
 from covenant_rules.formula.tree import Symbol
 from covenant_rules.output.wording.overview import Overview
-from covenant_rules.rules.registry import ALLOWED
+from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE
 
 EQUAL = "equal"
 TOLD = "told"
@@ -47,7 +47,7 @@ def expect(found, wanted, *what):
 def finished_year(language, way):
     """Give an office whose year has all its targets and figures."""
     # The lists of the sectors' criteria would take most of the time of writing a workbook.
-    with TemporaryDirectory() as root, patch.dict(os.environ, {ALLOWED: "core"}):
+    with TemporaryDirectory() as root, patch.dict(os.environ, {ALLOWED_PLUGINS_VARIABLE: "core"}):
         folder = Path(root, "2026")
         for name, data in _first_files(language, way).items():
             (folder / name).parent.mkdir(exist_ok=True, parents=True)

@@ -16,7 +16,7 @@ from operator import gt
 from random import Random
 
 from covenant_rules.analysis.proofs.space import ROUND_NUMBERS
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.formula import tree
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import COMPARING, Apply, Calculation, Constant, Node, Symbol
@@ -70,7 +70,7 @@ def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
 def other_figures(formula: Node, figure: Symbol) -> list[Symbol]:
     """Return the figures that *formula* reads beside *figure*; a target or a switch is not a figure."""
     others = (symbol for symbol in tree.symbols(formula) if symbol != figure)
-    return [symbol for symbol in others if role_of(symbol.name)[0] is None]
+    return [symbol for symbol in others if split_variable_name(symbol.name)[0] is None]
 
 
 def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> bool:

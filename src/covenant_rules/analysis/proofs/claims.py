@@ -10,7 +10,7 @@ from attrs import frozen
 from covenant_rules.analysis.proofs.best_values import Best, best_values, other_figures
 from covenant_rules.analysis.proofs.reports import measures_of
 from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.formula import tree
 from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.quantity import Unit
@@ -62,7 +62,7 @@ class Claim:
     is_beside_result: bool = False
 
 
-def better_of(claims: Iterable[Claim]) -> Better | None:
+def claimed_direction(claims: Iterable[Claim]) -> Better | None:
     """Return what some lines call better: their awards decide, and only where those are silent the others."""
     claims = list(claims)
     if any(claim.is_yardstick for claim in claims):
@@ -129,7 +129,9 @@ def _has_own_threshold(formula: Node, figure: str) -> bool:
 
 
 def _figures_in(formula: Node) -> set[str]:
-    return {symbol.name for symbol in symbols(formula) if role_of(symbol.name)[0] is None}
+    return {
+        symbol.name for symbol in symbols(formula) if split_variable_name(symbol.name)[0] is None
+    }
 
 
 def _stated_sign(line: Line) -> int:

@@ -26,7 +26,7 @@ from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.ranges import range_of_operator, ranges
 from covenant_rules.formula.tree import Apply, Constant, Node, Op
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 UP, DOWN = 1, -1
 MOST_DEPTH = 60  # of taking apart; what lies deeper is asked whole
@@ -162,7 +162,7 @@ class Extremes:
         weighted = []
         waiting: Iterable[list[Node]] = groups
         if len(groups) >= MANY_TERMS:
-            waiting = tracked(groups, "reach")
+            waiting = track_progress(groups, "reach")
         for group in waiting:
             if len(group) == 1:
                 part = group[0]

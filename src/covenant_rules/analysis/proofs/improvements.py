@@ -7,7 +7,7 @@ from itertools import chain
 
 from attrs import evolve
 
-from covenant_rules.analysis.proofs.claims import SIGNS, Claim, better_of, claims_of
+from covenant_rules.analysis.proofs.claims import SIGNS, Claim, claimed_direction, claims_of
 from covenant_rules.analysis.proofs.extremes import DOWN, UP
 from covenant_rules.analysis.proofs.losses import Losses, Step
 from covenant_rules.analysis.proofs.replay import replay, surroundings
@@ -16,10 +16,10 @@ from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Wi
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures
 from covenant_rules.analysis.proofs.tidying import completed, rounded_off
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.tree import Node
 from covenant_rules.text.memo import once_per_value
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 
 @once_per_value
@@ -38,7 +38,7 @@ def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]
             for line in criterion.lines:
                 is_in_force = participation.in_force_by_name[line.id]
                 for measure, claim in of_lines[line.id].items() if is_in_force else ():
-                    by_part = claims.setdefault(at_period(measure, period), {})
+                    by_part = claims.setdefault(id_at_period(measure, period), {})
                     by_part.setdefault(criterion.id, []).append(claim)
     for by_part in claims.values():
         by_part[None] = list(chain.from_iterable(by_part.values()))
@@ -54,10 +54,10 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
 
     losses = Losses(reports.space, total, reports.aggregates, backgrounds)
-    for figure, by_part in tracked(claims_by_figure(reports).items(), "improvements"):
+    for figure, by_part in track_progress(claims_by_figure(reports).items(), "improvements"):
         nodes = formula.periods[figure.partition("@")[2] or None].nodes
         for criterion, claims in by_part.items():
-            better = better_of(claims)
+            better = claimed_direction(claims)
             if better is None:
                 continue
             asked = Answer(

@@ -16,7 +16,7 @@ from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Wi
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
 from covenant_rules.analysis.proofs.tidying import completed, rounded_off, without_idle_marks
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import ENDLESS_FIGURE
+from covenant_rules.formula.quantity import UNBOUNDED_FIGURE
 from covenant_rules.formula.tree import Constant, Node, evaluate
 from covenant_rules.scoring.whole import total_of
 from covenant_rules.text.frozen import FrozenDict
@@ -77,7 +77,7 @@ def _keeps(reports: Reports, asked: Answer, limit: Fraction) -> Answer:
         return passes(reports.space.value(reports.fixed(node), several[0]))
 
     figures = without_idle_marks(reports, node, figures, passes)
-    if any(abs(value) >= ENDLESS_FIGURE for value in figures.values()):
+    if any(abs(value) >= UNBOUNDED_FIGURE for value in figures.values()):
         # That limit only stands in for none, so figures that somebody might report are shown.
         (figures,) = rounded_off(reports, [completed(reports, None, figures)], still_passes)
     witness = _farthest(reports, node, figures, sign)

@@ -17,7 +17,7 @@ from covenant_rules.analysis.proofs.solver import (
 )
 from covenant_rules.analysis.proofs.space import Space, step_to_try
 from covenant_rules.analysis.proofs.sums import RISING_OPERATORS, replaced, sum_of, terms_of
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula import tree
 from covenant_rules.formula.direction import Direction, directions
 from covenant_rules.formula.ranges import ranges
@@ -227,7 +227,7 @@ class Losses:
 
 def _following(before: Symbol, after: Symbol, gain: Node) -> list[Node]:
     """Return what is known of the change in an aggregate when the unit's own share changes by *gain*."""
-    role, (aggregate, *_) = role_of(before.name)
+    role, (aggregate, *_) = split_variable_name(before.name)
     assert role is Role.BLOC
     change = tree.subtract(after, before)
     if aggregate in FOLLOWING:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from covenant_rules.analysis.proofs.claims import Claim, NoDirection, better_of
+from covenant_rules.analysis.proofs.claims import Claim, NoDirection, claimed_direction
 from covenant_rules.analysis.proofs.phrases import figure_title, indented, phrase
 from covenant_rules.analysis.proofs.results import Verdict
 from covenant_rules.analysis.proofs.summary import claims_by_measure, homes_of, is_plain_divisor
@@ -41,7 +41,7 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
 
 def _reason(claims: Mapping[str, Claim]) -> Text:
     """Return why the *claims* of some lines give their figure no direction."""
-    if better_of(claims.values()) is not None:
+    if claimed_direction(claims.values()) is not None:
         if stating := [line for line, claim in claims.items() if claim.is_beside_result]:
             return phrase("because_beside_result", lines=", ".join(stating))
         return phrase("because_unsettled", lines=", ".join(claims))

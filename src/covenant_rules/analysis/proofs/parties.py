@@ -8,16 +8,16 @@ from functools import cached_property
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import FACTS, Bloc, Registration, Report
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Registration, Report
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import LinkedValue, Links
 from covenant_rules.compiled.switches import Role
 from covenant_rules.evaluation import ANY_UNIT
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
-from covenant_rules.scoring.open_slots import awaiting_slots
+from covenant_rules.scoring.open_slots import with_slots_kept_open
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import name_key
-from covenant_rules.text.stages import FINAL, latest_first
+from covenant_rules.text.stages import FINAL, stages_latest_first
 
 SUPPOSED_BLOC = 5  # the units around a witness where nobody has signed; no claim rests on it
 
@@ -59,7 +59,7 @@ def stage_of(bloc: Bloc) -> str:
     """Return the stage whose results count."""
     if not bloc.stages:
         return FINAL
-    return latest_first(bloc.stages, bloc.covenant.corrects)[0]
+    return stages_latest_first(bloc.stages, bloc.covenant.corrects)[0]
 
 
 def is_open_to_all(bloc: Bloc) -> bool:
@@ -82,7 +82,7 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     if not is_signed:
         bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
     if is_open:
-        bloc = evolve(bloc, covenant=awaiting_slots(bloc.covenant))
+        bloc = evolve(bloc, covenant=with_slots_kept_open(bloc.covenant))
     if not with_links:
         bloc = evolve(bloc, links=Links())
     stage = stage_of(bloc)
@@ -136,7 +136,7 @@ def _likeness(evidence: UnitEvidence, linked: Mapping[str, LinkedValue], size: o
     """Return all about a registration that can change its points."""
     covenant = evidence.covenant
     roles = {role for line in covenant.lines for role in line.roles}
-    facts = sorted(key[0] for role, key in roles if role is None and key[0] in FACTS)
+    facts = sorted(key[0] for role, key in roles if role is None and key[0] in BUILT_IN_MEASURES)
     unit = evidence.registration.unit
     return (
         tuple(evidence.registration.slots.items()),
@@ -144,7 +144,7 @@ def _likeness(evidence: UnitEvidence, linked: Mapping[str, LinkedValue], size: o
         evidence.participation.counting,
         evidence.participation.exempt,
         frozenset(evidence.registration.targets.items()),
-        tuple(evidence.of_measure(fact) for fact in facts),
+        tuple(evidence.measure_value(fact) for fact in facts),
         frozenset((name, figure.value) for name, figure in linked.items()),
         unit if unit in covenant.jurors.values() else None,
         size if any(role is Role.BLOC for role, _ in roles) else None,

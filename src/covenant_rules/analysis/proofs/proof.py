@@ -22,7 +22,7 @@ from covenant_rules.formula.interval import Interval, greatest, least
 from covenant_rules.formula.quantity import Exact, exact_as_written
 from covenant_rules.rules.ready import Ready
 from covenant_rules.rules.registry import Registry
-from covenant_rules.text.diagnostics import from_extra
+from covenant_rules.text.diagnostics import importing_extra
 from covenant_rules.text.language import Language, exact_text
 
 Provable = Bloc | Covenant | model.Covenant | Ready | Mapping[str, object] | str | PathLike[str]
@@ -125,10 +125,10 @@ def prove(
     >>> bool(proof), str(proof.totals)
     (True, '0..100')
     """
-    with from_extra("prove"):
+    with importing_extra("prove"):
         solver = Solver.installed()
-    prover = Prover(loaded(covenant, registry), solver)
-    answers = [*prover.extremes(), *prover.limits(limits_of(total))]
+    prover = Prover(load_as_bloc(covenant, registry), solver)
+    answers = [*prover.extremes(), *prover.limits(limits_as_interval(total))]
     answers += [*prover.improvements(), *prover.reach()]
     withdrawn = prover.withdrawn(answers)
     answers = [answer for answer in answers if answer not in withdrawn]
@@ -137,14 +137,14 @@ def prove(
     return Proof(tuple(answers), undirected, prover.supposed(), prover.bloc)
 
 
-def loaded(covenant: Provable, registry: Registry | None) -> Bloc:
+def load_as_bloc(covenant: Provable, registry: Registry | None) -> Bloc:
     """Return *covenant* as a bloc."""
     if isinstance(covenant, Covenant):
         return Bloc(covenant, ())
     return covenant if isinstance(covenant, Bloc) else load(covenant, registry=registry)
 
 
-def limits_of(total: tuple[Exact | float | None, Exact | float | None]) -> Interval:
+def limits_as_interval(total: tuple[Exact | float | None, Exact | float | None]) -> Interval:
     """Return a caller's limits of the total as an interval."""
     low, high = (None if end is None else exact_as_written(end) for end in total)
     return Interval(low, high)

@@ -7,7 +7,7 @@ from functools import cached_property, partial
 
 from attrs import evolve
 
-from covenant_rules.analysis.proofs.claims import better_of, is_refutable
+from covenant_rules.analysis.proofs.claims import claimed_direction, is_refutable
 from covenant_rules.analysis.proofs.improvements import claims_by_figure, improvement_answers
 from covenant_rules.analysis.proofs.limits import extreme_answers, limit_answers
 from covenant_rules.analysis.proofs.parties import Party, parties_of
@@ -18,7 +18,7 @@ from covenant_rules.analysis.proofs.solver import Solver
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 
 class Prover:
@@ -74,7 +74,7 @@ class Prover:
             figure.partition("@")[0]
             for party in self.unlinked_parties
             for figure, by_part in claims_by_figure(self.reports(party)).items()
-            if better_of(by_part[None]) is None
+            if claimed_direction(by_part[None]) is None
         )
         return tuple(dict.fromkeys(measures))
 
@@ -127,7 +127,7 @@ class Prover:
         """Return the answers for all *parties*; those that are alike in several parties or periods stand once."""
         firsts: dict[object, Answer] = {}
         units: dict[object, dict[str, None]] = {}
-        for party in tracked(parties, "proofs"):
+        for party in track_progress(parties, "proofs"):
             if not party.evidence.participation.counting:
                 continue  # not assessed in this year
             is_void = self.reports(party).space.seems_empty

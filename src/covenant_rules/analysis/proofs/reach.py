@@ -18,7 +18,7 @@ from covenant_rules.formula.table import Band
 from covenant_rules.formula.tree import Node
 from covenant_rules.model.policy import Policy
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 
 def criterion_answers(reports: Reports) -> Iterator[Answer]:
@@ -33,7 +33,7 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
     criteria = [one for one in reports.party.covenant.criteria if one.points and one.id in periods]
     nodes = [reports.formula.periods[periods[one.id]].nodes[one.id].points for one in criteria]
     # Reading a report takes as long as the covenant is large, and one report answers for most criteria.
-    best = _best_report(reports, tracked(nodes, "reach"))
+    best = _best_report(reports, track_progress(nodes, "reach"))
     for criterion, node in zip(criteria, nodes, strict=True):
         asked = Answer(question=Question.FULL_POINTS, subject=criterion.id, limit=criterion.points)
         witness = None if best is None else best.witness(node)

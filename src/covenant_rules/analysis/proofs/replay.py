@@ -14,7 +14,7 @@ from covenant_rules.analysis.proofs.results import Reported, Witness
 from covenant_rules.analysis.proofs.solver import Figures
 from covenant_rules.analysis.proofs.space import values_near
 from covenant_rules.compiled.bloc import Report, Waiver
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.tree import Constant, Node, substitute
@@ -146,7 +146,7 @@ def _aimed_at(reports: Reports, own: Figures) -> Figures:
     others = dict(own)
     peers = reports.party.peers
     for name in reports.aggregates:
-        _, (kind, figure) = role_of(name)
+        _, (kind, figure) = split_variable_name(name)
         if figure not in reports.figures or not peers:
             continue
         wanted = own[name]

@@ -15,9 +15,14 @@ from covenant_rules.analysis.proofs.parties import Party
 from covenant_rules.analysis.proofs.solver import Solver
 from covenant_rules.analysis.proofs.space import Space
 from covenant_rules.analysis.proofs.sums import replaced
-from covenant_rules.compiled.bloc import FACTS
-from covenant_rules.compiled.covenant import Covenant, Line, measures_behind
-from covenant_rules.compiled.switches import Role, at_period, in_period, role_of
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES
+from covenant_rules.compiled.covenant import Covenant, Line, underlying_measures
+from covenant_rules.compiled.switches import (
+    Role,
+    formula_in_period,
+    id_at_period,
+    split_variable_name,
+)
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import SWITCH, Quantity
 from covenant_rules.formula.ranges import holds, ranges
@@ -27,7 +32,7 @@ from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import ON
 from covenant_rules.scoring.value_checks import MARK_IS_CUT, checks_of
-from covenant_rules.scoring.whole import Whole, whole
+from covenant_rules.scoring.whole import Whole, build_whole_formula
 from covenant_rules.text.memo import once_per_value
 
 
@@ -43,7 +48,7 @@ class Mark(StrEnum):
 @once_per_value
 def formula_of(covenant: Covenant) -> Whole:
     """Return the formula of *covenant*; an unfilled slot keeps to its standard points and stated limits."""
-    return whole(covenant, usual_slots=True)
+    return build_whole_formula(covenant, usual_slots=True)
 
 
 class Reports:
@@ -89,7 +94,7 @@ class Reports:
     @cached_property
     def allows_marks(self) -> bool:
         """Whether a mark could change the total."""
-        roles = (role_of(symbol.name) for symbol in symbols(self.formula.total))
+        roles = (split_variable_name(symbol.name) for symbol in symbols(self.formula.total))
         return bool(self._compared) or any(
             role in (Role.WAIVED, Role.ABSENT) or (role is Role.APPLIES and _is_of_node(key[0]))
             for role, key in roles
@@ -127,7 +132,7 @@ class Reports:
             for line in lines:
                 if participation.in_force_by_name[line.id]:
                     for measure in measures_of(line, covenant):
-                        users.setdefault(at_period(measure, period), []).append(line)
+                        users.setdefault(id_at_period(measure, period), []).append(line)
         return users
 
     def _declare_figures(self) -> None:
@@ -152,13 +157,13 @@ class Reports:
 
     def _value_of(self, symbol: Symbol) -> Node:
         """Return the constant that a symbol has for the party, or what stands for it while it is open."""
-        role, key = role_of(symbol.name)
+        role, key = split_variable_name(symbol.name)
         if role is Role.BLOC:
             self.aggregates[symbol.name] = None
             return self._opened(symbol)
         if role is Role.ABSENT:
             return tree.any_of(*self._gaps(symbol))
-        known = self.party.evidence.of_symbol(role, key)
+        known = self.party.evidence.symbol_value(role, key)
         if role is Role.WAIVED and self.with_marks:
             return self._mark(Mark.WAIVER, key[0])
         if role is Role.APPLIES and self.with_marks and known == ON and _is_of_node(key[0]):
@@ -166,7 +171,7 @@ class Reports:
         if known is not None and known.exact is not None:
             return Constant(known.exact)
         limits = known or symbol.quantity.range
-        if role is None and key[0].partition("@")[0] not in FACTS:
+        if role is None and key[0].partition("@")[0] not in BUILT_IN_MEASURES:
             # Only lines that do not count have it, so any value will do.
             return Constant(min(symbol.quantity.probes([Fraction(0)]), key=abs))
         quantity = _on_grid(symbol.quantity.within(limits.low, limits.high), [])
@@ -180,18 +185,20 @@ class Reports:
 
     def _gaps(self, absent: Symbol) -> Iterator[Node]:
         """Yield the conditions under which a line is *absent*; only gaps that leave no points open are tried."""
-        _, (line_in_period,) = role_of(absent.name)
+        _, (line_in_period,) = split_variable_name(absent.name)
         line_id, _, period = line_in_period.partition("@")
         evidence = self.party.evidence
         line = evidence.participation.lines[line_id]
-        lacks_fact = any(one in FACTS and not evidence.of_measure(one) for one in line.measures)
+        lacks_fact = any(
+            one in BUILT_IN_MEASURES and not evidence.measure_value(one) for one in line.measures
+        )
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._opened(absent)
             yield absent
         if not self.with_marks:
             return
         for measure in line.measures:
-            name = at_period(measure, period or None)
+            name = id_at_period(measure, period or None)
             for kind, lines in self._forfeits(name).items():
                 if line.id in lines:
                     yield self._mark(kind, name)
@@ -222,7 +229,7 @@ class Reports:
             for line in self._users.get(figure, []):
                 aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
                 is_behind = any(
-                    measure in measures_behind(aggregate, covenant) for aggregate in aggregated
+                    measure in underlying_measures(aggregate, covenant) for aggregate in aggregated
                 )
                 if is_behind and _when_rejected(line) is not Unknown.PENDING:
                     compared.add(figure)
@@ -232,10 +239,10 @@ class Reports:
         """Say whether a complete report has all figures of *node*; a check of others is never made."""
         evidence = self.party.evidence
         for symbol in symbols(node):
-            role, key = role_of(symbol.name)
+            role, key = split_variable_name(symbol.name)
             measure, _, period = key[0].partition("@")
             if role is None and symbol.name not in self.figures:
-                is_known = evidence.of_measure(symbol.name) or measure in FACTS
+                is_known = evidence.measure_value(symbol.name) or measure in BUILT_IN_MEASURES
                 if not (is_known or evidence.is_excused(measure, period or None)):
                     return False
         return True
@@ -275,7 +282,7 @@ class Reports:
     def _bounds_of_aggregates(self) -> Iterator[Node]:
         """Yield what follows for the bloc from the unit being in it, and note the unit's own share."""
         for name in list(self.aggregates):
-            _, (kind, figure) = role_of(name)
+            _, (kind, figure) = split_variable_name(name)
             self.aggregates[name] = self._own_share(figure)
             rejections = self._rejections(figure)
             bound = self._bound_of_aggregate(name, kind)
@@ -310,20 +317,22 @@ class Reports:
         if not self.with_marks:
             return []
         measure, _, period = figure.partition("@")
-        behind = measures_behind(measure, self.party.covenant)
-        names = (at_period(source, period or None) for source in behind)
+        behind = underlying_measures(measure, self.party.covenant)
+        names = (id_at_period(source, period or None) for source in behind)
         return [self._mark(Mark.INVALID, name) for name in names if name in self._compared]
 
     def _own_share(self, figure: str) -> Node | None:
         covenant = self.party.covenant
         measure, _, period = figure.partition("@")
         if measure in covenant.computed:
-            node = in_period(covenant.computed[measure].source.clamped, period or None)
-        elif measure in covenant.measures or measure in FACTS:
-            node = Symbol(figure, {**FACTS, **covenant.measures}[measure].quantity)
+            node = formula_in_period(covenant.computed[measure].source.clamped, period or None)
+        elif measure in covenant.measures or measure in BUILT_IN_MEASURES:
+            node = Symbol(figure, {**BUILT_IN_MEASURES, **covenant.measures}[measure].quantity)
         else:
             return None
-        is_compared = any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
+        is_compared = any(
+            split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(node)
+        )
         return self.fixed(node) if self._is_reported(node) and not is_compared else None
 
 
@@ -339,7 +348,7 @@ def _is_of_node(mark: str) -> bool:
 def measures_of(line: Line, covenant: Covenant) -> list[str]:
     """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
     names = (key[-1] for role, key in line.roles if role in (None, Role.BLOC))
-    return list(dict.fromkeys(one for name in names for one in measures_behind(name, covenant)))
+    return list(dict.fromkeys(one for name in names for one in underlying_measures(name, covenant)))
 
 
 def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:

@@ -27,7 +27,7 @@ FAR = 1_000_000  # stands for an end that is open
 MOST_CANDIDATES = 60
 
 
-def plainness(value: Fraction) -> tuple[int, Fraction]:
+def simplicity_key(value: Fraction) -> tuple[int, Fraction]:
     """Return the key that sorts numbers for a reader: few digits first, then small ones."""
     digits = str(abs(value.numerator)).rstrip("0")
     return len(digits) + value.denominator - 1, abs(value)
@@ -67,8 +67,8 @@ def values_near(quantity: Quantity, marks: frozenset[Fraction] = frozenset()) ->
         values |= {count * grain for count in (above - 1, below, above, below + 1)}
         if quantity.grain not in (None, grain):  # or the next round value would be its far end
             values.add(floor(10 ** len(str(ceil(abs(mark)))) / grain) * grain)
-    inside = sorted(filter(limits.contains, values - ends), key=plainness)[:MOST_CANDIDATES]
-    return sorted([*inside, *filter(limits.contains, ends)], key=plainness)
+    inside = sorted(filter(limits.contains, values - ends), key=simplicity_key)[:MOST_CANDIDATES]
+    return sorted([*inside, *filter(limits.contains, ends)], key=simplicity_key)
 
 
 def thresholds_in(formula: Node) -> list[Fraction]:

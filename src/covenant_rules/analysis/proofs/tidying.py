@@ -8,7 +8,7 @@ from functools import partial
 
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.solver import Figures
-from covenant_rules.analysis.proofs.space import Space, plainness
+from covenant_rules.analysis.proofs.space import Space, simplicity_key
 from covenant_rules.formula.tree import Node
 
 
@@ -54,7 +54,9 @@ def rounded_off(
         nodes = reports.numbers_using.get(name, [])
         accepts = still_shows or partial(_has_points, space, nodes, _points(space, nodes, tidy))
         plainer = (
-            one for one in space.values_to_try(name, nodes) if plainness(one) < plainness(start)
+            one
+            for one in space.values_to_try(name, nodes)
+            if simplicity_key(one) < simplicity_key(start)
         )
         for value in (*plainer, start):
             for values in tidy:

@@ -21,12 +21,12 @@ from covenant_rules.analysis.proofs.phrases import (
 )
 from covenant_rules.analysis.proofs.results import Answer, Question, Reported, Verdict, Witness
 from covenant_rules.analysis.proofs.summary import directions, proved_claims, reports_meant
-from covenant_rules.compiled.bloc import Bloc, every_measure, fill
+from covenant_rules.compiled.bloc import Bloc, all_measures_of, fill
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.printed_numbers import ENDLESS_POINTS, format_figure
+from covenant_rules.compiled.printed_numbers import UNBOUNDED_POINTS, format_figure
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import Role, role_of
-from covenant_rules.formula.quantity import ENDLESS_FIGURE
+from covenant_rules.compiled.switches import Role, split_variable_name
+from covenant_rules.formula.quantity import UNBOUNDED_FIGURE
 from covenant_rules.formula.tree import symbols
 from covenant_rules.text.language import Text, key_for_count
 
@@ -43,7 +43,7 @@ def proof_text(
     """Return the verdict, what is refuted, undecided and proved, the totals, and how the covenant was understood."""
     covenant = bloc.covenant
     totals = [answer_text(answer, bloc) for answer in _telling_extremes(answers)]
-    shown = findings(answers)
+    shown = unproved_answers(answers)
     refuted = sum(answer.verdict is Verdict.REFUTED for answer in answers)
     repeated = refuted - sum(answer.verdict is Verdict.REFUTED for answer in shown)
 
@@ -76,7 +76,7 @@ def _telling_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
             yield answer
 
 
-def findings(answers: Sequence[Answer]) -> list[Answer]:
+def unproved_answers(answers: Sequence[Answer]) -> list[Answer]:
     """Return what is refuted and then what is undecided, without the answers that repeat a refutation."""
     refuted = [answer for answer in answers if answer.verdict is Verdict.REFUTED]
     undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
@@ -149,7 +149,7 @@ def _ending_lines(answer: Answer, covenant: Covenant) -> Iterator[Text]:
 
 def _endless_figures(answer: Answer) -> list[str]:
     """Return the figures without a declared limit that move a least or greatest total ever farther."""
-    return [name for name, limit in answer.ended_by.items() if abs(limit) >= ENDLESS_FIGURE]
+    return [name for name, limit in answer.ended_by.items() if abs(limit) >= UNBOUNDED_FIGURE]
 
 
 def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
@@ -169,7 +169,7 @@ def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
 
 def _extreme(answer: Answer) -> Text:
     name = phrase(str(answer.question))
-    is_endless = any(abs(witness.points) >= ENDLESS_POINTS for witness in answer.witnesses)
+    is_endless = any(abs(witness.points) >= UNBOUNDED_POINTS for witness in answer.witnesses)
     if is_endless or _endless_figures(answer):
         return phrase(f"no_{answer.question}")
     if answer.verdict is Verdict.PROVED:
@@ -177,7 +177,7 @@ def _extreme(answer: Answer) -> Text:
     parts = [phrase("extreme_undecided", name=name)]
     if answer.witnesses:
         parts.append(phrase("extreme_found", points=number(answer.witnesses[0].points)))
-    if answer.bound is None or abs(answer.bound) >= ENDLESS_POINTS:
+    if answer.bound is None or abs(answer.bound) >= UNBOUNDED_POINTS:
         parts.append(phrase("extreme_unlimited"))
     else:
         parts.append(phrase("extreme_bound", points=number(answer.bound)))
@@ -278,12 +278,12 @@ def _subject_title(subject: str, covenant: Covenant) -> Text:
 
 
 def _supposed_title(name: str, covenant: Covenant, *, in_full: bool = False) -> Text:
-    role, key = role_of(name)
+    role, key = split_variable_name(name)
     if role is Role.TARGET:
         return phrase("target", line=key[0], setting=key[1])
     if role is Role.SLOT:
         return phrase(f"slot_{key[1]}" if in_full else "slot", id=key[0])
     if role is Role.ABSENT:
         return phrase("undated", id=key[0])
-    fact = every_measure(covenant).get(name.partition("@")[0])
+    fact = all_measures_of(covenant).get(name.partition("@")[0])
     return Text.same(name) if fact is None else fact.title

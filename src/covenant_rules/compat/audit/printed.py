@@ -11,7 +11,7 @@ from math import ceil, floor
 
 from attrs import evolve, frozen
 
-from covenant_rules.formula.quantity import exact
+from covenant_rules.formula.quantity import to_exact_number
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 
 
@@ -139,7 +139,7 @@ class Printed:
         Raises:
             NumberError: *text* is no decimal number.
         """
-        value = exact(text)
+        value = to_exact_number(text)
         return cls(value, len(text.strip().partition(".")[2]))
 
     @property

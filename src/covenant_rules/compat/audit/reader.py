@@ -32,8 +32,8 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.compiler.documents.yaml_parser import read_yaml
 from covenant_rules.compiler.structuring import structure
-from covenant_rules.files.folder_search import named_under
-from covenant_rules.files.loader import inspect
+from covenant_rules.files.folder_search import find_files_named
+from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import COVENANT, Files
 from covenant_rules.model.terms import Id
 from covenant_rules.rules.registry import Registry
@@ -122,7 +122,7 @@ def audit_files(path: Path) -> Iterator[Path]:
     if not path.is_dir():
         yield path if path.name != COVENANT else path.parent / AUDIT
         return
-    found = named_under(path, AUDIT)
+    found = find_files_named(path, AUDIT)
     yield from found
 
 
@@ -150,7 +150,7 @@ def _named_bloc(
 ) -> Bloc | None:
     if shape.sheet is None:
         return None
-    loaded = inspect(Files.of(path.parent / shape.sheet), registry)
+    loaded = inspect_files(Files.of(path.parent / shape.sheet), registry)
     found += loaded.errors
     return None if loaded.errors else loaded.bloc
 

@@ -12,20 +12,20 @@ from rich.table import Table
 
 from covenant_rules.compat.weights.places import Place, Reachable
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.output.data.standings import plain
+from covenant_rules.output.data.standings import to_plain_data
 from covenant_rules.text.language import Language, exact_text, say
 
 
 def reachable_data(units: Sequence[Reachable]) -> list[dict[str, Any]]:
     """Return the best and the worst place of each unit as plain data."""
     return [
-        plain(unit) | {"best": _place_data(unit.best), "worst": _place_data(unit.worst)}
+        to_plain_data(unit) | {"best": _place_data(unit.best), "worst": _place_data(unit.worst)}
         for unit in units
     ]
 
 
 def _place_data(place: Place) -> dict[str, Any]:
-    return {**plain(place), "exact": place.exact}
+    return {**to_plain_data(place), "exact": place.exact}
 
 
 def print_reachable(

@@ -27,7 +27,7 @@ from itertools import islice, product
 
 from attrs import field, frozen
 
-from covenant_rules.analysis.assumptions import Assumed, Assumption, faults
+from covenant_rules.analysis.assumptions import Assumed, Assumption, assumption_errors
 from covenant_rules.analysis.whatif import total_formulas, what_if
 from covenant_rules.compat.weights.linear import Box, Linear, Quotient, linear
 from covenant_rules.compat.weights.subsets import MOST_PROGRAMS, Condition, fewest_broken
@@ -98,7 +98,7 @@ def reachable_places(
     """
     _check(bloc.covenant, limits)
     assumptions = [Assumption(Assumed.WEIGHT, node, ends) for node, ends in limits.limits.items()]
-    found = list(faults(bloc, assumptions))
+    found = list(assumption_errors(bloc, assumptions))
     if found:
         raise SpecError([told for _, _, told in found])
     search = _Search.of(bloc, limits, assumptions, choose_stage(bloc, stage))

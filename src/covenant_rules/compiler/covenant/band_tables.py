@@ -9,7 +9,12 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, fitted, unmistakable_text
+from covenant_rules.formula.quantity import (
+    UNITS_IN_WORDS,
+    Quantity,
+    fit_to_quantity,
+    unambiguous_text,
+)
 from covenant_rules.formula.reading import Shape
 from covenant_rules.formula.table import EVERYTHING, MOST_PROBES, Band, Row, Table, Values, coverage
 from covenant_rules.formula.typed_numbers import READ_AS_DECIMAL
@@ -22,7 +27,7 @@ if TYPE_CHECKING:
 
 TABLE_LEFT_OUT = "W334"
 OTHERWISE = "otherwise"
-MOST_NAMED = 4
+MAX_NAMED = 4
 
 Columns = Mapping[str, Quantity]
 Rows = list[tuple[Row, "PathKey"]]  # with their places
@@ -51,7 +56,7 @@ def table(
         problems.add("E334", path, key=True)
         return None
     found = Table(tuple(columns), tuple(row for row, _ in rows), otherwise)
-    with problems.taking(path, key=True):
+    with problems.collecting_errors(path, key=True):
         result = coverage(found, columns, in_order=shape is Shape.DECISION)
         for position in result.idle:
             problems.add("W330", rows[position][1], key=True)
@@ -90,15 +95,15 @@ def _cell(
     value: Plain, path: PathKey, problems: Problems, gives: Quantity | None
 ) -> Fraction | None:
     """Return what a row gives: a number, or a level, an answer or a day in words."""
-    if gives is None or gives.unit not in IN_WORDS or isinstance(value, dict | list):
+    if gives is None or gives.unit not in UNITS_IN_WORDS or isinstance(value, dict | list):
         before = len(problems.found)
         number = problems.number(value, path)
         is_doubted = len(problems.found) > before
         if number is not None and is_doubted and undone("table-keeps-doubted-number"):
             del problems.found[before:]  # That warning says that the number counts.
-            problems.add(TABLE_LEFT_OUT, path, decimal=unmistakable_text(number))
+            problems.add(TABLE_LEFT_OUT, path, decimal=unambiguous_text(number))
         return number
-    with problems.taking(path):
+    with problems.collecting_errors(path):
         return gives.read(value.text)
     return None
 
@@ -169,9 +174,9 @@ def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> B
         problems.warn_of_thousands(limit, number, quantity, path, key=True)
         if undone("computed-number-is-its-fraction"):
             return number
-        return fitted(number, quantity)
+        return fit_to_quantity(number, quantity)
 
-    with problems.taking(path, key=True):
+    with problems.collecting_errors(path, key=True):
         return Band.parse(text, read_limit)
     return None
 
@@ -190,6 +195,6 @@ def in_words(gaps: Iterable[tuple[Values, Values]], columns: Columns) -> Text:
     def every(language: Language) -> str:
         runs = [(a, b) if grained and a != b else (a,) for a, b in gaps]
         shown = dict.fromkeys("..".join(one(end, language) for end in run) for run in runs)
-        return "; ".join([*list(shown)[:MOST_NAMED], *["…"][: len(shown) > MOST_NAMED]])
+        return "; ".join([*list(shown)[:MAX_NAMED], *["…"][: len(shown) > MAX_NAMED]])
 
     return Text.each(every)

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from attrs import evolve
 
 from covenant_rules.compiled.covenant import Computed, Making, Source
-from covenant_rules.compiled.no_work import achieved
-from covenant_rules.compiled.switches import Role, role_of, switch
+from covenant_rules.compiled.no_work import worst_if_no_work
+from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Node, Op, symbols
-from covenant_rules.rules.indicators import LEADER_RULE, OF_THE_LEADER
+from covenant_rules.rules.indicators import LEADER_RULE, LEADER_SETTINGS
 from covenant_rules.text.language import Text, word
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ def of_measure(aggregate: str, name: str, path: PathKey, scope: LineScope) -> So
     measure = scope.source(name, path)
     if measure is None:
         return None
-    if any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(measure.node)):
+    if any(split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(measure.node)):
         scope.problems.add(COMPARED_TWICE, path, measure=scope.computed[name].title)
         return None
     quantity = measure.quantity
@@ -46,7 +46,7 @@ def of_measure(aggregate: str, name: str, path: PathKey, scope: LineScope) -> So
         quantity = evolve(quantity, decimals=None, step=None)
     if aggregate.startswith("rank"):
         quantity = Quantity(Unit.NUMBER, low=1)
-    return Source(switch(Role.BLOC, aggregate, name, quantity=quantity), quantity)
+    return Source(switch_symbol(Role.BLOC, aggregate, name, quantity=quantity), quantity)
 
 
 def of_unnamed(
@@ -78,7 +78,7 @@ def _title_of(figure: Source, scope: LineScope) -> Text:
 
 def is_left_to_the_bloc(rule_id: str, setting: str) -> bool:
     """Say whether a covenant may leave out a setting, since the bloc gives it."""
-    return rule_id == LEADER_RULE and setting in OF_THE_LEADER
+    return rule_id == LEADER_RULE and setting in LEADER_SETTINGS
 
 
 def of_the_leader(
@@ -86,10 +86,10 @@ def of_the_leader(
 ) -> Node | None:
     """Return the highest result over its target, or the highest result among the units that have no target."""
     # Without its target, or in a slot, the line has its problem already.
-    if not isinstance(target, Node) or (scope.is_in_slot and setting != OF_THE_LEADER[0]):
+    if not isinstance(target, Node) or (scope.is_in_slot and setting != LEADER_SETTINGS[0]):
         return None
     if scope.indicator is not None:
-        actual = achieved(actual, scope.indicator.better)
+        actual = worst_if_no_work(actual, scope.indicator.better)
     has_target = tree.apply(Op.MORE, target, tree.ZERO)
     if setting == "best_rate":
         rate = tree.multiply(tree.constant(100), tree.ratio(actual.clamped, target, tree.ZERO))

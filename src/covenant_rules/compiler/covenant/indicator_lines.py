@@ -1,6 +1,6 @@
 """Changes to the lines of an indicator that depend on its figure, its slot or the rules at hand.
 
-`scored_by` cannot make them: the fingerprints of plugins' profiles hold its lines.
+`with_indicator_lines` cannot make them: the fingerprints of plugins' profiles hold its lines.
 """
 
 from __future__ import annotations
@@ -10,19 +10,19 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
-from covenant_rules.compiled.setting_units import RATES
+from covenant_rules.compiled.setting_units import RATE_UNITS
 from covenant_rules.compiler.covenant.figures import measures_in
-from covenant_rules.compiler.covenant.measures import source
+from covenant_rules.compiler.covenant.measures import compile_source
 from covenant_rules.compiler.documents.problems import PathKey, Problems
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.formula.typed_numbers import has_percent_sign
 from covenant_rules.model import covenant as shapes
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.rules.indicators import (
     AGAINST_LEADER,
     EACH,
-    EXCESS,
-    RELATIVE_EXCESS,
+    EXCESS_RULE,
+    RELATIVE_EXCESS_RULE,
     TARGET,
     Indicator,
 )
@@ -41,8 +41,8 @@ def with_bonus_rule(
 ) -> Ready:
     """Return *ready* with a bonus for which `per: 1%` is one per cent, and whose target may be 0."""
     bonus = ready.optional.get(EACH, {})
-    is_relative = bonus.get("bonus") == RELATIVE_EXCESS
-    if bonus.get("bonus") == EXCESS and has_percent_sign(_text(settings.get("per"))):
+    is_relative = bonus.get("bonus") == RELATIVE_EXCESS_RULE
+    if bonus.get("bonus") == EXCESS_RULE and has_percent_sign(_text(settings.get("per"))):
         is_relative = _is_amount(figure, scope)
     if not is_relative:
         return ready
@@ -93,5 +93,5 @@ def _text(value: Plain | None) -> str:
 def _is_amount(figure: Plain, scope: LineScope) -> bool:
     """Say whether *figure* is a number but no rate. Its problems are told when its lines are read."""
     quiet = evolve(scope, problems=Problems(scope.problems.places), ratios=[], failed=set())
-    found = source(figure, (), quiet)
-    return found is not None and found.quantity.unit not in (*RATES, *IN_WORDS)
+    found = compile_source(figure, (), quiet)
+    return found is not None and found.quantity.unit not in (*RATE_UNITS, *UNITS_IN_WORDS)

@@ -6,7 +6,7 @@ from collections.abc import Container, Iterator, Sequence
 from fractions import Fraction
 
 from covenant_rules.compiled.covenant import Source
-from covenant_rules.compiled.switches import Role, switch
+from covenant_rules.compiled.switches import Role, switch_symbol
 from covenant_rules.formula import tree
 from covenant_rules.formula.interval import hull
 from covenant_rules.formula.quantity import Quantity
@@ -25,7 +25,9 @@ def jury_source(verdict: str, marks: Sequence[Source], jurors: Container[str]) -
     high = tree.constant(limits.high or Fraction(0))
     nodes = [mark.node for mark in marks]
     present: list[Node] = [
-        switch(Role.PRESENT, node.name) if isinstance(node, Symbol) and node.name in jurors else ONE
+        switch_symbol(Role.PRESENT, node.name)
+        if isinstance(node, Symbol) and node.name in jurors
+        else ONE
         for node in nodes
     ]
 

@@ -15,7 +15,7 @@ from covenant_rules.compiled.bloc import Filling
 from covenant_rules.compiled.covenant import Criterion, Line, Source
 from covenant_rules.compiled.no_work import line_formula
 from covenant_rules.compiled.setting_units import Setting
-from covenant_rules.compiled.switches import Role, role_of, switch
+from covenant_rules.compiled.switches import Role, split_variable_name, switch_symbol
 from covenant_rules.compiler.covenant.lines import LineScope, prove_limits
 from covenant_rules.compiler.covenant.ready import expand, find_ready, title_of
 from covenant_rules.compiler.documents.problems import PathKey, Places, Problems
@@ -24,7 +24,7 @@ from covenant_rules.model import covenant as shapes
 from covenant_rules.model.terms import REGISTERED, Combine
 from covenant_rules.model.values import Scalar
 from covenant_rules.rules.indicators import TARGET
-from covenant_rules.rules.ready import Kind, Ready, shared_name
+from covenant_rules.rules.ready import Kind, Ready, common_setting_name
 from covenant_rules.rules.rule import POINTS_SETTING
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
@@ -82,7 +82,7 @@ class _KeptLine:
                 bound[name] = Constant(number, node.quantity)
             elif name in self.targets or _is_registered(node):
                 assert isinstance(node, Constant | Symbol)
-                bound[name] = switch(Role.TARGET, line_id, name, quantity=node.quantity)
+                bound[name] = switch_symbol(Role.TARGET, line_id, name, quantity=node.quantity)
         fixed = {name: node.value for name, node in bound.items() if isinstance(node, Constant)}
         points = of.points if self.written.points is None else line.points
         bound[POINTS_SETTING] = Constant(points)
@@ -227,7 +227,7 @@ def _key_of_target(settings: Mapping[str, Scalar], ready: Ready, rule: SlotRule 
     if rule is not None and rule.get(TARGET, REGISTERED) != REGISTERED:
         return ""
     for name, value in settings.items():
-        if shared_name(ready, name) == TARGET and value.text != "0":
+        if common_setting_name(ready, name) == TARGET and value.text != "0":
             return name
     return ""
 
@@ -291,4 +291,4 @@ def _can_be_placed(line: Line) -> bool:
 
 
 def _is_registered(node: object) -> bool:
-    return isinstance(node, Symbol) and role_of(node.name)[0] is Role.TARGET
+    return isinstance(node, Symbol) and split_variable_name(node.name)[0] is Role.TARGET

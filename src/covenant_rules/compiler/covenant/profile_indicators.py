@@ -9,7 +9,13 @@ from covenant_rules.compiler.covenant.slot_rules import SlotRule, left_to_units
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.rules.indicators import TARGET, Indicator
-from covenant_rules.rules.ready import PLACEHOLDER, Kind, indicator_of, scored_by, shared_name
+from covenant_rules.rules.ready import (
+    PLACEHOLDER,
+    Kind,
+    common_setting_name,
+    indicator_of,
+    with_indicator_lines,
+)
 
 if TYPE_CHECKING:
     from covenant_rules.rules.registry import Registry
@@ -25,15 +31,15 @@ def as_indicator(written: Any, rule: SlotRule, registry: Registry) -> Any:
             indicator = indicator_of(ready)
             if indicator is None:
                 continue
-            for way in (ready, scored_by(ready, {})):
+            for way in (ready, with_indicator_lines(ready, {})):
                 if _sources(way.definition) != _sources(written):
                     continue
                 allowed = left_to_units(rule, ready)
                 settings = {
-                    shared_name(ready, name): value
-                    for form in (scored_by(ready, {}), way)
+                    common_setting_name(ready, name): value
+                    for form in (with_indicator_lines(ready, {}), way)
                     for name, value in _settings(form.definition, written)
-                    if shared_name(ready, name) in allowed
+                    if common_setting_name(ready, name) in allowed
                 }
                 if TARGET in settings:
                     settings[TARGET] = _target_under(rule, settings[TARGET], indicator)

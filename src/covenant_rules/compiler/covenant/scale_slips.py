@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 
 SLIP_OF_SCALE = "W421"
 TOLD_ON_READING = ("W503", "W504", "W655")
@@ -65,9 +65,9 @@ def _scored_numbers(bloc: Bloc) -> Iterator[tuple[str, str, Quantity]]:
     for criterion in covenant.criteria:
         names = [name for line in criterion.lines for name in line.measures]
         for measure in filter(None, map(covenant.measures.get, names)):
-            if measure.quantity.unit not in IN_WORDS:
+            if measure.quantity.unit not in UNITS_IN_WORDS:
                 for period in covenant.period_ids:
-                    yield criterion.id, at_period(measure.id, period), measure.quantity
+                    yield criterion.id, id_at_period(measure.id, period), measure.quantity
 
 
 def _is_slip(value: Fraction, others: Sequence[Fraction], quantity: Quantity) -> bool:

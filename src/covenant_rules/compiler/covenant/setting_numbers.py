@@ -7,8 +7,17 @@ from collections.abc import Callable
 from fractions import Fraction
 
 from covenant_rules.compiler.documents.problems import PathKey, Problems
-from covenant_rules.formula.computed_numbers import MAX_RATE_DIVISOR, SURE_DIGITS, TYPED_DECIMALS
-from covenant_rules.formula.quantity import Quantity, Unit, as_decimal, fitted
+from covenant_rules.formula.computed_numbers import (
+    MAX_RATE_DIVISOR,
+    RELIABLE_FLOAT_DIGITS,
+    TYPED_DECIMALS,
+)
+from covenant_rules.formula.quantity import (
+    Quantity,
+    Unit,
+    fit_to_quantity,
+    unambiguous_decimal_text,
+)
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.semantics import undone
 
@@ -31,13 +40,15 @@ def read_setting(
         number = problems.amount(text, quantity, path)
         if number is not None and undone("computed-number-is-its-fraction"):
             return _former_quotient(number, quantity)
-        is_short = len(text) <= SURE_DIGITS and _USUAL.fullmatch(text)
+        is_short = len(text) <= RELIABLE_FLOAT_DIGITS and _USUAL.fullmatch(text)
         if number is None or rounded_as is None or is_short:
             return number
         # Fitting *number* again would round twice, and the figure is rounded once.
-        like_figure = fitted(quantity.read(as_decimal(text, quantity)), rounded_as())
+        like_figure = fit_to_quantity(
+            quantity.read(unambiguous_decimal_text(text, quantity)), rounded_as()
+        )
         return like_figure if quantity.range.contains(like_figure) else number
-    with problems.taking(path):
+    with problems.collecting_errors(path):
         number = read_typed(text)
         problems.warn_of_thousands(text, number, quantity, path)
         # A target may lie between the values that a report can give, so only its range counts.
@@ -55,14 +66,14 @@ def _former_quotient(number: Fraction, quantity: Quantity) -> Fraction:
     if not is_exact_rate or undone("computed-rate-fits-its-measure"):
         return number
     quotient = number.limit_denominator(MAX_RATE_DIVISOR)
-    if abs(quotient - number) * 10 ** (SURE_DIGITS - 1) <= abs(number):
+    if abs(quotient - number) * 10 ** (RELIABLE_FLOAT_DIGITS - 1) <= abs(number):
         return quotient
     return number
 
 
 def _is_plain(text: str, quantity: Quantity) -> bool:
     try:
-        quantity.read(as_decimal(text, quantity))
+        quantity.read(unambiguous_decimal_text(text, quantity))
     except NumberError:
         return False
     return True

@@ -9,24 +9,24 @@ from typing import TYPE_CHECKING
 from attrs import evolve
 
 from covenant_rules.compiler.covenant.setting_numbers import read_setting
-from covenant_rules.formula.amounts import compound_amount, readings_of, split_amount
-from covenant_rules.formula.computed_numbers import sure_digits
-from covenant_rules.formula.quantity import ANY, STATED_POINTS, unmistakable_text
-from covenant_rules.formula.typed_numbers import has_percent_sign, read_typed
+from covenant_rules.formula.amounts import compound_amount, numbers_by_decimal_mark, split_amount
+from covenant_rules.formula.computed_numbers import round_to_float_precision
+from covenant_rules.formula.quantity import ANY, STATED_POINTS, unambiguous_text
+from covenant_rules.formula.typed_numbers import has_percent_sign, parse_typed_number
 from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.rules.indicators import (
     AGAINST,
+    BONUS_SETTINGS,
     CHOICES,
     EACH,
-    OF_THE_BONUS,
     OTHER_NAMES,
     SETTINGS,
     TARGET,
-    with_usual,
+    with_default_settings,
 )
-from covenant_rules.rules.ready import Ready, scored_by, shared_name
+from covenant_rules.rules.ready import Ready, common_setting_name, with_indicator_lines
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import decimal_places
 from covenant_rules.text.memo import once_per_value
@@ -59,7 +59,7 @@ def checked_rule(rule: SlotRule | None, path: PathKey, problems: Problems) -> Sl
             problems.add("E382", here, key=True)
         elif name not in known:
             problems.unknown(UNKNOWN_SETTING, here, key=True, setting=name, settings=known)
-        elif name in OF_THE_BONUS and EACH not in rule:
+        elif name in BONUS_SETTINGS and EACH not in rule:
             problems.add(MISSING_SETTING, here, key=True, setting=EACH)
         elif text == REGISTERED or text in CHOICES.get(name, ()):
             sound[name] = text
@@ -80,22 +80,26 @@ def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> 
     if quantity is ANY and compound_amount(text):
         return text
     before = len(problems.found)
-    number = read_setting(digits, quantity, path, problems, partial(read_typed, quantity=quantity))
+    number = read_setting(
+        digits, quantity, path, problems, partial(parse_typed_number, quantity=quantity)
+    )
     if number is not None and name != TARGET and number <= 0:
         problems.add(NOT_ABOVE_ZERO, path, setting=name)
         return None
     if number is None or (len(problems.found) > before and undone("slot-keeps-doubted-number")):
         return None
     if "/" not in digits and decimal_places(number) is None:
-        number = sure_digits(number)  # a quotient takes no unit, and each figure finds it again
+        number = round_to_float_precision(
+            number
+        )  # a quotient takes no unit, and each figure finds it again
     if has_percent_sign(text):
-        return f"{unmistakable_text(number)}%"
-    return f"{unmistakable_text(number)} {unit}".strip()
+        return f"{unambiguous_text(number)}%"
+    return f"{unambiguous_text(number)} {unit}".strip()
 
 
 def rule_text(rule: SlotRule) -> str:
     """Return a slot's rule as a file writes it, with its defaults."""
-    return ", ".join(f"{name}: {text}" for name, text in with_usual(rule).items())
+    return ", ".join(f"{name}: {text}" for name, text in with_default_settings(rule).items())
 
 
 def left_to_units(rule: SlotRule, ready: Ready) -> list[str]:
@@ -105,14 +109,14 @@ def left_to_units(rule: SlotRule, ready: Ready) -> list[str]:
 
 
 def under_slot(ready: Ready, words: Mapping[str, str]) -> Ready:
-    """Return `scored_by` without the criterion's own bonus; it is made once for all numbers in *words*."""
+    """Return `with_indicator_lines` without the criterion's own bonus; it is made once for all numbers in *words*."""
     choices = [(name, text if name in CHOICES else "") for name, text in words.items()]
     return _with_choices(ready, frozenset(choices))
 
 
 @once_per_value
 def _with_choices(ready: Ready, choices: frozenset[tuple[str, str]]) -> Ready:
-    return scored_by(evolve(ready, optional=FrozenDict()), dict(choices))
+    return with_indicator_lines(evolve(ready, optional=FrozenDict()), dict(choices))
 
 
 def settings_under(
@@ -120,11 +124,11 @@ def settings_under(
 ) -> dict[str, Plain] | None:
     """Return the settings of a slot with those that a unit has *written*, or None with the problems added."""
     before = len(problems.found)
-    fixed = with_usual(rule)
+    fixed = with_default_settings(rule)
     allowed = left_to_units(rule, ready)
     settings = dict(written)
     for key, value in written.items():
-        name = shared_name(ready, key)
+        name = common_setting_name(ready, key)
         is_repeated = isinstance(value, Scalar) and _is_same(value.text, fixed.get(name, ""))
         if name not in allowed and not is_repeated:
             problems.add(
@@ -132,7 +136,7 @@ def settings_under(
             )
         elif name == TARGET and isinstance(value, Scalar) and value.is_null:
             settings[key] = Scalar(REGISTERED)  # it is still awaited
-    given = {shared_name(ready, key) for key in written}
+    given = {common_setting_name(ready, key) for key in written}
     for name, text in fixed.items():
         if name in given:
             continue
@@ -149,8 +153,8 @@ def _is_same(text: str, fixed: str) -> bool:
     fixed_digits, fixed_unit = split_amount(fixed)
     if not fixed_digits:
         return text == fixed
-    numbers = set(readings_of(digits).values())
-    return unit == fixed_unit and numbers == set(readings_of(fixed_digits).values())
+    numbers = set(numbers_by_decimal_mark(digits).values())
+    return unit == fixed_unit and numbers == set(numbers_by_decimal_mark(fixed_digits).values())
 
 
 def doubt_unequal_slots(

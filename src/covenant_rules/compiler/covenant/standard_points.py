@@ -70,10 +70,10 @@ def _combined(
     parts: Sequence[_Part], combine: Combine, amount: Callable[[_Part], Fraction]
 ) -> Fraction:
     """Return the weighted mean of an *amount* of *parts* under `mean`, and otherwise its sum."""
-    weights = rationals.total(part.weight for part in parts)
+    weights = rationals.sum_fractions(part.weight for part in parts)
     if combine is Combine.MEAN and weights:
-        return rationals.total(part.weight * amount(part) for part in parts) / weights
-    return rationals.total(map(amount, parts))
+        return rationals.sum_fractions(part.weight * amount(part) for part in parts) / weights
+    return rationals.sum_fractions(map(amount, parts))
 
 
 def _bonuses_in_scale(covenant: Covenant) -> list[Fraction]:
@@ -107,7 +107,7 @@ def _bonus_of_criterion(criterion: Criterion) -> Fraction:
             return ANY.read(criterion.slot.with_.get(_MOST, "0"))
         except NumberError:  # reported where the slot is compiled
             return _NOTHING
-    return rationals.total(
+    return rationals.sum_fractions(
         _stated_limit(item) for item in criterion.items if item.effect is Effect.BONUS
     )
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.decimals import decimals_of
 from covenant_rules.formula.tree import ZERO, substitute, symbols
 from covenant_rules.model.terms import rounds_total
-from covenant_rules.scoring.whole import whole
+from covenant_rules.scoring.whole import build_whole_formula
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.covenant import Covenant
@@ -21,8 +21,10 @@ def check_total_step(covenant: Covenant, problems: Problems) -> None:
     """Warn unless every total is proved to be a multiple of the step of the rounding."""
     if rounds_total(covenant.rounding):
         return
-    total = whole(covenant, usual_slots=True).total
-    slots = {one.name: ZERO for one in symbols(total) if role_of(one.name)[0] is Role.SLOT}
+    total = build_whole_formula(covenant, usual_slots=True).total
+    slots = {
+        one.name: ZERO for one in symbols(total) if split_variable_name(one.name)[0] is Role.SLOT
+    }
     decimals = decimals_of(substitute(total, slots))
     if decimals is None or decimals > covenant.rounding.decimals:
         problems.add(OFF_STEP, ("rounding", "at"), decimals=covenant.rounding.decimals)

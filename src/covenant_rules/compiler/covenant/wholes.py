@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from covenant_rules.compiled.covenant import PartOf
 from covenant_rules.compiler.structuring import text_of
-from covenant_rules.rules.wholes import check_circle, check_units, wholes_above
+from covenant_rules.rules.wholes import check_part_of_cycle, check_units, wholes_above
 
 if TYPE_CHECKING:
     from covenant_rules.compiler.covenant.lines import LineScope
@@ -28,7 +28,7 @@ def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> 
         path = ("measures", part, "part_of")
         wholes = []
         for here, written in _each(shape.part_of, path):
-            with problems.taking(here):
+            with problems.collecting_errors(here):
                 whole = text_of(written)
                 source = scope.source(whole, here)
                 if source is not None:
@@ -37,7 +37,7 @@ def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> 
                     wholes.append(whole)
         scope.wholes[part] = tuple(wholes)
         at = problems.places.of(path)
-        problems.found.extend(check_circle(part, partial(_wholes_of, scope), at))
+        problems.found.extend(check_part_of_cycle(part, partial(_wholes_of, scope), at))
 
 
 def _each(written: Plain, path: PathKey) -> list[tuple[PathKey, Plain]]:
@@ -46,7 +46,7 @@ def _each(written: Plain, path: PathKey) -> list[tuple[PathKey, Plain]]:
     return [(path, written)]
 
 
-def parts_of(scope: LineScope) -> Iterator[PartOf]:
+def part_whole_pairs(scope: LineScope) -> Iterator[PartOf]:
     """Yield each measure of the covenant with each of its measures that it lies within, directly or not."""
     for part in (*scope.measures, *scope.computed):
         below = wholes_above(part, partial(_wholes_of, scope))

@@ -19,12 +19,12 @@ from attrs import frozen
 from covenant_rules.compiler.documents.yaml_parser import (
     DEEPEST,
     MAX_UNIT_VALUES,
-    MOST_VALUES,
+    MAX_YAML_VALUES,
     PARTS_WITH_UNITS,
 )
 from covenant_rules.model.values import Scalar, scalar_text
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
-from covenant_rules.text.memo import Remembered
+from covenant_rules.text.memo import MemoizedFunction
 from covenant_rules.text.names import key_text
 
 _SCALARS = (str, Integral, float, Decimal, Fraction, date, type(None))
@@ -73,8 +73,10 @@ class Given:
         given = self.content
         try:
             if isinstance(given, Mapping):
-                limit = MAX_UNIT_VALUES if self.name in PARTS_WITH_UNITS else MOST_VALUES
-                return written(given, shown=self.name, limit=limit, default=self.default).encode()
+                limit = MAX_UNIT_VALUES if self.name in PARTS_WITH_UNITS else MAX_YAML_VALUES
+                return to_yaml_text(
+                    given, shown=self.name, limit=limit, default=self.default
+                ).encode()
             found = given.read() if hasattr(given, "read") else given
             if isinstance(found, bytes | str):
                 return found.encode() if isinstance(found, str) else found
@@ -89,12 +91,12 @@ class Given:
         return isinstance(self.content, Mapping)
 
 
-def written(
+def to_yaml_text(
     values: object,
     *,
     flow: bool = False,
     shown: str = "",
-    limit: int = MOST_VALUES,
+    limit: int = MAX_YAML_VALUES,
     default: Default = None,
 ) -> str:
     """Return plain values as the YAML that says the same; with *flow* in brackets, on one line.
@@ -104,7 +106,7 @@ def written(
     Raises:
         SpecError: *shown* has more values than any reader takes, and writing them would take long.
 
-    >>> written({"id": "1.10", "points": 0.1 + 0.2}).splitlines()
+    >>> to_yaml_text({"id": "1.10", "points": 0.1 + 0.2}).splitlines()
     ['id: 1.10', 'points: 0.3']
     """
     body = _Events(shown, limit, default, flow=flow)
@@ -122,7 +124,7 @@ def written(
 
 
 class _Events:
-    """The events of the YAML of plain values; the arguments are those of `written`."""
+    """The events of the YAML of plain values; the arguments are those of `to_yaml_text`."""
 
     def __init__(self, shown: str, limit: int, default: Default, *, flow: bool) -> None:
         self.events: list[yaml.Event] = []
@@ -133,7 +135,7 @@ class _Events:
         self._mapping = yaml.MappingStartEvent(None, None, implicit=True, flow_style=flow)
         self._sequence = yaml.SequenceStartEvent(None, None, implicit=True, flow_style=flow)
         # Thousands of units repeat the same keys and targets. Each type has its own events, since 1 == 1.0.
-        self._scalars = {kind: Remembered(_scalar) for kind in (str, int, float)}
+        self._scalars = {kind: MemoizedFunction(_scalar) for kind in (str, int, float)}
 
     def add(self, value: Any, depth: int) -> None:
         """Add the events of *value*."""

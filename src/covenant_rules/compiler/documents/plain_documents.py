@@ -1,6 +1,6 @@
 """The document of a program's dicts and lists, made in one pass.
 
-Its text, values and places are those that `parse_yaml` makes of what `written` gives. Unusual values are left to
+Its text, values and places are those that `parse_yaml` makes of what `to_yaml_text` gives. Unusual values are left to
 those two, which also tell what is wrong with them.
 """
 
@@ -13,12 +13,12 @@ from typing import Any
 
 from attrs import has
 
-from covenant_rules.compiler.documents.in_memory import Default, written
+from covenant_rules.compiler.documents.in_memory import Default, to_yaml_text
 from covenant_rules.compiler.documents.problems import LARGEST_FILE, Document, Mark, PathKey, Places
-from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MOST_VALUES
+from covenant_rules.compiler.documents.yaml_parser import DEEPEST, MAX_YAML_VALUES
 from covenant_rules.model.values import Plain, Scalar, scalar_text
 from covenant_rules.text.frozen import FrozenDict, FrozenList
-from covenant_rules.text.memo import Remembered
+from covenant_rules.text.memo import MemoizedFunction
 
 # YAML writes such a text without quotes: it has no sign of YAML at its start, and none that counts inside.
 _BARE = re.compile(r"[^\W_][\w.%/()<=+ -]*(?<! )")
@@ -39,12 +39,12 @@ def plain_document(
     values: object,
     shown: str,
     max_bytes: int = LARGEST_FILE,
-    max_values: int = MOST_VALUES,
+    max_values: int = MAX_YAML_VALUES,
     default: Default = None,
 ) -> Document | None:
     """Return *values* as a document; None unless they are dicts and lists of ordinary texts and numbers.
 
-    *default* makes such values of the objects among them, as in `written`.
+    *default* makes such values of the objects among them, as in `to_yaml_text`.
     """
     if type(values) is not dict:
         return None
@@ -68,7 +68,7 @@ def _spelling(value: Any) -> tuple[str, Scalar]:
         raise _UnusualError
     if _BARE.fullmatch(text):
         return text, Scalar(text)
-    spelt = written({"key": text}).removeprefix("key: ").removesuffix("\n")
+    spelt = to_yaml_text({"key": text}).removeprefix("key: ").removesuffix("\n")
     if "\n" in spelt:
         raise _UnusualError
     return spelt, Scalar(text, quoted=spelt != text)
@@ -96,8 +96,8 @@ class _Writer:
         self.keys: dict[PathKey, Mark] = {}
         # Each type has its own spellings, since 1 == 1.0.
         kinds: tuple[type, ...] = (str, int, float, bool, Fraction, date)
-        self._spellings = {kind: Remembered(_spelling) for kind in kinds}
-        self._key_spellings = Remembered(_key_spelling)
+        self._spellings = {kind: MemoizedFunction(_spelling) for kind in kinds}
+        self._key_spellings = MemoizedFunction(_key_spelling)
 
     def mapping(self, values: dict[Any, Any], path: PathKey, start: str) -> Plain:
         """Write a mapping that is not empty, and return it as it is read."""

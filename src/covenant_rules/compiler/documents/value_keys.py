@@ -18,7 +18,7 @@ from typing import Any
 
 from attrs import field, fields, frozen, has
 
-from covenant_rules.compiler.documents.yaml_parser import MOST_VALUES
+from covenant_rules.compiler.documents.yaml_parser import MAX_YAML_VALUES
 from covenant_rules.formula.quantity import Measure
 from covenant_rules.model.covenant import Covenant
 from covenant_rules.rules.ready import Ready
@@ -82,6 +82,6 @@ def _flattened(root: object) -> Hashable | None:
             waiting += [getattr(value, own.name) for own in fields(kind)]
         else:
             return None
-        if len(key) > 2 * MOST_VALUES:  # a list may hold itself
+        if len(key) > 2 * MAX_YAML_VALUES:  # a list may hold itself
             return None
     return tuple(key)

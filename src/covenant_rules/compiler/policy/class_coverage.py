@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.awards.evaluate import meaning
+from covenant_rules.awards.evaluate import expand_named_conditions
 from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not
@@ -44,7 +44,7 @@ def _plain(policy: Policy, asked: Condition) -> Condition:
     """Return a condition with what named ones stand for."""
     match asked:
         case Marked("holds" | "veto"):
-            found = meaning(policy, asked)
+            found = expand_named_conditions(policy, asked)
             return found if found == asked else _plain(policy, found)
         case Not(inner):
             return Not(_plain(policy, inner))

@@ -10,7 +10,13 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.formula.quantity import IN_WORDS, Measure, Quantity, Unit, unmistakable_text
+from covenant_rules.formula.quantity import (
+    UNITS_IN_WORDS,
+    Measure,
+    Quantity,
+    Unit,
+    unambiguous_text,
+)
 from covenant_rules.formula.table import Band
 from covenant_rules.model.converters import read_limit, to_band
 from covenant_rules.model.values import Plain, Scalar
@@ -58,10 +64,10 @@ class _Reader:
             return comparison
         way = comparison.get("over")
         is_sum = isinstance(way, Scalar) and way.text == "sum"  # a sum of levels is no level
-        with self.problems.taking(path):
-            if measure.quantity.unit in IN_WORDS and not is_sum:
+        with self.problems.collecting_errors(path):
+            if measure.quantity.unit in UNITS_IN_WORDS and not is_sum:
                 band = Band.parse(limits.text, partial(self._limit, measure.quantity, path))
-                return comparison | {"is": Scalar(band.written(unmistakable_text))}
+                return comparison | {"is": Scalar(band.written(unambiguous_text))}
             to_band(limits.text)  # no words are allowed here
         return comparison
 

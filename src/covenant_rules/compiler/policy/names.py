@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.problems import PathKey, Places, Problems
-from covenant_rules.compiler.structuring import keys
+from covenant_rules.compiler.structuring import fields_by_key
 from covenant_rules.model.awards import Awards
 from covenant_rules.model.policy import ALL, AwardRule, Ballot, ClassRule, Due, Facts, Policy, Who
 from covenant_rules.text.language import Text
@@ -91,14 +91,14 @@ class _Resolver:
         if kind is Text:
             return value
         if isinstance(value, Mapping) and attrs.has(kind):
-            fields = keys(kind)
+            fields = fields_by_key(kind)
             return {key: self.resolve(value[key], fields[key].type, (*path, key)) for key in value}
         if isinstance(value, Mapping):
             return self._resolve_mapping(value, inner[0], inner[1], path)
         if attrs.has(type(value)):
             changes = {
                 field.name: self.resolve(getattr(value, field.name), field.type, (*path, key))
-                for key, field in keys(type(value)).items()
+                for key, field in fields_by_key(type(value)).items()
             }
             return evolve(value, **changes)
         return value

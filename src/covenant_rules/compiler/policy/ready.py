@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.compiler.covenant.measures import source as read_source
+from covenant_rules.compiler.covenant.measures import compile_source as read_source
 from covenant_rules.compiler.covenant.ready import find_ready
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.values import Plain, Scalar

@@ -17,14 +17,14 @@ from covenant_rules.text.diagnostics import (
     SpecError,
     diagnostic,
     did_you_mean,
-    unknown,
+    unknown_name_diagnostic,
 )
 
 if TYPE_CHECKING:
     from cattrs import Converter
 
 
-def awards_hooks(converter: Converter) -> None:
+def register_awards_hooks(converter: Converter) -> None:
     """Teach *converter* what only awards have: conditions, bands of points, and quotas without a limit."""
     converter.register_structure_hook(conditions.Condition, lambda value, _: _condition(value))
     converter.register_structure_hook(policy.Places, lambda value, _: _places(value))
@@ -41,11 +41,20 @@ def awards_hooks(converter: Converter) -> None:
     converter.register_structure_hook(policy.Quota, limited)
 
 
-MEASURED = ("rank", "points", "percent", "weakest", "measure", "months", "without_bonus")
-NAMED = (
+MEASURED_CONDITIONS = ("rank", "points", "percent", "weakest", "measure", "months", "without_bonus")
+NAMED_CONDITIONS = (
     "registered", "violation", "veto", "reported", "group", "class", "award", "passed", "holds",
 )  # fmt: skip
-KINDS = (*MEASURED, *NAMED, "earlier", "leader", "not", "any", "all", "unit")
+CONDITION_KINDS = (
+    *MEASURED_CONDITIONS,
+    *NAMED_CONDITIONS,
+    "earlier",
+    "leader",
+    "not",
+    "any",
+    "all",
+    "unit",
+)
 
 
 def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (one case for each kind)
@@ -97,20 +106,22 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (o
             **more,
         } if not more:
             return conditions.Measured(kind, text_of(band), node)
-        case _, named if kind in NAMED:
+        case _, named if kind in NAMED_CONDITIONS:
             names = named if isinstance(named, list) else [named]
             texts = tuple(
                 text for one in names if (text := _text(one).strip()) not in ("", "…", "null")
             )
             if texts and len(texts) == len(names):
                 return conditions.Marked(kind, texts)
-    near = did_you_mean(kind, KINDS)
-    raise SpecError(diagnostic("E877", kinds=", ".join(KINDS), suggestion=near))
+    near = did_you_mean(kind, CONDITION_KINDS)
+    raise SpecError(diagnostic("E877", kinds=", ".join(CONDITION_KINDS), suggestion=near))
 
 
 def _over_the_year(measure: str, way: str) -> str:
     if way not in conditions.WAYS_OVER_THE_YEAR:
-        raise SpecError(unknown("E216", None, word=way, words=conditions.WAYS_OVER_THE_YEAR))
+        raise SpecError(
+            unknown_name_diagnostic("E216", None, word=way, words=conditions.WAYS_OVER_THE_YEAR)
+        )
     return f"{measure}{conditions.OVER_THE_YEAR}{way}"
 
 

@@ -8,7 +8,7 @@ from attrs import evolve
 
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.links import Extract, Links
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Document, Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES
 from covenant_rules.compiler.structuring import structure
@@ -22,10 +22,10 @@ from covenant_rules.files.links.sources import NOT_GIVEN, SourceFinder
 from covenant_rules.files.links.structuring import (
     ALL_UNITS,
     column_key,
-    links_hooks,
     links_of,
     named_sources,
     own_part,
+    register_links_hooks,
     without_own_part,
 )
 from covenant_rules.files.links.succession import renamed_units, report_succession, successions
@@ -43,7 +43,7 @@ UNIT_IN_TWO_SOURCES = "E472"
 
 def read_links(document: Document, problems: Problems) -> shapes.Links | None:
     """Return what *document* says, or None with what is wrong added to *problems*."""
-    shape = structure(document, shapes.Links, problems, links_hooks)
+    shape = structure(document, shapes.Links, problems, register_links_hooks)
     if shape is not None:
         check_shape(shape, problems)
     return None if has_errors(problems) else shape
@@ -124,7 +124,7 @@ def text_without_awards(document: Document) -> str:
     """Return `links.yaml` as it counts for a year that is loaded without its awards."""
     sections = python_values(document.value)
     kept = {key: sections[key] for key in sections if key not in ("groups", "earlier")}
-    return written(kept, limit=MAX_UNIT_VALUES)
+    return to_yaml_text(kept, limit=MAX_UNIT_VALUES)
 
 
 def has_errors(problems: Problems) -> bool:

@@ -13,10 +13,10 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.facts import MAYBE, NO, YES
 from covenant_rules.awards.numbers import Numbers
-from covenant_rules.compiled.bloc import every_measure
+from covenant_rules.compiled.bloc import all_measures_of
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import EarlierAward, Extract, ResultColumn
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.files.links.structuring import EACH_PERIOD, column_key, links_of
 from covenant_rules.formula.interval import Interval
@@ -25,10 +25,10 @@ from covenant_rules.model.links import Among, Link, Links, Take
 from covenant_rules.model.policy import Policy
 from covenant_rules.scoring.assessment import assess, standards_of
 from covenant_rules.scoring.evidence import evidence_of, value_of
-from covenant_rules.scoring.periods import for_period, terms_of
+from covenant_rules.scoring.periods import covenant_for_period, terms_of
 from covenant_rules.scoring.standards import TOTAL
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown
+from covenant_rules.text.diagnostics import SpecError, diagnostic, unknown_name_diagnostic
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import NameIndex
 from covenant_rules.text.semantics import undoing, undone
@@ -113,7 +113,7 @@ def extract_columns(
             periods = list(terms_of(standings.covenant))
             if link.take is Take.FIGURE:
                 periods = list(standings.covenant.period_ids)
-        with problems.taking((*path, "of")):
+        with problems.collecting_errors((*path, "of")):
             if conclusions is not None and link.take in DECISIONS:
                 columns[column_key(link)] = _decisions(conclusions, link, name)
                 continue
@@ -158,13 +158,15 @@ def _require(name: str, titles: Mapping[str, Text], source: str) -> str:
     """Return the id of what *name* is the id or the title of."""
     known = name if name in titles else NameIndex(titles).find(name)
     if known is None:
-        raise SpecError(unknown(UNKNOWN_RESULT, None, name=name, names=titles, source=source))
+        raise SpecError(
+            unknown_name_diagnostic(UNKNOWN_RESULT, None, name=name, names=titles, source=source)
+        )
     return known
 
 
 def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
     if link.take is Take.FIGURE:
-        return _figures(standings, at_period(link.of[0], link.period), source)
+        return _figures(standings, id_at_period(link.of[0], link.period), source)
     if link.take is Take.RANK:
         positions = [result.position for result in standings]
         ranks = {
@@ -193,7 +195,7 @@ def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
     if link.take is Take.PERCENT:
         if not covenant.scale:
             raise SpecError(diagnostic(NO_SCALE, source=source))
-        scored = covenant if link.period is None else for_period(covenant, term)
+        scored = covenant if link.period is None else covenant_for_period(covenant, term)
         return ResultColumn(title, dict(_percentages(standings, scored, totals)))
     standard = sum((content.points for content in covenant.contents), Fraction(0))
     return ResultColumn(title, totals, scale=covenant.scale or standard)
@@ -228,15 +230,15 @@ def _percentages(
 def _figures(standings: Standings, key: str, source: str) -> ResultColumn:
     covenant = standings.covenant
     measures = {
-        at_period(name, period): measure
-        for name, measure in every_measure(covenant).items()
+        id_at_period(name, period): measure
+        for name, measure in all_measures_of(covenant).items()
         for period in covenant.period_ids
     }
     name, _, period = key.partition("@")
-    titles = {known: measure.title for known, measure in every_measure(covenant).items()}
+    titles = {known: measure.title for known, measure in all_measures_of(covenant).items()}
     name = _require(name, titles, source)
     key = _require(
-        at_period(name, period or None), {known: Text.same(known) for known in measures}, source
+        id_at_period(name, period or None), {known: Text.same(known) for known in measures}, source
     )
     evidence = evidence_of(standings.bloc, standings.stage)
     values = {}

@@ -11,8 +11,14 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.links import EarlierAward
 from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.files.links.succession import Pairing, Succession, Titles, agreeing, pair
-from covenant_rules.model.conditions import Condition, Held, inside
+from covenant_rules.files.links.succession import (
+    Pairing,
+    Succession,
+    Titles,
+    ids_with_agreeing_titles,
+    pair_by_id_and_title,
+)
+from covenant_rules.model.conditions import Condition, Held, walk_condition
 from covenant_rules.model.links import Links
 from covenant_rules.model.policy import Policy
 from covenant_rules.text.language import Text
@@ -48,11 +54,13 @@ class History:
         }
         titles = _undated({rule.id: rule.title for rule in policy.decisions})
         theirs = {source: _undated(extracts[source].awards) for source in self.shape.earlier}
-        found = {name for there in theirs.values() for name in agreeing(titles, there)}
+        found = {
+            name for there in theirs.values() for name in ids_with_agreeing_titles(titles, there)
+        }
         known = {earlier.award for earlier in policy.year.earlier or ()}
         history: list[EarlierAward] = []
         for source, there in theirs.items():
-            pairing = pair(titles, there, found_elsewhere=found)
+            pairing = pair_by_id_and_title(titles, there, found_elsewhere=found)
             pairing.report(source, PATH, self.problems, only=asked)
             known.update(pairing.pairs, there.keys() - titles.keys())
             history += self._of_source(source, pairing, asked)
@@ -66,7 +74,7 @@ class History:
     def _of_source(self, source: str, awards: Pairing, asked: set[str]) -> Iterator[EarlierAward]:
         extract = self.bloc.links.extracts[source]
         counterparts = self.successions[source].counterparts
-        people = pair(
+        people = pair_by_id_and_title(
             {person.person: person.title for person in self.policy.year.people}, extract.people
         )
         holders = {held.who for held in extract.history}
@@ -116,7 +124,7 @@ def conditions_of(policy: Policy) -> Iterator[Condition]:
     for rules in (policy.decisions, policy.vetoes, policy.conditions, policy.unclassified):
         for rule in rules:
             for condition in rule.when:
-                yield from inside(condition)
+                yield from walk_condition(condition)
 
 
 def _ids_of_award(award: str, ids_here: Mapping[str, str], awards: Pairing) -> Iterator[str]:

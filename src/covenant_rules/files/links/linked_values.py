@@ -13,16 +13,16 @@ from attrs import evolve, frozen
 from covenant_rules.compiled.bloc import Bloc, Registration
 from covenant_rules.compiled.links import Extract, Figures, LinkedValue, ResultColumn
 from covenant_rules.compiled.roster import WHOLE_SHARE
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.problems import PathKey, Problems
 from covenant_rules.files.links.checks import MISFITTING_KEY
 from covenant_rules.files.links.extraction import unit_of_measure
 from covenant_rules.files.links.meaning import conversion_factor
 from covenant_rules.files.links.structuring import EACH_PERIOD, THIS_YEAR, column_key
-from covenant_rules.files.links.succession import Succession, listed, successions
+from covenant_rules.files.links.succession import Succession, abbreviated_list, successions
 from covenant_rules.files.links.values import combine_results, fit_to_measure, is_in, merge_results
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit, unmistakable_text
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Unit, unambiguous_text
 from covenant_rules.model import links as shapes
 from covenant_rules.model.links import Link
 from covenant_rules.text.diagnostics import NumberError
@@ -72,7 +72,7 @@ class LinkBuilder:
         covenant = self.bloc.covenant
         periods_of = dict.fromkeys(covenant.measures, tuple(covenant.period_ids))
         for name, period in product(covenant.measures, covenant.period_ids):
-            periods_of[at_period(name, period)] = (period,)
+            periods_of[id_at_period(name, period)] = (period,)
         figures = defaultdict[str, dict[str, LinkedValue]](dict)
         for name, link in self.shape.figures.items():
             path = ("figures", name)
@@ -86,7 +86,9 @@ class LinkBuilder:
                 values = dict(self._values(single, path, origins, covenant.measures[measure]))
                 matched.update(values)
                 for unit, figure in self._fitted(single, values, covenant.measures[measure], path):
-                    figures[unit].update({at_period(measure, period): figure for period in periods})
+                    figures[unit].update(
+                        {id_at_period(measure, period): figure for period in periods}
+                    )
             if not self._is_own(link.from_[0]):
                 strangers = [unit for unit in self.units if unit not in matched]
                 self._warn_of_strangers(strangers, link.from_, path)
@@ -159,7 +161,7 @@ class LinkBuilder:
     ) -> Iterator[tuple[str, LinkedValue]]:
         quantity = measure.quantity
         wanted = unit_of_measure(quantity)
-        is_number = quantity.unit not in IN_WORDS or quantity.unit is Unit.YES_NO
+        is_number = quantity.unit not in UNITS_IN_WORDS or quantity.unit is Unit.YES_NO
         for source in link.from_:
             given = self.extracts[source].columns[column_key(link)].unit_of_measure
             if link.is_ is not None:
@@ -287,7 +289,9 @@ class LinkBuilder:
             if name in column.values and name not in self.counterparts[source].get(unit, ())
         ]
         if formers:
-            self.problems.add(NOT_MERGED, path, key=True, unit=unit, formers=listed(formers))
+            self.problems.add(
+                NOT_MERGED, path, key=True, unit=unit, formers=abbreviated_list(formers)
+            )
 
     def _labels(self, sources: Iterable[str]) -> Text:
         labels = (
@@ -300,7 +304,7 @@ class LinkBuilder:
         source, name = pairs[0] if pairs else (link.from_[0], unit)
         result = self.extracts[source].columns[column_key(link)].title
         if link.is_ is not None:
-            result = Text.same("{} {}").filled(result, link.is_.written(unmistakable_text))
+            result = Text.same("{} {}").filled(result, link.is_.written(unambiguous_text))
         if link.over is not None:
             result = word(f"links.over_{link.over}").filled(result, len(pairs))
         elif name != unit:
@@ -312,5 +316,9 @@ class LinkBuilder:
         units = [unit for unit in units if all(match.get(unit) != () for match in matches)]
         if units:
             self.problems.add(
-                NO_COUNTERPART, path, key=True, units=listed(units), sources=", ".join(sources)
+                NO_COUNTERPART,
+                path,
+                key=True,
+                units=abbreviated_list(units),
+                sources=", ".join(sources),
             )

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator, Mapping
 from fractions import Fraction
 
-from covenant_rules.compiled.baselines import BASELINE_SUFFIX, names_own_time
-from covenant_rules.compiled.bloc import Bloc, every_measure
+from covenant_rules.compiled.baselines import BASELINE_SUFFIX, has_own_time_span
+from covenant_rules.compiled.bloc import Bloc, all_measures_of
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.links import Extract, ResultColumn
 from covenant_rules.compiler.documents.problems import PathKey, Problems
@@ -105,7 +105,7 @@ def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
             continue
         # Unless this year reports the same figure, the old one is no baseline.
         is_reported_again = link.of[0] != name and link.of[0] in covenant.measures
-        if not is_reported_again or names_own_time(covenant, name):
+        if not is_reported_again or has_own_time_span(covenant, name):
             continue
         for source in bloc.links.extracts.keys() & link.from_:
             extract = bloc.links.extracts[source]
@@ -219,7 +219,7 @@ def _check_unit(
 ) -> None:
     # A band states no unit; it is presumably written in that of this year's measure of the same name.
     name = str(path[-1]) if link.is_ is None else link.of[0]
-    measure = every_measure(covenant).get(name.partition("@")[0])
+    measure = all_measures_of(covenant).get(name.partition("@")[0])
     if measure is None:
         return
     for source, column in columns.items():

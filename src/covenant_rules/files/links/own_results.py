@@ -33,7 +33,7 @@ from covenant_rules.model.terms import Period
 from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.compiled import compares_units
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.score import ranked
+from covenant_rules.scoring.score import rank_cards
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.scoring.standing import Receipt, Standings
 from covenant_rules.text.diagnostics import Diagnostic, Severity
@@ -228,7 +228,7 @@ def _has_impossible_figures(bloc: Bloc, stage: str) -> bool:
 
 
 def _standings(bloc: Bloc, stage: str, cards: Sequence[Scorecard]) -> Standings:
-    return Standings(bloc, stage, ranked(bloc, cards), Receipt("", "", "", {}))
+    return Standings(bloc, stage, rank_cards(bloc, cards), Receipt("", "", "", {}))
 
 
 def _extracts(

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from attrs import evolve
 from cattrs import Converter
 
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.problems import PathKey
-from covenant_rules.compiler.policy.structuring import awards_hooks
+from covenant_rules.compiler.policy.structuring import register_awards_hooks
 from covenant_rules.compiler.structuring import text_of
 from covenant_rules.model.links import Link, Links, Names
 from covenant_rules.model.values import Plain
@@ -38,7 +38,7 @@ def named_sources(shape: Links) -> Iterator[tuple[PathKey, str]]:
 
 def column_key(link: Link) -> str:
     """Return the name of what *link* asks of a source. Records hold it, so it must not change."""
-    return at_period(f"{link.take}:{','.join(link.of)}:{link.among or ''}", link.period)
+    return id_at_period(f"{link.take}:{','.join(link.of)}:{link.among or ''}", link.period)
 
 
 def own_part(shape: Links) -> Links:
@@ -55,9 +55,9 @@ def without_own_part(shape: Links) -> Links:
     return evolve(shape, figures=figures)
 
 
-def links_hooks(converter: Converter) -> None:
+def register_links_hooks(converter: Converter) -> None:
     """Teach *converter* bands and lists of names."""
-    awards_hooks(converter)
+    register_awards_hooks(converter)
     converter.register_structure_hook(Names, _read_names)
 
 

@@ -53,14 +53,16 @@ class Pairing:
         for code, names in ((OTHER_ID, self.by_title), (OTHER_TITLE, self.by_id)):
             pairs = [self._pair_text(name) for name in names if only is None or name in only]
             if pairs:
-                problems.add(code, path, key=True, source=source, pairs=listed(pairs, "; "))
+                problems.add(
+                    code, path, key=True, source=source, pairs=abbreviated_list(pairs, "; ")
+                )
 
     def _pair_text(self, name: str) -> str:
         other = self.pairs[name]
         return f"{name} ({self.here[name].vi}) ← {other} ({self.there[other].vi})"
 
 
-def pair(
+def pair_by_id_and_title(
     here: Titles,
     there: Titles,
     *,
@@ -76,7 +78,7 @@ def pair(
         taken: ids there that are not paired by their title alone.
 
     >>> here = {"1": Text.same("Xã An Bình"), "2": Text.same("Xã Cẩm Sơn")}
-    >>> pair(here, {"2": Text.same("Xã An Bình")}).pairs
+    >>> pair_by_id_and_title(here, {"2": Text.same("Xã An Bình")}).pairs
     {'1': '2'}
     """
     pairs: dict[str, str] = {}
@@ -85,7 +87,7 @@ def pair(
     for key in (_title_key, _place_key):  # a commune may have become a ward
         free_here = {name: here[name] for name in here.keys() - pairs.keys()}
         free_there = {name: there[name] for name in there.keys() - pairs.values()}
-        pairs.update({name: name for name in agreeing(free_here, free_there, key)})
+        pairs.update({name: name for name in ids_with_agreeing_titles(free_here, free_there, key)})
         others = _with_unique_title(there, free_there.keys() - pairs.values() - set(taken), key)
         for title, name in _with_unique_title(here, free_here.keys() - pairs.keys(), key).items():
             if title not in others or undone("linked-by-title"):
@@ -111,7 +113,7 @@ def _place_key(title: Text) -> str:
     return name_key(place_name(title.vi))
 
 
-def agreeing(here: Titles, there: Titles, key: TitleKey = _title_key) -> set[str]:
+def ids_with_agreeing_titles(here: Titles, there: Titles, key: TitleKey = _title_key) -> set[str]:
     """Return the ids that both sides have, unless their titles differ."""
     return {
         name
@@ -123,7 +125,7 @@ def agreeing(here: Titles, there: Titles, key: TitleKey = _title_key) -> set[str
     }
 
 
-def listed(names: Iterable[str], separator: str = ", ") -> str:
+def abbreviated_list(names: Iterable[str], separator: str = ", ") -> str:
     """Return the first of *names*, as a message lists them."""
     shown = list(names)
     if len(shown) > MAX_NAMED:
@@ -166,7 +168,7 @@ def successions(
     titles = {registration.unit: registration.title for registration in registrations}
     found_in_year = defaultdict[int | None, set[str]](set)
     for extract in extracts.values():
-        found_in_year[extract.year] |= agreeing(titles, extract.units, _place_key)
+        found_in_year[extract.year] |= ids_with_agreeing_titles(titles, extract.units, _place_key)
     return {
         name: succession(
             registrations, shape.sources[name], extract.units, found_in_year[extract.year]
@@ -186,7 +188,7 @@ def succession(
     here = {registration.unit: registration.title for registration in registrations}
     formers = _find_formers(registrations, {} if is_own else there)
     spoken_for = renamed_units(source) | ended_units(source, here)
-    pairing = pair(
+    pairing = pair_by_id_and_title(
         {unit: title for unit, title in here.items() if unit not in source.match and not is_own},
         {name: title for name, title in there.items() if name not in spoken_for},
         found_elsewhere=found_elsewhere,
@@ -224,7 +226,7 @@ def _find_formers(
     }
     if not titles:
         return {}
-    pairs = dict(pair(titles, there).pairs)
+    pairs = dict(pair_by_id_and_title(titles, there).pairs)
     if not undone("linked-by-title"):  # `next-year` gives ids to units that only the reports named
         pairs = {id_of(name): name for name in there if _is_untitled(name, there)} | pairs
     return {
@@ -261,5 +263,5 @@ def report_succession(
     if is_earlier and 2 * len(succeeded) >= len(extract.units):
         left_over |= pairing.there.keys() - succeeded - set(extract.idle)
     if left_over:
-        units = listed(f"{name} ({extract.units[name].vi})" for name in sorted(left_over))
+        units = abbreviated_list(f"{name} ({extract.units[name].vi})" for name in sorted(left_over))
         problems.add(LEFT_OVER, path, key=True, source=source, units=units)

@@ -13,7 +13,7 @@ from covenant_rules.compiled.links import LinkedValue
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.files.links.meaning import is_earlier_year
 from covenant_rules.files.links.structuring import ALL_UNITS, links_of
-from covenant_rules.files.links.succession import Succession, listed
+from covenant_rules.files.links.succession import Succession, abbreviated_list
 from covenant_rules.model.conditions import AnyOf, Marked
 from covenant_rules.model.links import Links, Take
 from covenant_rules.model.policy import ALL, Policy
@@ -64,8 +64,8 @@ def barred_units(standings: Standings) -> dict[str, LinkedValue]:
     units = {}
     for unit in sorted(barred.possible - facts.numbers.bystanders):
         reasons = [title for title, truth in vetoes.items() if unit in truth.possible]
-        reasons += [fact.says for fact in facts.on_record(unit, "struck")]
-        reasons += [fact.says for fact in facts.on_record(unit, "barred") if fact.name == ALL]
+        reasons += [fact.says for fact in facts.stored_facts(unit, "struck")]
+        reasons += [fact.says for fact in facts.stored_facts(unit, "barred") if fact.name == ALL]
         units[unit] = LinkedValue(YES if unit in barred.sure else MAYBE, Text.joined("; ", reasons))
     return units
 
@@ -125,4 +125,6 @@ class Vetoes:
     def _report(self, source: str, units: list[str]) -> None:
         if units:
             path = ("sources", source)
-            self.problems.add(VETO_NOT_CARRIED, path, key=True, source=source, units=listed(units))
+            self.problems.add(
+                VETO_NOT_CARRIED, path, key=True, source=source, units=abbreviated_list(units)
+            )

@@ -7,9 +7,9 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.direction import Direction, direction
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.formula.tree import ZERO, Apply, Node, Op, Symbol, rewrite
 from covenant_rules.model.terms import Unknown
 from covenant_rules.rules.rule import Better
@@ -52,7 +52,7 @@ def absent_zeros(evidence: UnitEvidence) -> list[str]:
     return [
         key
         for key, lines in keys_at_stake(evidence).items()
-        if evidence.of_measure(key) is None and is_best_at_zero(key, lines, evidence.covenant)
+        if evidence.measure_value(key) is None and is_best_at_zero(key, lines, evidence.covenant)
     ]
 
 
@@ -65,7 +65,7 @@ def keys_at_stake(evidence: UnitEvidence) -> dict[str, list[str]]:
     if by_line:
         for line, period in live_lines(evidence):
             for measure in by_line.get(line.id, ()):
-                keys.setdefault(at_period(measure, period), []).append(line.id)
+                keys.setdefault(id_at_period(measure, period), []).append(line.id)
     return {key: lines for key, lines in keys.items() if key not in evidence.report.invalid}
 
 
@@ -125,7 +125,7 @@ def _as_ceiling(node: Node) -> Node:
 
 def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:
     measure = covenant.measures.get(name)
-    if measure is None or measure.quantity.unit in IN_WORDS or measure.quantity.low != 0:
+    if measure is None or measure.quantity.unit in UNITS_IN_WORDS or measure.quantity.low != 0:
         return False
     # What lowers such a result is the whole of a share, or a plan.
     return not (line.rule.better is Better.HIGHER and len(line.measures) > 1)

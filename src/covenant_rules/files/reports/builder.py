@@ -12,9 +12,9 @@ from pathlib import PurePath
 
 from attrs import evolve
 
-from covenant_rules.compiled.bloc import FACTS, Bloc, Report, mark_checked
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Report, mark_checked
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.absent_zeros import check_absent_zeros
 from covenant_rules.files.reports.consistency import check_reports
 from covenant_rules.files.reports.corrected_stages import complete_corrections
@@ -47,9 +47,9 @@ from covenant_rules.files.tabular.cells import (
 from covenant_rules.files.tabular.grid import CellNumber, cell_text
 from covenant_rules.files.tabular.task_lists import (
     Task,
-    figures,
-    list_named,
     repeated_tasks,
+    resolve_list_id,
+    task_list_figures,
     total_rows,
 )
 from covenant_rules.files.tabular.values import (
@@ -59,7 +59,7 @@ from covenant_rules.files.tabular.values import (
     shown_decimal_mark,
 )
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import Quantity, unmistakable_text
+from covenant_rules.formula.quantity import Quantity, unambiguous_text
 from covenant_rules.formula.typed_numbers import thousands_warning
 from covenant_rules.formula.units_of_measure import InUnit
 from covenant_rules.scoring.evidence import evidence_of
@@ -73,7 +73,7 @@ from covenant_rules.text.diagnostics import (
     column_letters,
     diagnostic,
     did_you_mean,
-    unknown,
+    unknown_name_diagnostic,
 )
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import name_key
@@ -94,7 +94,7 @@ ILLUSTRATIVE = ("minh họa", "illustrative")
 _PARSED_ONCE = (str, CellNumber, int)
 
 
-def take_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
+def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
     """Return *bloc* with the reports that *cells* make up, and with their units if it has none."""
     vocabulary = Vocabulary.of(bloc)
     gathered = draft_reports(vocabulary, cells, problems)
@@ -189,7 +189,7 @@ def borrowed_mark_warning(
     return diagnostic(
         READ_LIKE_OTHER_UNITS,
         value=cell_text(value),
-        number=unmistakable_text(number),
+        number=unambiguous_text(number),
         mark=decimal_mark,
     )
 
@@ -247,7 +247,7 @@ class _Builder:
         name, _, period = cells[0].measure.partition("@")
         periods = [period] if period else self.vocabulary.covenant.period_ids
         measures = cells[0].origin.lookalikes[name]
-        lacking = {at_period(measure, own) for measure in measures for own in periods}
+        lacking = {id_at_period(measure, own) for measure in measures for own in periods}
         for cell in cells:
             if drafts := self.drafts.beside(cell):
                 lacking = {key for key in lacking if any(key not in own.cells for own in drafts)}
@@ -425,7 +425,7 @@ class _Builder:
             return diagnostic(COMPUTED_MEASURE, cell.named, measure=name[:80])
         titles = {measure.title.vi for measure in self.measures.values()}
         near = did_you_mean(name, titles if " " in name else self.measures)
-        code = COMPUTED_MEASURE if name in FACTS else UNKNOWN_MEASURE
+        code = COMPUTED_MEASURE if name in BUILT_IN_MEASURES else UNKNOWN_MEASURE
         problem = diagnostic(code, cell.named, measure=name[:80], suggestion=near)
         if code != UNKNOWN_MEASURE or cell.named.path is None or not self.measures:
             return problem
@@ -478,14 +478,16 @@ class _Builder:
 
     def _sum_tasks(self) -> None:
         lists = self.vocabulary.covenant.tasks
-        named = cache(partial(list_named, lists=lists))
+        named = cache(partial(resolve_list_id, lists=lists))
         by_list: dict[tuple[Draft, str, str], list[Cell]] = defaultdict(list)
         for (draft, key), cells in self.tasks.items():
             written, _, period = key.partition("@")
             name = named(written)
             if name is None:
                 self.problems.append(
-                    unknown(UNKNOWN_TASK_LIST, cells[0].named, list=written, lists=lists)
+                    unknown_name_diagnostic(
+                        UNKNOWN_TASK_LIST, cells[0].named, list=written, lists=lists
+                    )
                 )
             else:
                 by_list[draft, name, period] += cells
@@ -498,9 +500,9 @@ class _Builder:
                 self.problems.append(diagnostic(SKIPPED, total.at, parts=row))
             tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
             if len(tasks) == len(cells):  # a list with a gap says nothing yet
-                for part, value in figures(tasks, lists[name]).items():
+                for part, value in task_list_figures(tasks, lists[name]).items():
                     self._take_sum(
-                        cells[0], at_period(f"{name}.{part}", period or None), value, draft
+                        cells[0], id_at_period(f"{name}.{part}", period or None), value, draft
                     )
 
     def _take_sum(self, first_task: Cell, key: str, value: Fraction, draft: Draft) -> None:

@@ -11,7 +11,7 @@ from itertools import repeat
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.cells import Bundle, Cell, Origin, Placed
+from covenant_rules.files.tabular.cells import Bundle, Cell, FigurePosition, Origin
 from covenant_rules.files.tabular.vocabulary import Vocabulary, exact_figure
 from covenant_rules.text.diagnostics import Span
 
@@ -43,7 +43,7 @@ def cells_of_figures(
         return None
     rows = range(1, len(figures) + 1)
 
-    def positions() -> Iterator[Placed]:
+    def positions() -> Iterator[FigurePosition]:
         return zip(figures, rows, repeat(1))
 
     def cells() -> Iterator[Cell]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from covenant_rules.compiled.switches import role_of
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.files.reports.locating import Locate, locate_any
 from covenant_rules.files.reports.wholes import explain_excess
 from covenant_rules.files.tabular.cells import NOT_APPLICABLE
@@ -42,7 +42,7 @@ def _explain(
     if check.pair is not None:
         yield from explain_excess(check.pair, check.period, evidence, locate)
         return
-    roles = [role_of(symbol.name) for symbol in symbols(check.node)]
+    roles = [split_variable_name(symbol.name) for symbol in symbols(check.node)]
     measures = [key[-1] for _, key in roles]
     is_reported = all(role is None and key[0] in evidence.report.values for role, key in roles)
     code = check.code

@@ -8,7 +8,7 @@ from fractions import Fraction
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Content, Covenant
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.computed_values import check_computed_values
 from covenant_rules.files.reports.failed_checks import faultless_units, may_fail
 from covenant_rules.files.reports.far_results import check_far_results
@@ -143,7 +143,7 @@ def _check_participation(evidence: UnitEvidence, locate: Locate) -> Iterator[Dia
             yield diagnostic(IDLE_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
     for measure in covenant.jurors:
         for period in evidence.participation.counting:
-            name = at_period(measure, period)
+            name = id_at_period(measure, period)
             if name in report.values and evidence.is_excused(measure, period):
                 at = locate(report.unit, report.stage, name)
                 yield diagnostic(EXCUSED_MARK, at, measure=name, unit=report.unit)

@@ -12,20 +12,26 @@ from attrs import define, field
 from covenant_rules.compiled.bloc import Registration, Report, Waiver, report_of_figures
 from covenant_rules.files.reports.consistency import TWO_BLOCS
 from covenant_rules.files.tabular.cells import (
-    MOST_STAGES,
+    MAX_STAGES,
     UNIT,
     Bundle,
     Cell,
+    FigurePosition,
     Locator,
     Origin,
-    Placed,
     PlainRows,
 )
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.text.added_fields import defer
-from covenant_rules.text.diagnostics import Diagnostic, Sheet, Span, diagnostic, unknown
+from covenant_rules.text.added_fields import defer_field
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    Sheet,
+    Span,
+    diagnostic,
+    unknown_name_diagnostic,
+)
 from covenant_rules.text.frozen import FrozenDict, frozen_dict
 from covenant_rules.text.language import Text
 from covenant_rules.text.names import clean_name, name_key
@@ -179,7 +185,7 @@ class Draft:
             located = [
                 (_unfilled(first.origin.grid), own.positions) for first, own in self._bundles
             ]
-            defer(report, "places", partial(_places, places, located))
+            defer_field(report, "places", partial(_places, places, located))
         return report
 
 
@@ -194,7 +200,8 @@ def _grid_of(file: str, sheet: Sheet | None, keys: tuple[str, ...]) -> Grid:
 
 
 def _places(
-    known: Mapping[str, str], located: Iterable[tuple[Locator, Callable[[], Iterable[Placed]]]]
+    known: Mapping[str, str],
+    located: Iterable[tuple[Locator, Callable[[], Iterable[FigurePosition]]]],
 ) -> Mapping[str, str]:
     places = dict(known)
     for grid, positions in located:
@@ -250,7 +257,7 @@ class Drafts:
         rows = _Rows(plain, cell.origin, _unfilled(cell.origin.grid))
         stage = stage_key(cell.stage)
         spellings = self._stage_spellings
-        is_open = cell.stage in spellings.get(stage, ()) and len(spellings) <= MOST_STAGES
+        is_open = cell.stage in spellings.get(stage, ()) and len(spellings) <= MAX_STAGES
         for index in range(1, len(plain.rows)):
             unit = self._unit_named(plain.units[index]) if is_open else None
             if unit is None or (unit, stage) in self._by_key:
@@ -289,9 +296,9 @@ class Drafts:
             return None
         stage = cell.stage if undone("stage-spellings-are-one") else stage_key(cell.stage)
         self._stage_spellings.setdefault(stage, set()).add(cell.stage)
-        if len(self._stage_spellings) > MOST_STAGES:
+        if len(self._stage_spellings) > MAX_STAGES:
             self.problems.append(
-                diagnostic(TOO_MANY_STAGES, cell.at, limit=MOST_STAGES, stage=cell.stage)
+                diagnostic(TOO_MANY_STAGES, cell.at, limit=MAX_STAGES, stage=cell.stage)
             )
             return None
         draft = self._by_key.setdefault((unit, stage), Draft(unit, cell.stage))
@@ -319,4 +326,4 @@ class Drafts:
             return diagnostic(AMBIGUOUS_NAME, cell.who, name=cell.unit, meanings=meanings)
         is_title = " " in cell.unit or not cell.unit.isascii()
         names = [title.vi for title in titles.values()] if is_title else list(titles)
-        return unknown(UNKNOWN_UNIT, cell.who, unit=cell.unit, units=names)
+        return unknown_name_diagnostic(UNKNOWN_UNIT, cell.who, unit=cell.unit, units=names)

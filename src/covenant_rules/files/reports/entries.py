@@ -11,20 +11,20 @@ from pathlib import Path
 from attrs import frozen
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.files import office_input
 from covenant_rules.files.reports.absent_zeros import without_other_units
-from covenant_rules.files.reports.builder import take_reports
-from covenant_rules.files.reports.form_layout import NO, Kind, answers, kind_of
+from covenant_rules.files.reports.builder import attach_reports
+from covenant_rules.files.reports.form_layout import NO, Kind, answers_by_key, kind_of_key
 from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.reports.readers import read_reports, report_files
-from covenant_rules.files.tabular.cells import Cell, unbundled
+from covenant_rules.files.tabular.cells import Cell, expand_bundles
 from covenant_rules.files.tabular.labels import TASK_NUMBERS
 from covenant_rules.files.tabular.task_lists import SUMS, Task, total_rows
 from covenant_rules.files.tabular.values import may_be_thousands, parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import Quantity, Unit, day_text, unmistakable_text
+from covenant_rules.formula.quantity import Quantity, Unit, day_text, unambiguous_text
 from covenant_rules.formula.typed_numbers import TWO_READINGS
 from covenant_rules.text.diagnostics import (
     Diagnostic,
@@ -84,7 +84,7 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
             grouped = parse_value(text, quantity, title=title, decimal_mark=",")
     if grouped != value:
         raise NumberError(
-            diagnostic(TWO_READINGS, value=text, grouped=grouped, decimal=unmistakable_text(value))
+            diagnostic(TWO_READINGS, value=text, grouped=grouped, decimal=unambiguous_text(value))
         )
     return _spell(value, quantity)
 
@@ -122,8 +122,8 @@ def read_entries(
     if isinstance(source, Path) and source.is_dir():
         source = next(iter(report_files(source)), source)
     problems = Findings()
-    cells = list(unbundled(read_reports(source, bloc, problems, {})))
-    filled = take_reports(bloc, cells, problems)
+    cells = list(expand_bundles(read_reports(source, bloc, problems, {})))
+    filled = attach_reports(bloc, cells, problems)
     if carry and errors_among(problems):
         problems = Findings()
         filled, cells = office_input.carry_reports(bloc, source, problems)
@@ -132,7 +132,11 @@ def read_entries(
     units = {report.unit for report in filled.reports}
     tasks = tuple(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
     sums = {
-        (task["unit"], task["stage"], at_period(f"{task['list']}.{part}", task["period"] or None))
+        (
+            task["unit"],
+            task["stage"],
+            id_at_period(f"{task['list']}.{part}", task["period"] or None),
+        )
         for task in tasks
         for part in SUMS
     }
@@ -154,17 +158,17 @@ def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:
             return names[int(value)]
         case Quantity(unit=Unit.YES_NO):
             return "có" if value else "không"
-    return unmistakable_text(value)
+    return unambiguous_text(value)
 
 
 def _figure_rows(bloc: Bloc, *, tells_every_no: bool = False) -> Iterator[dict[str, str]]:
     for report in bloc.reports:
-        said = answers(report, bloc)
+        said = answers_by_key(report, bloc)
         if tells_every_no:
             # A file may correct figures that only the caller has stored.
             holding = set(special_keys(report))
             for key in report.places:
-                if kind_of(key) is not Kind.MEASURE and key not in holding:
+                if kind_of_key(key) is not Kind.MEASURE and key not in holding:
                     said[key] = (NO, report.notes.get(key, ""))
         for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
@@ -201,5 +205,5 @@ def _task_numbers(task: object) -> dict[str, str]:
     """Return the numbers of a task; none of one with a gap, which a warning names."""
     if not isinstance(task, Task):
         return dict.fromkeys(TASK_NUMBERS, "")
-    numbers = (unmistakable_text(Fraction(number)) for number in task)
+    numbers = (unambiguous_text(Fraction(number)) for number in task)
     return dict(zip(TASK_NUMBERS, numbers, strict=True))

@@ -8,10 +8,14 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules.compiled.targets import Target, targets_of
-from covenant_rules.compiler.target_check import FINER_THAN_RESULTS, printed, target_name
-from covenant_rules.compiler.target_doubts import Doubts
+from covenant_rules.compiler.target_check import (
+    FINER_THAN_RESULTS,
+    grouped_amount_text,
+    target_name,
+)
+from covenant_rules.compiler.target_doubts import TargetChecker
 from covenant_rules.files.reports.locating import Locate, locate_any
 from covenant_rules.formula import rationals
 from covenant_rules.formula.ranges import range_of
@@ -72,11 +76,13 @@ def _comparisons_so_far(_criterion: Criterion) -> dict[Hashable, tuple[Compariso
 
 def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Comparison]:
     for target in _targets_in(criterion):
-        is_far = Doubts(target, covenant).far_result()
+        is_far = TargetChecker(target, covenant).far_result()
         if range_of(is_far).exact is not None or target.figure is None:
             continue
         for period in covenant.period_ids:
-            nodes = (in_period(node, period) for node in (target.figure, target.node, is_far))
+            nodes = (
+                formula_in_period(node, period) for node in (target.figure, target.node, is_far)
+            )
             yield Comparison(criterion.id, target, period, *nodes)
 
 
@@ -99,15 +105,17 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
     for comparison, is_far, result, number in rows:
         if is_far != rationals.ONE or result is None or number is None:
             continue
-        measures = [role_of(symbol.name)[1][-1] for symbol in symbols(comparison.result)]
+        measures = [
+            split_variable_name(symbol.name)[1][-1] for symbol in symbols(comparison.result)
+        ]
         if any(map(evidence.is_compared, measures)):
             yield diagnostic(
                 FAR_RESULT,
                 locate_any(evidence, measures, locate),
                 target=target_name(comparison.criterion, evidence.registration.unit),
-                value=printed(Fraction(*number)),
-                result=printed(Fraction(*result)),
-                meaning=Doubts(comparison.target, covenant).meaning,
+                value=grouped_amount_text(Fraction(*number)),
+                result=grouped_amount_text(Fraction(*result)),
+                meaning=TargetChecker(comparison.target, covenant).meaning,
             )
 
 

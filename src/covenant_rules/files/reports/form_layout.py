@@ -21,10 +21,10 @@ from covenant_rules.compiled.bloc import (
     Bloc,
     Registration,
     Report,
-    compared_in_slots,
-    deciding_figures,
     fill,
-    unknown_unit,
+    measures_compared_in_slots,
+    tie_and_award_figures,
+    unknown_unit_error,
 )
 from covenant_rules.compiled.covenant import (
     Content,
@@ -33,21 +33,21 @@ from covenant_rules.compiled.covenant import (
     Effect,
     Heading,
     Line,
-    figures_behind,
-    measures_behind,
+    measures_needed_by,
+    underlying_measures,
 )
 from covenant_rules.compiled.links import LinkedValue
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.compiled.titles import states_points
 from covenant_rules.files.reports.locating import special_keys
 from covenant_rules.files.tabular.cells import AGREED, SELF_SCORE
 from covenant_rules.files.tabular.task_lists import SUMS
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import BARE, STATED_POINTS, Quantity, Unit
+from covenant_rules.formula.quantity import STATED_POINTS, UNPRINTED_UNITS, Quantity, Unit
 from covenant_rules.formula.tree import Node
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.model.terms import ALWAYS
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import ReportError
 from covenant_rules.text.language import Language, Text, number_text, say, word
 from covenant_rules.text.memo import once_per_value
@@ -61,8 +61,8 @@ from covenant_rules.wording.quotations import Quotations, documents_text
 COLUMNS = (
     "number", "title", "points", "target", "how", "value", "evidence", SELF_SCORE, "note",
 )  # fmt: skip
-PRINTED = 5  # the first of them are printed on every row, the rest are filled in
-HOW, SCORED = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
+PRINTED_COLUMN_COUNT = 5  # the first of them are printed on every row, the rest are filled in
+HOW_SCORED_COLUMN, SELF_SCORE_COLUMN = COLUMNS.index("how"), COLUMNS.index(SELF_SCORE)
 SAYS = "#"
 YES = "có"
 NO = "không"
@@ -93,7 +93,7 @@ def has_made_up_number(row: Row) -> bool:
     return row.kind is not Kind.CRITERION and row.number.startswith("muc-")
 
 
-def choice(kind: Kind) -> Text:
+def choice_word(kind: Kind) -> Text:
     """Return the word that is chosen in a row of *kind*, one of `CHOICES`."""
     return word(f"papers.choice_{kind}")
 
@@ -151,7 +151,7 @@ class Row:
 
         On the row of a criterion, it ends with the documents to hand in.
         """
-        return "" if self.shared else self.texts[HOW]
+        return "" if self.shared else self.texts[HOW_SCORED_COLUMN]
 
 
 @frozen
@@ -204,23 +204,23 @@ def questions(
     >>> row.key, row.title
     ('police.solved_cases', 'Offences cleared up')
     """
-    expect(bloc, Bloc, "bloc")
+    require_type(bloc, Bloc, "bloc")
     unit = unit_id(unit)
     if not bloc.registrations:
         bloc = evolve(bloc, registrations=(Registration(unit, Text.same(unit)),))
     more = {unit: tuple(_further_keys(bloc.covenant))} if complete else {}
-    return pages(bloc, (known_reporter(bloc, unit),), language, more, stage)
+    return form_pages(bloc, (require_reporting_unit(bloc, unit),), language, more, stage)
 
 
 def _further_keys(covenant: Covenant) -> Iterator[str]:
     yield from period_marks(covenant)
     for period in dict.fromkeys((None, *covenant.period_ids)):
-        yield from (f"{AGREED}:{at_period(node, period)}" for node in covenant.nodes)
+        yield from (f"{AGREED}:{id_at_period(node, period)}" for node in covenant.nodes)
     for period in covenant.period_ids:
-        yield from (at_period(measure, period) for measure in covenant.measures)
+        yield from (id_at_period(measure, period) for measure in covenant.measures)
 
 
-def pages(
+def form_pages(
     bloc: Bloc,
     units: Iterable[str],
     language: Language,
@@ -247,7 +247,7 @@ def lay_out_pages(
     more: Mapping[str, Sequence[str]],
     stage: str,
 ) -> tuple[Page, ...]:
-    """Return `pages` without the words on how a row is scored, which reading a form does not need."""
+    """Return `form_pages` without the words on how a row is scored, which reading a form does not need."""
     known = Vocabulary.of(bloc).reporters
     deciding = _deciding(bloc)
     inherited = _figures_of_successors(bloc)
@@ -273,7 +273,7 @@ def lay_out_pages(
     return (*found, Page(say("papers.others", language), None, others))
 
 
-def known_reporter(bloc: Bloc, unit: str) -> str:
+def require_reporting_unit(bloc: Bloc, unit: str) -> str:
     """Return *unit*, which must be one that reports.
 
     Raises:
@@ -281,11 +281,11 @@ def known_reporter(bloc: Bloc, unit: str) -> str:
     """
     known = Vocabulary.of(bloc).reporters
     if unit not in known:
-        raise ReportError(unknown_unit(unit, {one: known[one].title for one in known}))
+        raise ReportError(unknown_unit_error(unit, {one: known[one].title for one in known}))
     return unit
 
 
-def name_of(unit: str, registration: Registration, language: Language) -> str:
+def reporting_unit_name(unit: str, registration: Registration, language: Language) -> str:
     """Return the name of a reporting unit."""
     title = registration.title.in_(language)
     if unit == registration.unit:
@@ -297,7 +297,7 @@ def name_of(unit: str, registration: Registration, language: Language) -> str:
 def task_sums(covenant: Covenant) -> set[str]:
     """Return the keys of the figures that are summed from lists of tasks."""
     return {
-        at_period(f"{name}.{part}", period)
+        id_at_period(f"{name}.{part}", period)
         for name in covenant.tasks
         for part in SUMS
         for period in covenant.period_ids
@@ -308,7 +308,7 @@ def period_marks(covenant: Covenant) -> Iterator[str]:
     """Yield the keys for a period away, an absent juror, and marks that hold for one period only."""
     for period in covenant.period_ids:
         for juror in covenant.jurors:
-            yield f"{Kind.NOT_APPLICABLE}:{at_period(juror, period)}"
+            yield f"{Kind.NOT_APPLICABLE}:{id_at_period(juror, period)}"
     for part in covenant.periods:
         if part.valid != ALWAYS:
             yield f"{Kind.NOT_APPLICABLE}:{part.mark}"
@@ -321,7 +321,7 @@ def period_marks(covenant: Covenant) -> Iterator[str]:
                 yield f"{Kind.WAIVER}:{line.id}{part.mark}"
 
 
-def kind_of(key: str) -> Kind:
+def kind_of_key(key: str) -> Kind:
     """Return what a key of a report asks for."""
     mark, separator, _ = key.partition(":")
     if separator and mark == AGREED:
@@ -329,7 +329,7 @@ def kind_of(key: str) -> Kind:
     return Kind(mark) if separator and mark in ASKED else Kind.MEASURE
 
 
-def answers(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str | None, str]]:
+def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str | None, str]]:
     """Return everything that *report* says by its key: the value, or by whom it is waived, and the note.
 
     A special row that a correction withdrew has the value `NO`, since an empty cell would inherit it again.
@@ -348,7 +348,7 @@ def answers(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str | None
     for key, note in report.notes.items():
         if key in found:
             found[key] = (found[key][0], note)
-        elif kind_of(key) in (*CHOICES, Kind.WAIVER):
+        elif kind_of_key(key) in (*CHOICES, Kind.WAIVER):
             found[key] = (NO, note)  # a reason without an answer would be read as a yes
         else:
             found[key] = (None, note)
@@ -369,7 +369,7 @@ def _withdrawn(report: Report, bloc: Bloc) -> Iterator[str]:
         if not earlier:
             continue
         for key in special_keys(earlier):
-            is_replaced = key.partition(":")[2] in replacing.get(kind_of(key), ())
+            is_replaced = key.partition(":")[2] in replacing.get(kind_of_key(key), ())
             if key not in holding and not is_replaced:
                 yield key
 
@@ -440,7 +440,7 @@ class RuleColumn:
 
 def _with_rule(row: Row, rule: str, *, shared: bool = False) -> Row:
     texts = list(row.texts)
-    texts[HOW] = rule
+    texts[HOW_SCORED_COLUMN] = rule
     return evolve(row, texts=tuple(texts), shared=shared)
 
 
@@ -476,7 +476,7 @@ class _Unit:
         return rows
 
     def _heading(self, page: str) -> Row:
-        name = name_of(self.unit, self.registration, self.language)
+        name = reporting_unit_name(self.unit, self.registration, self.language)
         return self._row(f"{SAYS}unit:{page}", Kind.UNIT, "", name)
 
     def _row(
@@ -510,7 +510,7 @@ class _Unit:
             if measure in self.covenant.measures:
                 targets = self._targets(lines_by_measure[measure])
                 for period in self.covenant.period_ids:
-                    yield self._measure(at_period(measure, period), criterion.id, targets)
+                    yield self._measure(id_at_period(measure, period), criterion.id, targets)
 
     def _measure(self, key: str, criterion: str, target: str) -> Row:
         title, quantity = self._title(key), self.covenant.measures[key.partition("@")[0]].quantity
@@ -545,7 +545,7 @@ class _Unit:
                 if value is not None:
                     like = line.sources.get(parameter.like or "")
                     quantity = parameter.quantity if like is None else like.quantity
-                    is_bare = quantity.unit in (*BARE, Unit.COUNT)
+                    is_bare = quantity.unit in (*UNPRINTED_UNITS, Unit.COUNT)
                     unit = "" if is_bare else f" {quantity.name.in_(self.language)}"
                     found[quantity.format(value, self.language) + unit] = None
         return "; ".join(found)
@@ -566,7 +566,7 @@ class _Unit:
         known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.covenant.criteria}
         for key in self.more:
             if key not in known:
-                sections[kind_of(key)].append(evolve(self._other(key), extra=True))
+                sections[kind_of_key(key)].append(evolve(self._other(key), extra=True))
         rows, filled = [self._heading("")], [kind for kind in sections if sections[kind]]
         if deciding:
             head = self._row(f"{SAYS}deciding", Kind.SECTION, "", word("papers.section_deciding"))
@@ -602,7 +602,7 @@ class _Unit:
         return []
 
     def _other(self, key: str) -> Row:
-        kind = kind_of(key)
+        kind = kind_of_key(key)
         name = key if kind is Kind.MEASURE else key.partition(":")[2]
         period = next((part for part in self.covenant.periods if name.endswith(part.mark)), None)
         if period and kind in (Kind.NOT_APPLICABLE, Kind.WAIVER, Kind.POINTS):
@@ -668,9 +668,9 @@ def without_hints(text: str, language: Language) -> str:
 
 def _figures_without_points(bloc: Bloc) -> set[str]:
     """Return the figures that tie-breakers, awards and the own rules of other units need of a unit."""
-    figures = set(deciding_figures(bloc))
-    for measure in compared_in_slots(bloc):
-        figures.update(measures_behind(measure, bloc.covenant))
+    figures = set(tie_and_award_figures(bloc))
+    for measure in measures_compared_in_slots(bloc):
+        figures.update(underlying_measures(measure, bloc.covenant))
     return figures
 
 
@@ -688,7 +688,7 @@ def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
                 for name in _measures(line, covenant)
                 if name in covenant.measures
             ]
-            keys = (at_period(name, period) for name in names for period in covenant.period_ids)
+            keys = (id_at_period(name, period) for name in names for period in covenant.period_ids)
             figures.setdefault(former, []).extend(keys)
     return figures
 
@@ -699,9 +699,9 @@ def _deciding(bloc: Bloc) -> list[str]:
     needed = _figures_without_points(bloc)
     wholes = [pair.whole for pair in covenant.parts if pair.is_binding]
     for whole, period in product(wholes, covenant.period_ids):
-        needed.update(measures_behind(at_period(whole, period), covenant))
+        needed.update(underlying_measures(id_at_period(whole, period), covenant))
     every = (
-        at_period(name, period) for name in covenant.measures for period in covenant.period_ids
+        id_at_period(name, period) for name in covenant.measures for period in covenant.period_ids
     )
     return [key for key in every if key in needed]
 
@@ -710,4 +710,4 @@ def _measures(line: Line, covenant: Covenant) -> Iterator[str]:
     """Yield the measures that a line rests on: its settings' too, and those that it compares with the bloc's."""
     settings = [node for node in line.bound.values() if isinstance(node, Node)]
     for node in (*(source.node for source in line.sources.values()), *settings):
-        yield from figures_behind(node, covenant)
+        yield from measures_needed_by(node, covenant)

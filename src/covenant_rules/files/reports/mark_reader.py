@@ -39,7 +39,7 @@ from covenant_rules.text.diagnostics import (
     NumberError,
     diagnostic,
     did_you_mean,
-    unknown,
+    unknown_name_diagnostic,
 )
 from covenant_rules.text.language import word
 from covenant_rules.text.stages import corrected_stages
@@ -149,7 +149,9 @@ class MarkReader:
         criterion = covenant.nodes.get(name)
         if not isinstance(criterion, Criterion):
             criteria = [known.id for known in covenant.criteria]
-            self.problems.append(unknown(UNKNOWN_NODE, cell.named, node=name, nodes=criteria))
+            self.problems.append(
+                unknown_name_diagnostic(UNKNOWN_NODE, cell.named, node=name, nodes=criteria)
+            )
             return
         try:
             draft.self_scores[name] = parse_points(cell.value, criterion.points)
@@ -163,7 +165,7 @@ class MarkReader:
             line.id for line in self._lines(draft) if line.effect in (Effect.PENALTY, Effect.VETO)
         ]
         if self._without_period(name) not in penalties:
-            no_line = unknown(NO_PENALTY, cell.named, line=name, lines=penalties)
+            no_line = unknown_name_diagnostic(NO_PENALTY, cell.named, line=name, lines=penalties)
             self.problems.append(self._unknown_period(cell, name) or no_line)
         elif not cell.note:
             self.problems.append(diagnostic(WAIVER_WITHOUT_REASON, cell.at, line=name))
@@ -213,7 +215,7 @@ class MarkReader:
         nodes = self.vocabulary.covenant.nodes
         node = nodes.get(self._without_period(name))
         if node is None:
-            no_node = unknown(UNKNOWN_NODE, cell.named, node=name, nodes=nodes)
+            no_node = unknown_name_diagnostic(UNKNOWN_NODE, cell.named, node=name, nodes=nodes)
             self.problems.append(self._unknown_period(cell, name) or no_node)
         return node
 
@@ -223,7 +225,7 @@ class MarkReader:
         _, _, period = name.partition("@")
         if not periods or not period or period in periods:
             return None
-        return unknown(UNKNOWN_PERIOD, cell.named, period=period, periods=periods)
+        return unknown_name_diagnostic(UNKNOWN_PERIOD, cell.named, period=period, periods=periods)
 
     def _lines(self, draft: Draft) -> Iterable[Line]:
         covenant = self.vocabulary.covenant

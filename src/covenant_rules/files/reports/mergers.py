@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Covenant, Line
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.locating import Locate, keys_of, locate_any
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.tree import Apply, Op, arrange, symbols
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
@@ -50,14 +50,14 @@ def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
         elif not in_range:
             limits = quantity.range_text
             yield diagnostic(BEYOND_MEASURE, at, measure=name, unit=unit, value=value, range=limits)
-        elif quantity.unit in IN_WORDS or any(_is_looked_up(measure, line) for line in lines):
+        elif quantity.unit in UNITS_IN_WORDS or any(_is_looked_up(measure, line) for line in lines):
             yield diagnostic(BETWEEN_VALUES, at, measure=name, unit=unit, value=value)
 
 
 def _keeps_limits(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
     known: dict[str, Interval] = {}
     for measure in line.measures:
-        if value := evidence.of_measure(at_period(measure, period)):
+        if value := evidence.measure_value(id_at_period(measure, period)):
             known[measure] = value
     try:
         return range_of(line.formula, known).within(range_of(line.formula))

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from covenant_rules.compiled.bloc import Bloc, Report
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.reports.locating import Locate
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
@@ -33,7 +33,7 @@ def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
             if not is_amount and quantity.unit is not Unit.PERCENT:
                 continue
             for period in bloc.covenant.period_ids:
-                name = at_period(measure.id, period)
+                name = id_at_period(measure.id, period)
                 if is_amount and not _has_large_and_small(distinct_figures(figures, name)):
                     continue
                 for report, meant in _misscaled(reports, name, quantity):

@@ -13,12 +13,12 @@ from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.files import office_input
 from covenant_rules.files.tabular.cells import UNIT, Cell
 from covenant_rules.files.tabular.formats import (
-    PARQUET,
+    PARQUET_MAGIC,
     SUFFIXES,
     USUAL_SUFFIXES,
     is_csv,
     read_grids,
-    unknown_format,
+    unknown_format_error,
 )
 from covenant_rules.files.tabular.frame_reader import (
     has_columns,
@@ -32,7 +32,7 @@ from covenant_rules.files.tabular.limits import MAX_TEXT_BYTES
 from covenant_rules.files.tabular.row_objects import is_list_of_rows
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import CovenantError, Diagnostic, Span, diagnostic
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 if TYPE_CHECKING:
     from covenant_rules.compiled.bloc import Bloc
@@ -43,7 +43,7 @@ SKIPPED_FILE = "W620"
 SKIPPED_FOLDER = "W903"
 
 NAME = "reports"
-TABLE = f"{NAME}.csv"
+REPORTS_CSV = f"{NAME}.csv"
 # From these sizes on, the rows of a unit are read together.
 LARGE_CSV_BYTES = 100_000
 LARGE_FRAME_ROWS = 2000
@@ -73,7 +73,11 @@ def read_reports(
         problems: where diagnostics are added.
         texts: where the text of a single CSV file in UTF-8 is kept.
     """
-    files = files_in(path, problems) if isinstance(path, Path) and path.is_dir() else _tables(path)
+    files = (
+        report_files_in(path, problems)
+        if isinstance(path, Path) and path.is_dir()
+        else _tables(path)
+    )
     for file in files:
         try:
             yield from _read(file, bloc, problems, texts if len(files) == 1 else {})
@@ -93,7 +97,7 @@ def _tables(source: Path | Given) -> list[Path | Given]:
     return [source]
 
 
-def files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
+def report_files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
     """Return the files of a folder that may be reports, and name the others."""
     files: list[Path | Given] = []
     for path in sorted(folder.iterdir()):
@@ -125,18 +129,18 @@ def _read(
     if isinstance(path, Given) and not path.is_text:
         return frame_cells(path.content, shown, bloc, problems)
     if isinstance(path, Path) and path.suffix.lower() not in SUFFIXES:
-        raise unknown_format(shown, path.suffix.lower())
+        raise unknown_format_error(shown, path.suffix.lower())
     data = path.data if isinstance(path, Given) else read_data(path, shown)
     if bloc is None:
         read_grids(data, shown)
         return ()
     table = None
-    if data.startswith(PARQUET):
+    if data.startswith(PARQUET_MAGIC):
         table = report_table(parquet_table(data, shown), shown, Vocabulary.of(bloc), problems)
     cells = _read_long_file(data, table, shown, bloc, problems)
     if cells is not None:
         if table is None and len(data) <= MAX_TEXT_BYTES:
-            texts[TABLE] = data.decode()
+            texts[REPORTS_CSV] = data.decode()
         return cells
     grids = read_grids(data, shown) if table is None else (read_arrow(table, shown),)
     problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
@@ -150,7 +154,7 @@ def _read(
             return scores
     if any(grid.lines for grid in grids) and b"\0" not in data:
         with suppress(UnicodeDecodeError):
-            texts[TABLE] = data.decode()
+            texts[REPORTS_CSV] = data.decode()
     return _search_tables(grids, shown, bloc, problems)
 
 
@@ -221,7 +225,7 @@ def _speaks_of_points(grid: Grid) -> bool:
     if UNIT in next(iter(grid.values.values()), ()):
         return False
     rows = islice(grid.values.values(), MAX_TITLE_ROWS)
-    words = unmarked(
+    words = fold_for_search(
         " ".join(value[:100] for row in rows for value in row[:20] if isinstance(value, str))
     )
     return any(

@@ -16,8 +16,8 @@ from attrs import evolve, field, frozen
 from covenant_rules.compiled.bloc import Bloc, all_targets, facts, shared_slots
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.compiled.switches import Role, role_of
-from covenant_rules.compiler.thresholds import held_as_fractions
+from covenant_rules.compiled.switches import Role, split_variable_name
+from covenant_rules.compiler.thresholds import fraction_scale_warnings
 from covenant_rules.files.reports.by_id import FIGURES
 from covenant_rules.files.reports.failed_checks import failure_conditions
 from covenant_rules.files.tabular.vocabulary import Vocabulary, exact_figure
@@ -141,13 +141,15 @@ def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Com
     function = _function(roots[: len(numbers)], failures, [*figures, *targets], readers)
     exempt = example.participation.exempt_throughout
     applies = {content: content not in exempt for content in compiled.node_ids["contents"]}
-    return _Compiled(function, [role_of(target.name)[1] for target in targets], status, applies)
+    return _Compiled(
+        function, [split_variable_name(target.name)[1] for target in targets], status, applies
+    )
 
 
 def _is_signed(symbol: Symbol, example: UnitEvidence) -> bool:
     """Say whether *symbol* is a target that the unit has registered."""
-    role, key = role_of(symbol.name)
-    return role is Role.TARGET and example.of_symbol(role, key) is not None
+    role, key = split_variable_name(symbol.name)
+    return role is Role.TARGET and example.symbol_value(role, key) is not None
 
 
 def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
@@ -156,10 +158,10 @@ def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[No
     known = {}
     for node in nodes:
         if isinstance(node, Symbol) and node.name not in example.report.values:
-            role, key = role_of(node.name)
+            role, key = split_variable_name(node.name)
             if role is Role.BLOC:
                 return None
-            value = example.of_symbol(role, key) or node.quantity.range
+            value = example.symbol_value(role, key) or node.quantity.range
             if value.exact is not None and not _is_signed(node, example):
                 known[node.name] = value.exact
     done: dict[Node, Node] = {}
@@ -200,12 +202,12 @@ def _function(
     readers: Sequence[Callable[[object], Pair | None]],
 ) -> Function:
     """Return straight-line code or, where a figure is missing or a root is taken, a walk of the formulas."""
-    from covenant_rules.formula.program import BeyondError  # noqa: PLC0415  (a few calls never need these)
+    from covenant_rules.formula.program import UnsupportedFormulaError  # noqa: PLC0415  (a few calls never need these)
     from covenant_rules.formula.straight_line import compile_formulas  # noqa: PLC0415
 
     positions = {symbol.name: position for position, symbol in enumerate(inputs)}
     if _names([*points, *failures]) <= positions.keys():
-        with suppress(BeyondError):
+        with suppress(UnsupportedFormulaError):
             return compile_formulas([*points, tree.any_of(*failures)], inputs, {}, readers)
 
     calculation = Calculation.of([*points, *failures])
@@ -239,7 +241,7 @@ def _read(key: str, vocabulary: Vocabulary, value: object) -> Pair | None:
         quantity = vocabulary.measures[key].quantity
         share = (number, "", Span(FIGURES, 1, 1))
         if quantity.unit is Unit.PERCENT and any(
-            held_as_fractions(key, quantity.high, [share], ())
+            fraction_scale_warnings(key, quantity.high, [share], ())
         ):
             return None
     return top, bottom

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.problems import Problems
-from covenant_rules.files.tabular.cells import OPTIONAL, UNIT
+from covenant_rules.files.tabular.cells import OPTIONAL_COLUMNS, UNIT
 
 RESERVED_NAME = "W575"
 
 
 def check_reserved_names(bloc: Bloc, problems: Problems) -> None:
     """Warn of each such measure, unless its figures came in another way, as in a form or a long table."""
-    for name in (UNIT, *OPTIONAL):
+    for name in (UNIT, *OPTIONAL_COLUMNS):
         if name not in bloc.covenant.measures or _is_reported(name, bloc):
             continue
         # A graded criterion has no entry under `measures`.

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from covenant_rules.compiled.bloc import before_filling, filled_slots
+from covenant_rules.compiled.bloc import covenant_with_empty_slots, filled_slots
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.switches import Role, in_period, role_of
+from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
 from covenant_rules.compiled.targets import targets_of
-from covenant_rules.compiler.target_doubts import FAR, Doubts
+from covenant_rules.compiler.target_doubts import FAR_OFF_FACTOR, TargetChecker
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.scoring.evaluation import Formulas
@@ -24,7 +24,7 @@ from covenant_rules.text.memo import once_per_value
 def is_suspect(evidence: UnitEvidence) -> bool:
     """Say whether a value of the unit is beyond the limits of its check, or a result is far off its target."""
     covenant = evidence.shared
-    common = before_filling(covenant)
+    common = covenant_with_empty_slots(covenant)
     if _look_at_all(common).finds_fault(evidence):
         return True
     return common is not covenant and _look_at_slots(covenant).finds_fault(evidence)
@@ -68,17 +68,17 @@ def _results_and_targets(criterion: Criterion, covenant: Covenant) -> list[Node]
     nodes = []
     for line in criterion.lines:
         for target in targets_of(line):
-            figure = Doubts(target, covenant).promised_figure
+            figure = TargetChecker(target, covenant).promised_figure
             # A figure of the whole bloc is no promise of one unit, and is dear to compute.
             if figure is None or _is_of_bloc(figure) or _is_of_bloc(target.node):
                 continue
             for period in covenant.period_ids:
-                nodes += [in_period(figure, period), in_period(target.node, period)]
+                nodes += [formula_in_period(figure, period), formula_in_period(target.node, period)]
     return nodes
 
 
 def _is_of_bloc(node: Node) -> bool:
-    return any(role_of(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
+    return any(split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(node))
 
 
 def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:
@@ -89,4 +89,4 @@ def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:
     target_top, target_bottom = target
     one = result_top * target_bottom
     other = target_top * result_bottom
-    return 0 < FAR * one < other or 0 < FAR * other < one
+    return 0 < FAR_OFF_FACTOR * one < other or 0 < FAR_OFF_FACTOR * other < one

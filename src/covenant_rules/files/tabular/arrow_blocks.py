@@ -9,8 +9,8 @@ from typing import Any
 from covenant_rules.files.tabular.cells import plain_text
 from covenant_rules.files.tabular.csv_blocks import Block, IrregularError
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.formula.quantity import GROUP
-from covenant_rules.text.progress import tracked
+from covenant_rules.formula.quantity import DIGITS_PER_GROUP
+from covenant_rules.text.progress import track_progress
 
 BLOCK_ROWS = 2**13
 
@@ -37,7 +37,7 @@ class ArrowBlocks:
         """
         if self._table.num_columns != width:
             raise IrregularError
-        for start in tracked(range(0, len(self), BLOCK_ROWS), "file"):
+        for start in track_progress(range(0, len(self), BLOCK_ROWS), "file"):
             rows = self._table.slice(start, BLOCK_ROWS)
             lines = range(start + 1, start + 1 + len(rows))
             yield Block(lines, [_texts(column) for column in rows.columns], {})
@@ -70,8 +70,8 @@ def _text(value: object) -> str:
     if text is None:
         raise IrregularError
     whole, _, decimals = text.partition(".")
-    if isinstance(value, Decimal) or len(decimals) == GROUP:
+    if isinstance(value, Decimal) or len(decimals) == DIGITS_PER_GROUP:
         # A point before three digits could be taken for a separator of thousands.
         decimals = decimals.rstrip("0")
-        return f"{whole}.{decimals}{'0' * (len(decimals) == GROUP)}".removesuffix(".")
+        return f"{whole}.{decimals}{'0' * (len(decimals) == DIGITS_PER_GROUP)}".removesuffix(".")
     return text

@@ -15,20 +15,26 @@ from types import NoneType
 
 from attrs import define, field
 
-from covenant_rules.compiled.switches import at_period
-from covenant_rules.files.tabular.cells import MEASURE, NOTE, TASK, Placed
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.files.tabular.cells import MEASURE, NOTE, TASK, FigurePosition
 from covenant_rules.files.tabular.csv_blocks import Columns
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.labels import LIST, PERIOD, TASK_NUMBERS, is_total
 from covenant_rules.files.tabular.row_facts import read_facts
 from covenant_rules.files.tabular.tables import Table
-from covenant_rules.files.tabular.task_lists import COEFFICIENT, COUNT, SUMS, counted, list_named
+from covenant_rules.files.tabular.task_lists import (
+    COEFFICIENT,
+    COUNT,
+    SUMS,
+    resolve_list_id,
+    task_counts,
+)
 from covenant_rules.files.tabular.values import parse_value
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.terms import TaskList
 from covenant_rules.text.diagnostics import NumberError
-from covenant_rules.text.memo import Remembered
+from covenant_rules.text.memo import MemoizedFunction
 
 WEIGHT_SCALE = 10**6  # of coefficients
 # The five sums of a list are parts of one integer, so that a task costs one addition.
@@ -65,7 +71,7 @@ class FigureBundler:
         self._note_column = roles.get(NOTE)
         self._parsers = vocabulary.plain_parsers
         self._keys = {key: key for key in self._parsers}  # all units share one string
-        self._notes = Remembered(_plain_note)
+        self._notes = MemoizedFunction(_plain_note)
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, _line: int) -> None:
         """Take neighbouring *rows* of *unit*."""
@@ -82,7 +88,7 @@ class FigureBundler:
             notes = map(self._notes.__getitem__, columns[self._note_column - 1][rows])
             unit.notes.update(filter(itemgetter(1), zip(keys, notes, strict=True)))
 
-    def finish(self, unit: UnitRows) -> Callable[[], Iterable[Placed]]:
+    def finish(self, unit: UnitRows) -> Callable[[], Iterable[FigurePosition]]:
         """Complete the values of *unit*, and return what gives their positions."""
         if len(unit.values) < len(unit.lines):  # a figure stands twice
             raise NotPlainError
@@ -95,7 +101,7 @@ def _plain_note(text: str) -> str:
     return cell_text(text)
 
 
-def _positions(keys: Sequence[str], lines: Iterable[int], column: int) -> Iterator[Placed]:
+def _positions(keys: Sequence[str], lines: Iterable[int], column: int) -> Iterator[FigurePosition]:
     return zip(keys, lines, repeat(column))
 
 
@@ -104,8 +110,8 @@ class _List:
     """One list in one period: the keys of its sums, what a task adds to them, and what makes a figure of each."""
 
     keys: Sequence[str]
-    weights: Remembered[tuple[str, ...], int]
-    figures: Sequence[Remembered[int, Fraction]]
+    weights: MemoizedFunction[tuple[str, ...], int]
+    figures: Sequence[MemoizedFunction[int, Fraction]]
 
 
 class TaskBundler:
@@ -122,14 +128,14 @@ class TaskBundler:
         self.run_columns = [roles[role] for role in self._list_roles]
         self._numbers = itemgetter(*(roles[name] - 1 for name in TASK_NUMBERS))
         self._note_column = roles.get(NOTE)
-        self._notes = Remembered(_plain_note)
-        self._names = Remembered(_task_name)
-        self._coefficients = Remembered(partial(_whole_number, COEFFICIENT, WEIGHT_SCALE))
-        self._counts = Remembered(partial(_whole_number, COUNT, 1))
-        self._lists_as_written = Remembered(self._list)
+        self._notes = MemoizedFunction(_plain_note)
+        self._names = MemoizedFunction(_task_name)
+        self._coefficients = MemoizedFunction(partial(_whole_number, COEFFICIENT, WEIGHT_SCALE))
+        self._counts = MemoizedFunction(partial(_whole_number, COUNT, 1))
+        self._lists_as_written = MemoizedFunction(self._list)
         self._lists: dict[tuple[str, str], _List] = {}
-        self._weights: dict[str, Remembered[tuple[str, ...], int]] = {}
-        self._figures: dict[tuple[Quantity, int], Remembered[int, Fraction]] = {}
+        self._weights: dict[str, MemoizedFunction[tuple[str, ...], int]] = {}
+        self._figures: dict[tuple[Quantity, int], MemoizedFunction[int, Fraction]] = {}
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, line: int) -> None:
         """Take neighbouring *rows* of one list of *unit*, the first of which stands on *line*."""
@@ -145,7 +151,7 @@ class TaskBundler:
             unit.first_lines.append(line)
         unit.sums[own] = sum(weights, unit.sums.get(own, 0))
 
-    def finish(self, unit: UnitRows) -> Callable[[], Iterable[Placed]]:
+    def finish(self, unit: UnitRows) -> Callable[[], Iterable[FigurePosition]]:
         """Complete the values of *unit*, and return what gives their positions."""
         if len(set(unit.tasks)) < len(unit.tasks):  # a task may stand twice
             raise NotPlainError
@@ -160,7 +166,7 @@ class TaskBundler:
     def _list(self, texts: tuple[str, ...]) -> _List:
         written: dict[str, object] = dict(zip(self._list_roles, texts, strict=True))
         lists = self._vocabulary.covenant.tasks
-        name = list_named(cell_text(written.pop(LIST, "")), lists)
+        name = resolve_list_id(cell_text(written.pop(LIST, "")), lists)
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
         if name is None or facts is None:
             raise NotPlainError
@@ -169,7 +175,7 @@ class TaskBundler:
         return self._lists[name, facts.period]
 
     def _new_list(self, name: str, period: str, rules: TaskList) -> _List:
-        keys = [at_period(f"{name}.{part}", period or None) for part in SUMS]
+        keys = [id_at_period(f"{name}.{part}", period or None) for part in SUMS]
         measures = self._vocabulary.measures
         if not all(key in measures for key in keys):
             raise NotPlainError
@@ -177,13 +183,13 @@ class TaskBundler:
         figures = []
         for key in keys:
             quantity = measures[key].quantity
-            fresh = Remembered(partial(_figure, quantity, scale))
+            fresh = MemoizedFunction(partial(_figure, quantity, scale))
             figures.append(self._figures.setdefault((quantity, scale), fresh))
-        weights = self._weights.setdefault(name, Remembered(partial(self._weight, rules)))
+        weights = self._weights.setdefault(name, MemoizedFunction(partial(self._weight, rules)))
         return _List(keys, weights, figures)
 
     def _weight(self, rules: TaskList, numbers: tuple[str, ...]) -> int:
-        counts = counted(*map(self._counts.__getitem__, numbers[1:]), rules=rules)
+        counts = task_counts(*map(self._counts.__getitem__, numbers[1:]), rules=rules)
         weight = self._coefficients[numbers[0]]
         if weight * max(counts) >> (SUM_BITS - 32):  # no file has 2**32 rows
             raise NotPlainError
@@ -221,5 +227,7 @@ def _figure(quantity: Quantity, scale: int, total: int) -> Fraction:
     return figure
 
 
-def _positions_of_sums(keys: Sequence[str], lines: Sequence[int], column: int) -> Iterator[Placed]:
+def _positions_of_sums(
+    keys: Sequence[str], lines: Sequence[int], column: int
+) -> Iterator[FigurePosition]:
     return _positions(keys, (line for line in lines for _ in SUMS), column)

@@ -21,13 +21,13 @@ SELF_SCORE = (
 )
 AGREED = "agreed"  # points that a meeting agreed on, whatever the covenant gives
 MARKS = (STATED, AGREED, WAIVER, NOT_APPLICABLE, INVALID, SELF_SCORE)
-LONG = (UNIT, MEASURE, VALUE)
-OPTIONAL = (STAGE, NOTE, BLOC)
+LONG_TABLE_COLUMNS = (UNIT, MEASURE, VALUE)
+OPTIONAL_COLUMNS = (STAGE, NOTE, BLOC)
 DEFAULT_STAGE = "final"
 MAX_PLAIN_NUMBER = 10**13  # with two decimals, the 15 digits that a float is read by
 LARGEST_CELL = 10_000
-MOST_STAGES = 60  # a year has as many weeks; each is compared with all others
-CITED = "Căn cứ: "
+MAX_STAGES = 60  # a year has as many weeks; each is compared with all others
+EVIDENCE_PREFIX = "Căn cứ: "
 
 
 class Locator(Protocol):
@@ -111,7 +111,7 @@ class Cell(NamedTuple):
         return self.origin.grid.span(self.row if row is None else row, self.column)
 
 
-Placed = tuple[str, int, int]  # the key of a figure, its row and its column
+FigurePosition = tuple[str, int, int]  # the key of a figure, its row and its column
 
 
 class Bundle(NamedTuple):
@@ -127,7 +127,7 @@ class Bundle(NamedTuple):
 
     values: Mapping[str, Fraction]
     notes: Mapping[str, str]
-    positions: Callable[[], Iterable[Placed]]
+    positions: Callable[[], Iterable[FigurePosition]]
     rows: Sequence[int]
     cells: Callable[[], Iterable[Cell]]
 
@@ -161,7 +161,7 @@ def row_by_row(cells: Iterable[Cell]) -> Iterator[Cell]:
             yield cell
 
 
-def unbundled(cells: Iterable[Cell]) -> Iterator[Cell]:
+def expand_bundles(cells: Iterable[Cell]) -> Iterator[Cell]:
     """Yield *cells*, and in place of each bundle those that it stands for."""
     for cell in row_by_row(cells):
         if isinstance(cell.value, Bundle):
@@ -181,10 +181,10 @@ def plain_text(value: object) -> str | None:
     return None
 
 
-def noted(note: str, evidence: str) -> str:
+def join_note_and_evidence(note: str, evidence: str) -> str:
     r"""Return the one note of a report for what stands in the two columns of a form.
 
-    >>> noted("số liệu tạm tính", "QĐ 12/QĐ-UBND")
+    >>> join_note_and_evidence("số liệu tạm tính", "QĐ 12/QĐ-UBND")
     'số liệu tạm tính\nCăn cứ: QĐ 12/QĐ-UBND'
     """
-    return "\n".join(part for part in (note, evidence and f"{CITED}{evidence}") if part)
+    return "\n".join(part for part in (note, evidence and f"{EVIDENCE_PREFIX}{evidence}") if part)

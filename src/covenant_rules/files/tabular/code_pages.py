@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from itertools import islice
 
-from covenant_rules.compiler.documents.problems import wrong_encoding
+from covenant_rules.compiler.documents.problems import encoding_error
 from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic
 
 UNCERTAIN_CODE_PAGE = "W631"
@@ -54,7 +54,7 @@ def decode(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
     except UnicodeDecodeError as error:
         # One damaged byte does not make it a file of Windows.
         if encoding != "utf-8" or _VIETNAMESE_UTF_8.search(data):
-            raise ReportError(wrong_encoding(shown, data, error.start)) from error
+            raise ReportError(encoding_error(shown, data, error.start)) from error
         return _decode_code_page(data, shown)
     return text, list(_lost_letters(text, shown))
 
@@ -72,7 +72,7 @@ def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
         except UnicodeDecodeError as error:
             position = error.start
     if not texts:
-        raise ReportError(wrong_encoding(shown, data, position))
+        raise ReportError(encoding_error(shown, data, position))
     faults = {page: len(_MISSPELT[page].findall(texts[page], 0, _SAMPLE)) for page in texts}
     chosen = min(texts, key=faults.__getitem__)
     text = texts[chosen]

@@ -12,7 +12,7 @@ from covenant_rules.files.tabular.csv_reader import FILE_TOO_LARGE, find_delimit
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.limits import MAX_COLUMNS, MAX_PLAIN_BYTES, MEGABYTE
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 BLOCK_BYTES = 2**15
 _RIGHT_TO_LEFT = "\u202e".encode()
@@ -112,7 +112,7 @@ class CsvBlocks(Sequence[str]):
 
     def blocks(self, width: int) -> Iterator[Block]:
         """Yield all rows of a table that has *width* columns."""
-        for number in tracked(range(len(self._starts) - 1), "file"):
+        for number in track_progress(range(len(self._starts) - 1), "file"):
             text = self._text(number)
             if number > 0 and not text.strip("\n"):
                 continue

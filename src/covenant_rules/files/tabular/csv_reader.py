@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from itertools import islice
 
-from covenant_rules.compiler.documents.problems import hidden_character
+from covenant_rules.compiler.documents.problems import hidden_character_error
 from covenant_rules.files.tabular.code_pages import decode
 from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
 from covenant_rules.files.tabular.labels import column_role
@@ -19,7 +19,7 @@ from covenant_rules.files.tabular.limits import (
     MEGABYTE,
 )
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 FILE_TOO_LARGE = "E106"
 TOO_MANY_VALUES = "E108"
@@ -28,8 +28,8 @@ UNCLOSED_QUOTE = "E505"
 CELL_TOO_LONG = "E576"
 
 DELIMITERS = ",;\t|"
-DIGITS = r"^\s*[0-9]+\s*$"
-WHOLE = r"^\s*[+-]?[0-9]+\s*$"
+DIGITS_PATTERN = r"^\s*[0-9]+\s*$"
+INTEGER_PATTERN = r"^\s*[+-]?[0-9]+\s*$"
 _SAMPLE_LINES = 40
 _SAMPLE_CELLS = 200
 
@@ -47,7 +47,7 @@ def read_csv(data: bytes, shown: str) -> Grid:
     # NUL is in no text, and a right-to-left override shows digits in another order.
     for character in "\0\u202e":
         if character in text:
-            raise ReportError(hidden_character(shown, text, text.index(character)))
+            raise ReportError(hidden_character_error(shown, text, text.index(character)))
     if text.count("\n") > MAX_LINES:
         raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, MAX_LINES, 1), limit=MAX_LINES))
     lines = text.split("\n")
@@ -80,7 +80,7 @@ def find_delimiter(lines: Sequence[str]) -> str:
 
 
 def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[str, ...]]:
-    ended = (line + "\n" for line in tracked(lines, "file"))
+    ended = (line + "\n" for line in track_progress(lines, "file"))
     reader = csv.reader(ended, delimiter=delimiter, strict=True, skipinitialspace=True)
     rows = {}
     distinct: dict[str, str] = {}  # equal cells share one string

@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterator
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE
-from covenant_rules.files.tabular.csv_reader import DIGITS, WHOLE
+from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN, INTEGER_PATTERN
 from covenant_rules.files.tabular.grid import cell_text
 from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.formula.quantity import GROUP
+from covenant_rules.formula.quantity import DIGITS_PER_GROUP
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.semantics import undone
 
@@ -56,7 +56,8 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
 def _looks_parted(table: Table, row: int, column: int) -> bool:
     value = table.grid.value
     return bool(
-        re.match(DIGITS, str(value(row, column))) and re.match(WHOLE, str(value(row, column - 1)))
+        re.match(DIGITS_PATTERN, str(value(row, column)))
+        and re.match(INTEGER_PATTERN, str(value(row, column - 1)))
     )
 
 
@@ -72,6 +73,6 @@ def _may_be_parted(table: Table, row: int, vocabulary: Vocabulary) -> bool:
         measure = vocabulary.covenant.measures.get((key or "").partition("@")[0])
         if measure is None or measure.quantity.decimals != 0:
             return True
-        if len(table.grid.text(row, column + 1)) == GROUP:
+        if len(table.grid.text(row, column + 1)) == DIGITS_PER_GROUP:
             return True
     return not layout.figures  # the coefficient of a task has decimals

@@ -14,7 +14,7 @@ UNKNOWN_FORMAT = "E929"
 
 USUAL_SUFFIXES = (".csv", ".xlsx", ".parquet", ".xls", ".ods", ".docx")
 SUFFIXES = (*USUAL_SUFFIXES, ".xlsm", ".tsv", ".txt", "")
-PARQUET = b"PAR1"  # with which such a file begins
+PARQUET_MAGIC = b"PAR1"  # with which such a file begins
 _NEVER_TEXT = (".xlsx", ".xlsm", ".ods", ".docx", ".parquet")
 
 
@@ -28,14 +28,14 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
         return office_input.read_zipped(data, shown)
     if data.startswith(b"\xd0\xcf\x11\xe0"):
         return office_input.read_xls(data, shown)
-    if data.startswith(PARQUET):
+    if data.startswith(PARQUET_MAGIC):
         return (read_arrow(parquet_table(data, shown), shown),)
     if PurePath(shown).suffix.lower() in _NEVER_TEXT:
         raise ReportError(diagnostic(DAMAGED_FILE, Span(shown, 1, 1)))
     if data.startswith(b"%PDF"):
-        raise unknown_format(shown, ".pdf")
+        raise unknown_format_error(shown, ".pdf")
     if data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<"):  # web exports named .xls
-        raise unknown_format(shown, "HTML/XML")
+        raise unknown_format_error(shown, "HTML/XML")
     from covenant_rules.files.tabular.csv_reader import read_csv  # noqa: PLC0415  (rows of a program need no file)
 
     return (read_csv(data, shown),)
@@ -43,12 +43,12 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
 
 def is_csv(data: bytes, shown: str) -> bool:
     """Say whether `read_grids` takes a file for CSV."""
-    is_binary = data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0", PARQUET, b"%PDF"))
+    is_binary = data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0", PARQUET_MAGIC, b"%PDF"))
     is_markup = data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<")
     return not (is_binary or is_markup or PurePath(shown).suffix.lower() in _NEVER_TEXT)
 
 
-def unknown_format(shown: str, kind: str) -> ReportError:
+def unknown_format_error(shown: str, kind: str) -> ReportError:
     """Return the error for a file of a *kind* that no reader takes."""
     kinds = ", ".join(USUAL_SUFFIXES)
     return ReportError(diagnostic(UNKNOWN_FORMAT, Span(shown, 1, 1), kind=kind, kinds=kinds))

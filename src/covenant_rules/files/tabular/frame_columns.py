@@ -21,7 +21,7 @@ _SURE_DIGITS = 7  # of a single float
 _SURE_INTEGERS = 2**24
 
 
-def idle_index(schema: Any, vocabulary: Vocabulary | None) -> list[str]:
+def unused_index_columns(schema: Any, vocabulary: Vocabulary | None) -> list[str]:
     """Return the columns of an Arrow schema that hold an unnamed index of pandas, or its `idle_levels`."""
     noted = [
         level.get("name") if isinstance(level, dict) else level for level in _index_levels(schema)

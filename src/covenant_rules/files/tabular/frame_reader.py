@@ -12,8 +12,8 @@ from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.frame_columns import (
     as_double_floats,
     check_single_floats,
-    idle_index,
     idle_levels,
+    unused_index_columns,
     with_range_index,
 )
 from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, Grid
@@ -32,7 +32,13 @@ from covenant_rules.files.tabular.row_objects import (
     named_rows,
 )
 from covenant_rules.formula.computed_numbers import is_huge_decimal
-from covenant_rules.text.diagnostics import Diagnostic, ReportError, Span, diagnostic, extra_advice
+from covenant_rules.text.diagnostics import (
+    Diagnostic,
+    ReportError,
+    Span,
+    diagnostic,
+    install_extra_advice,
+)
 from covenant_rules.text.language import word
 from covenant_rules.text.names import key_text
 
@@ -83,7 +89,11 @@ def has_columns(frame: object) -> bool:
 
 
 def _plain_row(values: tuple[object, ...]) -> tuple[object, ...]:
-    return values if _PLAIN_TYPES.issuperset(map(type, values)) else tuple(map(plain, values))
+    return (
+        values
+        if _PLAIN_TYPES.issuperset(map(type, values))
+        else tuple(map(to_python_scalar, values))
+    )
 
 
 def _check_size(rows: int, columns: int, shown: str) -> None:
@@ -134,7 +144,7 @@ def _is_mixed(column: Any) -> bool:
     return is_too_large or kind.startswith("mixed")
 
 
-def plain(value: Any) -> Any:
+def to_python_scalar(value: Any) -> Any:
     """Return a scalar of numpy as Python has it, and None for what pandas writes where nothing is known.
 
     NaN stays: it may be a failed sum. A huge `Decimal` becomes text, which is refused at its row.
@@ -164,7 +174,7 @@ def read_arrow(table: Any, shown: str) -> Grid:
 
 
 def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) -> Any:
-    """Return a normalised frame or the table of a file as a table of Arrow, without an `idle_index`.
+    """Return a normalised frame or the table of a file as a table of Arrow, without its `unused_index_columns`.
 
     Raises:
         ReportError: it is no frame, or the package pyarrow is missing.
@@ -172,7 +182,7 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
     try:
         import pyarrow  # noqa: PLC0415  (an extra: only frames need it)
     except ImportError as error:
-        raise ReportError(diagnostic("E506", advice=extra_advice("columns"))) from error
+        raise ReportError(diagnostic("E506", advice=install_extra_advice("columns"))) from error
     if isinstance(frame, Mapping):
         check_columns(frame, shown, (Mapping, set, frozenset, str, bytes))
     try:
@@ -187,7 +197,7 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
             table = pyarrow.table(frame)
     except (pyarrow.ArrowException, TypeError, ValueError, OverflowError) as error:
         raise ReportError(diagnostic("E801", Span(shown, 1, 1), reason=f"{error}"[:300])) from error
-    return table.drop_columns(idle_index(table.schema, vocabulary))
+    return table.drop_columns(unused_index_columns(table.schema, vocabulary))
 
 
 def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type, ...]) -> None:
@@ -226,7 +236,7 @@ def parquet_table(data: bytes, shown: str) -> Any:
     try:
         from pyarrow import ArrowException, parquet  # noqa: PLC0415  (an extra)
     except ImportError as error:
-        raise ReportError(diagnostic("E506", advice=extra_advice("columns"))) from error
+        raise ReportError(diagnostic("E506", advice=install_extra_advice("columns"))) from error
     start = Span(shown, 1, 1)
     try:
         if len(data) > MAX_TEXT_BYTES:

@@ -9,7 +9,13 @@ from numbers import Number
 
 from attrs import frozen
 
-from covenant_rules.files.tabular.cells import LONG, MEASURE, OPTIONAL, TASK, UNIT
+from covenant_rules.files.tabular.cells import (
+    LONG_TABLE_COLUMNS,
+    MEASURE,
+    OPTIONAL_COLUMNS,
+    TASK,
+    UNIT,
+)
 from covenant_rules.files.tabular.grid import CellNumber, Grid, cell_text
 from covenant_rules.files.tabular.labels import (
     ASIDE,
@@ -101,7 +107,7 @@ def _name_columns(
         for column, text in reversed(list(texts.items()))
         if text in (UNIT, MEASURE, TASK)
     }
-    if {UNIT, MEASURE} <= set(texts.values()) <= {*LONG, *OPTIONAL}:
+    if {UNIT, MEASURE} <= set(texts.values()) <= {*LONG_TABLE_COLUMNS, *OPTIONAL_COLUMNS}:
         return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}  # without indexing every title
     roles = {
         column: column_role(text)

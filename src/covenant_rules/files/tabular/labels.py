@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from functools import cache, lru_cache
 
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, TASK, UNIT, VALUE
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import NameIndex, clean_name
 from covenant_rules.text.stages import usual_stage
 
@@ -170,4 +170,4 @@ def is_column_numbering(texts: Sequence[str]) -> bool:
 
 
 def _bare(text: str) -> str:
-    return unmarked(clean_name(text[:MAX_LABEL_LENGTH]))
+    return fold_for_search(clean_name(text[:MAX_LABEL_LENGTH]))

@@ -67,7 +67,7 @@ class LongTable:
         self._vocabulary = vocabulary
         self.head = self._file.grid(blocks.first_lines()[: MAX_TITLE_ROWS + 5])
         tables = find_tables(self.head, vocabulary)
-        if len(tables) != 1 or not is_long(tables[0]):
+        if len(tables) != 1 or not is_long_table(tables[0]):
             raise IrregularError
         if len(self._file) > MAX_PLAIN_LINES:
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=MAX_PLAIN_LINES))
@@ -217,7 +217,7 @@ def _runs(columns: Columns, first: int) -> Iterator[slice]:
     return starmap(slice, pairwise(sorted(edges)))
 
 
-def is_long(table: Table) -> bool:
+def is_long_table(table: Table) -> bool:
     """Say whether each row names its unit, and is one task, or one figure under the id of its measure."""
     layout = table.layout
     roles = layout.roles.keys()

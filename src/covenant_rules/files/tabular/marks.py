@@ -9,7 +9,7 @@ from covenant_rules.files.tabular.grid import BadCell, CellNumber, cell_text
 from covenant_rules.files.tabular.values import is_written_float
 from covenant_rules.formula.quantity import SWITCH
 from covenant_rules.text.diagnostics import NumberError
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 
@@ -86,4 +86,4 @@ def withdraws_points(value: object) -> bool:
 
 
 def _bare(value: object) -> str:
-    return unmarked(clean_name(cell_text(value))).strip(" .-–—")
+    return fold_for_search(clean_name(cell_text(value))).strip(" .-–—")

@@ -12,10 +12,10 @@ from covenant_rules.files.tabular.tables import Table
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.units_of_measure import (
-    bears_on,
     conversion_factor,
     last_brackets,
     multiplier_of,
+    unit_affects_value,
 )
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 
@@ -59,7 +59,7 @@ def _is_other_unit(unit: str, measure: Measure, edition: str) -> bool:
     states_unit = quantity.unit is Unit.NUMBER or multiplier_of(own) > 1
     if not own or not states_unit or names_other_figures(own, edition):
         return False
-    if bears_on(unit, quantity, measure.title.vi):
+    if unit_affects_value(unit, quantity, measure.title.vi):
         return False  # it is converted or refused
     if unit.casefold() == last_brackets(measure.title.en).casefold():
         return False

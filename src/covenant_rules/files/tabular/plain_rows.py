@@ -19,7 +19,7 @@ from typing import Any
 from covenant_rules.files.tabular.vocabulary import Vocabulary, exact_figure
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.memo import Remembered
+from covenant_rules.text.memo import MemoizedFunction
 
 ROWS_AT_ONCE = 1024
 MAX_KNOWN_CELLS = 2**14  # of one type and quantity
@@ -77,11 +77,13 @@ class _KnownCells:
     def __init__(self, key: str, vocabulary: Vocabulary) -> None:
         # Each type has its own figures, since `True == 1 == 1.0`.
         self._by_type = {
-            kind: Remembered(partial(_figure, key, vocabulary), MAX_KNOWN_CELLS)
+            kind: MemoizedFunction(partial(_figure, key, vocabulary), MAX_KNOWN_CELLS)
             for kind in _READ_TYPES - {Decimal}
         }
         # Decimals are found by their text, since hashing one is slow.
-        self._decimals = Remembered(partial(_decimal_figure, key, vocabulary), MAX_KNOWN_CELLS)
+        self._decimals = MemoizedFunction(
+            partial(_decimal_figure, key, vocabulary), MAX_KNOWN_CELLS
+        )
 
     def figures(self, cells: Sequence[Any]) -> list[Fraction | None]:
         """Return the figure of each cell; None where it is empty, or needs the ordinary reader."""

@@ -6,25 +6,25 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 
-from covenant_rules.files.tabular.cells import MOST_STAGES
+from covenant_rules.files.tabular.cells import MAX_STAGES
 from covenant_rules.text.diagnostics import did_you_mean
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.unit_names import loose_names
 
 MAX_NAMESAKES = 50  # that a name is compared with
 
 
-def written_alike(stages: Sequence[str]) -> Iterator[tuple[str, str]]:
+def similarly_spelt_stages(stages: Sequence[str]) -> Iterator[tuple[str, str]]:
     """Yield each stage that is written like an earlier one, such as `Final` after `final`, with that one."""
     before: dict[str, str] = {}
-    for stage in stages[:MOST_STAGES]:
-        near = before.get(did_you_mean(unmarked(stage), before) or "")
+    for stage in stages[:MAX_STAGES]:
+        near = before.get(did_you_mean(fold_for_search(stage), before) or "")
         if near is not None:
             yield stage, near
-        before.setdefault(unmarked(stage), stage)
+        before.setdefault(fold_for_search(stage), stage)
 
 
-def split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[tuple[str, str]]:
+def likely_split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[tuple[str, str]]:
     """Yield the pairs of units that are named alike and have *reported* no figure in common."""
     names = {unit: loose_names(unit) for unit, keys in reported.items() if keys}
     earlier: dict[str, list[str]] = defaultdict(list)

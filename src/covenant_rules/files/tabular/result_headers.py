@@ -7,7 +7,7 @@ import re
 from covenant_rules.files.tabular.labels import MAX_LABEL_LENGTH, names_other_figures
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.units_of_measure import split_unit
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 
@@ -34,7 +34,7 @@ def plain_labels(labels: tuple[str, ...], vocabulary: Vocabulary) -> tuple[str, 
 
 def _plain_label(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
     name, unit_of_measure = split_unit(clean_name(label[:MAX_LABEL_LENGTH]))
-    match = _RESULTS.fullmatch(unmarked(name))
+    match = _RESULTS.fullmatch(fold_for_search(name))
     if match is None or vocabulary.units(label) or vocabulary.keys(label):
         return (label,)
     time = match["time"]

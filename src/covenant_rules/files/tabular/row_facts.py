@@ -11,7 +11,7 @@ from covenant_rules.files.tabular.grid import BadCell, cell_text
 from covenant_rules.files.tabular.labels import PERIOD, stage_id
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 if TYPE_CHECKING:
     from covenant_rules.files.tabular.tables import Table
@@ -41,7 +41,7 @@ def rows_with_facts(
     first_row_of_stage: dict[str, int] = {}
     previous = None
     facts = None
-    for row, values in tracked(table.read_rows(), "figures", len(table.rows)):
+    for row, values in track_progress(table.read_rows(), "figures", len(table.rows)):
         written = [values[index] for index in indexes]
         if facts is None or written != previous:  # neighbouring rows mostly agree
             previous = written

@@ -110,7 +110,7 @@ def form_task_cells(
     return list(_cells(tables, vocabulary, problems)) if tables else None
 
 
-def skipped_rows(first_cells: Sequence[Box]) -> Diagnostic:
+def skipped_rows_warning(first_cells: Sequence[Box]) -> Diagnostic:
     """Return the warning that names rows which were not read."""
     rows = (
         word("files.skipped_row").filled(box.span.line, _quoted(box.text)) for box in first_cells

@@ -8,7 +8,12 @@ from attrs import field, frozen
 
 from covenant_rules.files.tabular.grid import CellNumber
 from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.units_of_measure import bears_on, money_unit, multiplier_of, title_scale
+from covenant_rules.formula.units_of_measure import (
+    money_unit,
+    multiplier_of,
+    title_scale,
+    unit_affects_value,
+)
 
 
 @frozen
@@ -34,7 +39,7 @@ class ScaledNumber(CellNumber):
 
         Where neither the header nor the measure states a scale, the format changes nothing.
         """
-        if not bears_on(stated_unit, quantity, title):
+        if not unit_affects_value(stated_unit, quantity, title):
             stated_unit = ""
         scale = multiplier_of(stated_unit) if stated_unit else title_scale(title)
         if scale > 1:

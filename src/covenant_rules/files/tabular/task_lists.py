@@ -152,14 +152,14 @@ def total_rows(cells: Sequence[Cell]) -> list[Cell]:
     return [cell for cell in labelled if isinstance(cell.value, Task) and cell.value[1:] == sums]
 
 
-def figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
+def task_list_figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
     """Return what a list comes to: each count times its coefficient, less what defects and delays take.
 
     Each of them takes a part of one task away, but never more than was done (Decree 335/2025, Article 14).
 
     >>> from covenant_rules.model.terms import TaskList
     >>> rules = TaskList(None, each_fault=Fraction(25), none_assigned=Fraction(0))
-    >>> {name: float(sum) for name, sum in figures([Task(2, 5, 4, 1, 0)], rules).items()}
+    >>> {name: float(sum) for name, sum in task_list_figures([Task(2, 5, 4, 1, 0)], rules).items()}
     {'assigned': 10.0, 'done': 8.0, 'undone': 2.0, 'good': 7.5, 'timely': 8.0}
     """
     # The sums are integers over a common denominator, which is many times faster than fractions.
@@ -168,13 +168,13 @@ def figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
     sums = [0] * len(SUMS)
     for (numerator, denominator), task in weighted:
         weight = numerator * common // denominator
-        for place, count in enumerate(counted(*task[1:], rules=rules)):
+        for place, count in enumerate(task_counts(*task[1:], rules=rules)):
             sums[place] += weight * count
     scale = common * rules.each_fault.denominator * 100
     return {name: Fraction(total, scale) for name, total in zip(SUMS, sums, strict=True)}
 
 
-def counted(
+def task_counts(
     assigned: Count,
     done: Count,
     defects: Count,
@@ -198,7 +198,7 @@ def counted(
     )
 
 
-def list_named(written: str, lists: Mapping[str, TaskList]) -> str | None:
+def resolve_list_id(written: str, lists: Mapping[str, TaskList]) -> str | None:
     """Return the id of the list that a row names; where there is only one, it need not."""
     if not written and len(lists) == 1:
         return next(iter(lists))

@@ -10,8 +10,8 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.files.tabular.labels import is_total
-from covenant_rules.formula.amounts import readings_of, split_amount
-from covenant_rules.text.language import unmarked
+from covenant_rules.formula.amounts import numbers_by_decimal_mark, split_amount
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 
@@ -50,7 +50,7 @@ def label_kind(text: str) -> Label:
     if undone("name-is-no-total"):
         return Label.TOTAL
     written = clean_name(text).casefold()
-    match = _LIKE_A_NAME.fullmatch(unmarked(written))
+    match = _LIKE_A_NAME.fullmatch(fold_for_search(written))
     if match is None:
         return Label.TOTAL
     words = written[: match.end(1)]
@@ -66,7 +66,7 @@ def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: b
 
     *is_outermost* says that the label stands before or after all units, as a summary does.
     """
-    says_mean = "binh" in unmarked(label)
+    says_mean = "binh" in fold_for_search(label)
     # The commune is written `Trung Bình`, and the average `Trung bình`.
     is_usual_mean = says_mean and not label.istitle()
     agreeing = 0
@@ -116,5 +116,5 @@ def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
 
 def _number(text: str, decimal_mark: str) -> Fraction | None:
     digits, _ = split_amount(text)
-    readings = readings_of(digits)
+    readings = numbers_by_decimal_mark(digits)
     return readings.get(decimal_mark, next(iter(readings.values()), None))

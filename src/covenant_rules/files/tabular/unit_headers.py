@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from covenant_rules.files.tabular.cells import MEASURE
 from covenant_rules.files.tabular.labels import MAX_LABEL_LENGTH, column_role, is_total
 from covenant_rules.files.tabular.vocabulary import Vocabulary
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import usual_stage
@@ -54,7 +54,7 @@ def names_of_units(
     names: set[str] = set()
     for texts in rows.values():
         candidates = {text for text in texts if _may_be_name(text, vocabulary)}
-        holds_stages = any(_SELF_SCORE.search(unmarked(text)) for text in texts)
+        holds_stages = any(_SELF_SCORE.search(fold_for_search(text)) for text in texts)
         if candidates - alike and not holds_stages:
             names |= candidates & alike
     return frozenset(names)
@@ -100,11 +100,11 @@ def is_written_as_name(text: str) -> bool:
 
 
 def _is_stage(text: str) -> bool:
-    return bool(usual_stage(text) or _SELF_SCORE.search(unmarked(text)))
+    return bool(usual_stage(text) or _SELF_SCORE.search(fold_for_search(text)))
 
 
 def _heads_titles(text: str) -> bool:
-    return column_role(text) == MEASURE or _TITLE_COLUMN.match(unmarked(text)) is not None
+    return column_role(text) == MEASURE or _TITLE_COLUMN.match(fold_for_search(text)) is not None
 
 
 def is_capitalised(text: str) -> bool:

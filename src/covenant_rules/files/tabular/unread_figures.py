@@ -14,7 +14,7 @@ from covenant_rules.formula.amounts import split_amount
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.units_of_measure import is_unit_of_measure
 from covenant_rules.text.diagnostics import CovenantError
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.memo import once_per_value
 
 _LETTERHEAD_FIELD = re.compile(
@@ -31,7 +31,9 @@ def holds_figures(row: Sequence[object], vocabulary: Vocabulary) -> bool:
             continue
         if isinstance(value, BadCell):
             return True
-        if _is_value(text, vocabulary) and not _LETTERHEAD_FIELD.fullmatch(unmarked(previous)):
+        if _is_value(text, vocabulary) and not _LETTERHEAD_FIELD.fullmatch(
+            fold_for_search(previous)
+        ):
             return True
         previous = text
     return False

@@ -18,34 +18,34 @@ from attrs import evolve
 
 from covenant_rules.files.tabular.grid import BadCell, CellDuration, CellNumber
 from covenant_rules.files.tabular.scaled_numbers import ScaledNumber
-from covenant_rules.formula.amounts import readings_of, split_amount
+from covenant_rules.formula.amounts import numbers_by_decimal_mark, split_amount
 from covenant_rules.formula.quantity import (
     ANY,
     DIGITS_BEFORE_TRACE,
-    IN_WORDS,
     LONGEST_NUMBER,
     STATED_POINTS,
+    UNITS_IN_WORDS,
     Quantity,
     Unit,
-    fitted,
-    given_number,
+    exact_from_program,
+    fit_to_quantity,
     percent_error,
-    scaled,
+    rescale,
     shortest_decimal,
-    unmistakable_text,
+    unambiguous_text,
 )
-from covenant_rules.formula.typed_numbers import fits, read_typed, unit_factor
+from covenant_rules.formula.typed_numbers import is_value_of, parse_typed_number, unit_factor
 from covenant_rules.formula.units_of_measure import (
     SECONDS,
     InUnit,
-    bears_on,
     conversion_factor,
     is_currency,
     is_unit_of_measure,
+    unit_affects_value,
 )
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, diagnostic
 from covenant_rules.text.language import Text
-from covenant_rules.text.memo import Remembered
+from covenant_rules.text.memo import MemoizedFunction
 from covenant_rules.text.semantics import is_replay, undone
 
 READ_AS_DISPLAYED = "W163"
@@ -104,7 +104,7 @@ def parse_value(
     try:
         if not isinstance(value, str):
             return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
-        return quantity.accept(read_typed(value, quantity, title, unit, decimal_mark))
+        return quantity.accept(parse_typed_number(value, quantity, title, unit, decimal_mark))
     except NumberError:
         if quantity.unit is Unit.DATE or not isinstance(value, str | Decimal):
             raise
@@ -122,7 +122,7 @@ def is_written_float(text: str) -> bool:
     if not _FLOAT.fullmatch(text) or repr(float(text)) != text:
         return False
     if not undone("computed-number-is-its-fraction"):
-        return fitted(Fraction(text), Quantity(Unit.NUMBER)).denominator == 1
+        return fit_to_quantity(Fraction(text), Quantity(Unit.NUMBER)).denominator == 1
     meant = shortest_decimal(float(text))
     has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= DIGITS_BEFORE_TRACE
     return has_trace or text.endswith(".0")
@@ -148,7 +148,7 @@ def _unit_of(value: CellNumber, stated: str, quantity: Quantity, title: str) -> 
 
     The sign of the đồng is a button in Excel, which people also press in tables of millions.
     """
-    if not is_currency(value.unit) and bears_on(value.unit, quantity, title):
+    if not is_currency(value.unit) and unit_affects_value(value.unit, quantity, title):
         return value.unit
     return stated
 
@@ -159,7 +159,7 @@ def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic
     if isinstance(value, InUnit):
         stated = value.unit
         value = value.value
-    if not isinstance(value, CellNumber) or quantity.unit in IN_WORDS:
+    if not isinstance(value, CellNumber) or quantity.unit in UNITS_IN_WORDS:
         return None
     if isinstance(value, ScaledNumber):
         reading = value.reading(stated, quantity, title)
@@ -180,8 +180,10 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
     """Return a quick `parse_value` for most cells, such as `12`, `95,5` or a computed rate; None for all others."""
     if quantity.unit is Unit.YES_NO:
         return _PLAIN_ANSWERS.get
-    if quantity.unit in IN_WORDS:
-        return Remembered(partial(_parse_plain_word, quantity), _REMEMBERED_NUMBERS).__getitem__
+    if quantity.unit in UNITS_IN_WORDS:
+        return MemoizedFunction(
+            partial(_parse_plain_word, quantity), _REMEMBERED_NUMBERS
+        ).__getitem__
     # Between these ends a whole number needs no further check.
     ends = quantity.range
     lowest = 0 if ends.low is None else ceil(ends.low)
@@ -200,9 +202,9 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
         number = Fraction(int(whole + decimals), 10 ** len(decimals))
         if len(decimals) <= sure_decimals and int(whole) in sure_wholes:
             return number
-        return number if fits(number, quantity) else None
+        return number if is_value_of(number, quantity) else None
 
-    return Remembered(parse, _REMEMBERED_NUMBERS).__getitem__
+    return MemoizedFunction(parse, _REMEMBERED_NUMBERS).__getitem__
 
 
 def _parse_long_number(quantity: Quantity, text: str) -> Fraction | None:
@@ -210,8 +212,8 @@ def _parse_long_number(quantity: Quantity, text: str) -> Fraction | None:
     # Earlier releases read such a number by its type, which the text no longer tells.
     if not LONG_NUMBER.fullmatch(text) or is_replay():
         return None
-    number = fitted(Fraction(*Decimal(text).as_integer_ratio()), quantity)
-    return number if fits(number, quantity) else None
+    number = fit_to_quantity(Fraction(*Decimal(text).as_integer_ratio()), quantity)
+    return number if is_value_of(number, quantity) else None
 
 
 def _parse_plain_word(quantity: Quantity, text: str) -> Fraction | None:
@@ -245,8 +247,8 @@ def canonical_number(text: str) -> str:
     """
     digits = text.removesuffix("%").rstrip()
     is_plain = re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?", digits) or len(text) > LONGEST_NUMBER
-    numbers = set() if is_plain else set(readings_of(digits).values())
-    return unmistakable_text(numbers.pop()) + text[len(digits) :] if len(numbers) == 1 else text
+    numbers = set() if is_plain else set(numbers_by_decimal_mark(digits).values())
+    return unambiguous_text(numbers.pop()) + text[len(digits) :] if len(numbers) == 1 else text
 
 
 def may_be_thousands(value: object) -> bool:
@@ -268,12 +270,14 @@ def decimal_mark_of(values: Iterable[object]) -> str | None:
 def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
     """Return the only decimal mark under which *value* is a number of *quantity*, or None."""
     text = value.value if isinstance(value, InUnit) else value
-    if not isinstance(text, str) or text.isdecimal() or quantity.unit in IN_WORDS:
+    if not isinstance(text, str) or text.isdecimal() or quantity.unit in UNITS_IN_WORDS:
         return None
     digits, unit = split_amount(text)
-    readings = readings_of(digits)
+    readings = numbers_by_decimal_mark(digits)
     if len(readings) > 1 and quantity.decimals == 0 and not unit and text is value:
-        readings = {mark: number for mark, number in readings.items() if fits(number, quantity)}
+        readings = {
+            mark: number for mark, number in readings.items() if is_value_of(number, quantity)
+        }
     return next(iter(readings)) if len(readings) == 1 else None
 
 
@@ -301,18 +305,18 @@ def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fractio
         value = f"{Decimal(str(value)).normalize():f}"  # the level called 1, not the second one
     elif is_level and isinstance(value, UUID | Enum):
         value = str(value)
-    return quantity.accept(value if factor == 1 else scaled(given_number(value), factor))
+    return quantity.accept(value if factor == 1 else rescale(exact_from_program(value), factor))
 
 
 def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) -> Fraction:
     if value.percent and quantity.unit is not Unit.PERCENT:
         raise percent_error(value, quantity)
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return quantity.parse(str(value) if str(value) in quantity.names else value.shown)
     digits = (
         value.displayed if factor == 1 and is_read_as_displayed(value, quantity) else value.shown
     )
-    return quantity.accept(scaled(Fraction(digits), factor))
+    return quantity.accept(rescale(Fraction(digits), factor))
 
 
 def is_read_as_displayed(value: CellNumber, quantity: Quantity) -> bool:

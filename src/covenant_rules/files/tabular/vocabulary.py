@@ -10,11 +10,11 @@ from functools import cache, cached_property
 
 from attrs import field, frozen
 
-from covenant_rules.compiled.bloc import FACTS, Bloc, Registration
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Bloc, Registration
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.tabular.cells import MARKS, plain_text
-from covenant_rules.files.tabular.frame_reader import plain
+from covenant_rules.files.tabular.frame_reader import to_python_scalar
 from covenant_rules.files.tabular.values import parse_value, plain_number_parser
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.units_of_measure import split_unit, with_unit
@@ -23,7 +23,7 @@ from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value, stand_in
 from covenant_rules.text.names import NameIndex, clean_name
 from covenant_rules.text.semantics import undone
-from covenant_rules.text.unit_names import MAX_NAME_LENGTH, UnitNames, undecorated
+from covenant_rules.text.unit_names import MAX_NAME_LENGTH, UnitNames, without_number_and_footnote
 
 _WITH_PERIOD = re.compile(r"(.+)(?:@|, | [-–] | \()([^@()]+)\)?")
 
@@ -127,7 +127,7 @@ class Vocabulary:
 
     def keys(self, name: str) -> tuple[str, ...]:
         """Return the keys that *name* may mean: several where measures share a title."""
-        if name in self.measures or name in FACTS:
+        if name in self.measures or name in BUILT_IN_MEASURES:
             return (name,)
         if len(name) > MAX_NAME_LENGTH:
             return ()
@@ -139,7 +139,9 @@ class Vocabulary:
         parts = _WITH_PERIOD.fullmatch(split_unit(clean_name(name))[0])
         period = parts and self.period(parts[2])
         if parts and period:
-            return tuple(at_period(measure, period) for measure in self._measures_titled(parts[1]))
+            return tuple(
+                id_at_period(measure, period) for measure in self._measures_titled(parts[1])
+            )
         return ()
 
     def name_with_unit(self, name: str, unit_of_measure: str) -> str | None:
@@ -160,7 +162,7 @@ class Vocabulary:
     def _measures_titled(self, name: str) -> tuple[str, ...]:
         if measures := self._measure_index.matches(name):
             return measures
-        plain = undecorated(name)
+        plain = without_number_and_footnote(name)
         this_year = rf",? (trong )?năm {re.escape(self.covenant.edition[:4])}$"
         short = re.sub(this_year, "", split_unit(plain)[0], flags=re.IGNORECASE)
         return self._measure_index.matches(plain) or self._short_measure_index.matches(short)
@@ -194,7 +196,7 @@ def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | 
         return number
     measure = vocabulary.measures[key]
     try:
-        return parse_value(plain(value), measure.quantity, title=measure.title.vi)
+        return parse_value(to_python_scalar(value), measure.quantity, title=measure.title.vi)
     except NumberError:
         return None
 
@@ -210,7 +212,7 @@ def _recent_vocabulary(_covenant: Covenant) -> list[Vocabulary]:
 @once_per_value
 def _measures(covenant: Covenant) -> Mapping[str, Measure]:
     return {
-        at_period(name, period): measure
+        id_at_period(name, period): measure
         for period in covenant.period_ids
         for name, measure in covenant.measures.items()
     }

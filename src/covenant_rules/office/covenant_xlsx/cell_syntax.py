@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.tabular.values import canonical_number
 from covenant_rules.formula.quantity import Unit
@@ -98,17 +98,17 @@ _YAML = ("{", "[", '"', "'")
 
 
 @cache
-def choices(key: str) -> Mapping[str, Text]:
+def choice_words(key: str) -> Mapping[str, Text]:
     """Return the words for the ids that may stand under *key*.
 
-    >>> choices("ranking.ties")["shared"].vi
+    >>> choice_words("ranking.ties")["shared"].vi
     'đồng hạng'
     """
     if key in ("unit", "slot.unit"):
         units = (one for one in Unit if one is not Unit.ANY)
         return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
     if key in ("withdrawal", "disqualification"):
-        return FrozenDict({str(choice): choices("awards")[choice] for choice in Below})
+        return FrozenDict({str(choice): choice_words("awards")[choice] for choice in Below})
     key = {
         "compare": "ranking.precision",
         "quota.rounding": "rounding.mode",
@@ -122,26 +122,26 @@ def choices(key: str) -> Mapping[str, Text]:
     return FrozenDict({one: word(f"choices.{at}.{one}") for at, _, one in named if at == key})
 
 
-def told(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
+def ids_to_words(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
     """Return *value* with words for its ids; *awards* says that the cell is about awards."""
     if key == CORRECTS:
         return value  # its words stand for a whole correction, not for a stage
     names = {one: said.in_(language) for one, said in _known(key, awards=awards)}
     bands = language == "vi" and (awards or key == "with.table")
-    return renamed(
+    return rename_values(
         value, lambda text: names.get(text) or (band_in_words(text) if bands else text), key
     )
 
 
 def correction_in_words(corrects: object) -> Text | None:
     """Return the choice that says all of *corrects*, which is so where one usual stage corrects the final one."""
-    for stage, sentence in choices(CORRECTS).items():
+    for stage, sentence in choice_words(CORRECTS).items():
         if corrects == {stage: FINAL}:
             return sentence
     return None
 
 
-def meant(value: Any, key: str, *, awards: bool = False) -> Any:
+def words_to_ids(value: Any, key: str, *, awards: bool = False) -> Any:
     """Return *value* with the ids for its words, of either language."""
     known = [*_known(key, awards=awards, prefix="former."), *_known(key, awards=awards)]
     ids = {
@@ -169,7 +169,7 @@ def meant(value: Any, key: str, *, awards: bool = False) -> Any:
             name: _share(inner) if ids.get(name_key(name), name) in _SHARE_KEYS else inner
             for name, inner in value.items()
         }
-    return renamed(
+    return rename_values(
         value, lambda text: ids.get(name_key(text)) or (band(text) if bands else text), key
     )
 
@@ -205,32 +205,35 @@ def _known(key: str, *, awards: bool, prefix: str = "") -> list[tuple[str, Text]
     """Return ids and words, those of the key itself last."""
     if key in OWN_WORDS:
         return []
-    return [*(choices(prefix + "awards").items() if awards else ()), *choices(prefix + key).items()]
+    return [
+        *(choice_words(prefix + "awards").items() if awards else ()),
+        *choice_words(prefix + key).items(),
+    ]
 
 
-def renamed(value: Any, name_of: Callable[[str], str], key: str = "") -> Any:
+def rename_values(value: Any, name_of: Callable[[str], str], key: str = "") -> Any:
     """Return *value* with other names, but for what people wrote in words of their own."""
     if isinstance(value, str):
         return name_of(value)
     if isinstance(value, list):
-        return [renamed(one, name_of, key) for one in value]
+        return [rename_values(one, name_of, key) for one in value]
     if not isinstance(value, dict):
         return value
     found = {}
     for name, one in value.items():
         named = name_of(name)
         kept = named in OWN_WORDS or (key in SHALLOW and not isinstance(one, str))
-        found[named] = one if kept else renamed(one, name_of, key)
+        found[named] = one if kept else rename_values(one, name_of, key)
     return found
 
 
-def plain(value: Plain) -> Any:
+def to_plain_values(value: Plain) -> Any:
     """Return what was read as mappings, lists and text."""
     if isinstance(value, Scalar):
         return None if value.is_null else value.text
     if isinstance(value, list):
-        return [plain(one) for one in value]
-    return {key: plain(one) for key, one in value.items()}
+        return [to_plain_values(one) for one in value]
+    return {key: to_plain_values(one) for key, one in value.items()}
 
 
 def cell_text(value: object, key: str = "") -> str:
@@ -260,7 +263,7 @@ def _nested(line: str, at: Span) -> Any:
     parts = None if line.startswith(_YAML) else _LINE.fullmatch(line)
     if (
         parts
-        and meant(parts[1], "when", awards=True) == "earlier"
+        and words_to_ids(parts[1], "when", awards=True) == "earlier"
         and (years := _YEARS.fullmatch(parts[2]))
     ):
         return {"earlier": {key: text for key, text in years.groupdict().items() if text}}
@@ -270,7 +273,7 @@ def _nested(line: str, at: Span) -> Any:
 def _inline(value: object) -> str:
     if isinstance(value, str) and value and _reads_as(value, value):
         return value
-    return written([value], flow=True).strip()[1:-1]
+    return to_yaml_text([value], flow=True).strip()[1:-1]
 
 
 def _reads_as(text: str, value: object, key: str = "") -> bool:
@@ -333,7 +336,7 @@ def _in_brackets(text: str, at: Span) -> Any:
     """Return what YAML says; people leave out the quotes that a limit needs there, as in `{is: >= 85}`."""
     for written_as in (text, _LIMIT.sub(r'\1"\2"', text)):
         try:
-            return plain(parse_yaml(written_as, at.file).value)
+            return to_plain_values(parse_yaml(written_as, at.file).value)
         except SpecError as error:
             found = error.diagnostics
     raise SpecError([evolve(one, span=at, related=()) for one in found])
@@ -445,7 +448,7 @@ def _decision(entry: object) -> dict[str, Any]:
     return dict(zip(_DECISION, map(str.strip, str(entry).split(";", 2)), strict=False))
 
 
-def spread(body: Any) -> Any:
+def flatten_award_parts(body: Any) -> Any:
     """Return the rest of a row about awards with lines of their own for parts such as `quorum/share`."""
     if not isinstance(body, dict):
         return body
@@ -454,5 +457,5 @@ def spread(body: Any) -> Any:
         inner = (
             {f"{key}/{name}": one for name, one in value.items()} if isinstance(value, dict) else {}
         )
-        found |= inner if inner and {*inner} <= {*choices("awards")} else {key: value}
+        found |= inner if inner and {*inner} <= {*choice_words("awards")} else {key: value}
     return found

@@ -17,10 +17,10 @@ from covenant_rules.compiled.pairing import (
     pair_by_title,
     place_descriptions,
 )
-from covenant_rules.files.moved_numbers import Moved
+from covenant_rules.files.moved_numbers import MovedNumbers
 from covenant_rules.office.covenant_xlsx.review import ABOVE, TITLE, ReviewRow, lines_fingerprint
 from covenant_rules.office.rule_review.fingerprints import fingerprint, text_hash
-from covenant_rules.office.rule_text.typed import measures_named
+from covenant_rules.office.rule_text.typed import measures_used_by
 from covenant_rules.text.semantics import undone
 
 Values = Mapping[str, Any]
@@ -39,7 +39,7 @@ class Renumbering:
     """
 
     rows: Sequence[tuple[ReviewRow, str | None]] = ()
-    moved: Moved = field(factory=dict)
+    moved: MovedNumbers = field(factory=dict)
     titles: Mapping[str, str] = field(factory=dict)
     new: Sequence[str] = ()
     under_new_heading: Sequence[str] = ()
@@ -88,7 +88,7 @@ def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering
             headings[number] = title_of(node)
             continue
         criteria[number] = node
-        has_measures = bool(measures_named(node, covenant.get("measures") or {}))
+        has_measures = bool(measures_used_by(node, covenant.get("measures") or {}))
         title = text_hash(title_of(node))
         now[number] = _Traits(
             title, lines_fingerprint(node), tuple(map(text_hash, above)), has_measures

@@ -14,7 +14,7 @@ from covenant_rules.office.covenant_xlsx.renumbering import Renumbering, title_o
 from covenant_rules.office.covenant_xlsx.review import TITLE
 from covenant_rules.office.rule_review.fingerprints import text_hash
 from covenant_rules.office.rule_text.questions import stated_unit_of
-from covenant_rules.office.rule_text.typed import measures_named, scored_criteria
+from covenant_rules.office.rule_text.typed import measures_used_by, scored_criteria
 from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.names import name_key
 
@@ -28,7 +28,7 @@ def check_old_questions(
     measures = covenant.get("measures") or {}
     readers: dict[str, list[dict[str, Any]]] = {}
     for criterion in scored_criteria(covenant.get("contents")):
-        for name in measures_named(criterion, measures):
+        for name in measures_used_by(criterion, measures):
             readers.setdefault(name, []).append(criterion)
     changed = _changed_titles(covenant, renumbering)
     for name, criteria in readers.items():

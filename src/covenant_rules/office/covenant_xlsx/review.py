@@ -27,7 +27,11 @@ from covenant_rules.office.rule_review.fingerprints import (
     has_same_words,
     text_hash,
 )
-from covenant_rules.office.rule_review.states import guessed_difference, verdict_on, words_differ
+from covenant_rules.office.rule_review.states import (
+    guessed_difference,
+    verdict_on,
+    words_differ_warning,
+)
 from covenant_rules.office.rule_text.reading import reading_of, single_lines
 from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import (
@@ -35,7 +39,7 @@ from covenant_rules.office.rule_text.typed import (
     SCORING_KEYS,
     is_only_guessed,
     is_untitled_ready,
-    measures_named,
+    measures_used_by,
     replace_rule,
 )
 from covenant_rules.text.diagnostics import (
@@ -44,7 +48,7 @@ from covenant_rules.text.diagnostics import (
     Span,
     SpecError,
     diagnostic,
-    fitted_list,
+    truncated_list,
 )
 from covenant_rules.text.language import Text, say, word
 from covenant_rules.text.names import name_key
@@ -372,7 +376,7 @@ class Reviewer:
                 del criterion[REVIEW]
         elif is_contradicted and row.is_implied:
             # An older workbook is only warned of: `review` is part of the digest on signed papers.
-            warning = words_differ(row.span, compiled.id, now, difference, is_guess=True)
+            warning = words_differ_warning(row.span, compiled.id, now, difference, is_guess=True)
             self.problems.append(warning)
 
     @cached_property
@@ -386,12 +390,12 @@ class Reviewer:
         return contents
 
     def _alone(self, criterion: Body) -> Covenant | None:
-        measures = measures_named(criterion, self.covenant.get("measures") or {})
+        measures = measures_used_by(criterion, self.covenant.get("measures") or {})
         return compile_alone(criterion, measures)
 
     def _show(self, criterion: Body, row: ReviewRow, span: Span, others: Sequence[str]) -> None:
         """Tell the reading and the examples that the worksheet does not show yet; *others* changed with it."""
-        measures = measures_named(criterion, self.covenant.get("measures") or {})
+        measures = measures_used_by(criterion, self.covenant.get("measures") or {})
         alone = self._alone(criterion)
         scorer = None if alone is None else scorer_of(next(alone.criteria), alone)
         if scorer is None:
@@ -413,7 +417,7 @@ def _with_others(examples: Text, others: Sequence[str]) -> Text:
     lead = word("rule_review.also_changed").filled(examples)
     room = LONGEST_LIST - max(len(lead.vi), len(lead.en))
     numbers = [Text.same(number) for number in others]
-    named = fitted_list(numbers, ", ", word("rule_review.more_criteria"), room)
+    named = truncated_list(numbers, ", ", word("rule_review.more_criteria"), room)
     return Text.joined("", [lead, named])
 
 

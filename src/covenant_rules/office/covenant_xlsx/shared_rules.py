@@ -35,7 +35,7 @@ from covenant_rules.office.rule_text.shared_rule import (
     standard_points,
     target_reading,
 )
-from covenant_rules.office.rule_text.short_forms import beside_reference, whole_reading
+from covenant_rules.office.rule_text.short_forms import text_around_shared_reference, whole_reading
 from covenant_rules.office.rule_text.target_sentence import has_blanks, traits_text
 from covenant_rules.rules.percent_bonus import percents_in_points
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
@@ -167,7 +167,9 @@ class _Spreader:
 
     def _lacks_question(self, box: Box) -> bool:
         """Refuse a reference to the shared rule in a row that is no target, and say whether it is one."""
-        if refers_to_shared(box.text) or (self.is_recent and beside_reference(box.text)):
+        if refers_to_shared(box.text) or (
+            self.is_recent and text_around_shared_reference(box.text)
+        ):
             self.problems.append(diagnostic(NO_QUESTION, box.span))
             return True
         return False

@@ -11,12 +11,12 @@ from covenant_rules.compiler.documents.problems import PathKey
 from covenant_rules.files.tabular.grid import Box
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.formula.typed_numbers import read_typed
+from covenant_rules.formula.typed_numbers import parse_typed_number
 from covenant_rules.formula.units_of_measure import (
     conversion_factor,
-    counted_kind,
     decimals_of_amount,
     last_brackets,
+    money_or_count_kind,
     multiplier_of,
     states_denomination,
     title_scale,
@@ -24,16 +24,16 @@ from covenant_rules.formula.units_of_measure import (
 )
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines
-from covenant_rules.office.rule_text.questions import HIGHEST, USUAL_HIGHEST
+from covenant_rules.office.rule_text.questions import UPPER_LIMITS, USUAL_HIGHEST
 from covenant_rules.office.rule_text.typed import remove_rule
-from covenant_rules.rules.indicators import OF_THE_BONUS, TARGET
+from covenant_rules.rules.indicators import BONUS_SETTINGS, TARGET
 from covenant_rules.text.diagnostics import (
     Diagnostic,
     NumberError,
     Span,
     SpecError,
     diagnostic,
-    unknown,
+    unknown_name_diagnostic,
 )
 from covenant_rules.text.language import id_of, word
 from covenant_rules.text.names import NameIndex, name_key
@@ -52,7 +52,7 @@ UNIT = "slot.unit"
 BETTER = "slot.better"
 NUMBER = "slot.target"
 ADDS_UP = "slot.merge"
-RULE_SETTINGS = ("below", *OF_THE_BONUS)
+RULE_SETTINGS = ("below", *BONUS_SETTINGS)
 RULE_COLUMNS = (CRITERION, *(f"slot.{name}" for name in RULE_SETTINGS))
 TARGET_COLUMNS = (BODY, CRITERION, INDICATOR, UNIT, BETTER, NUMBER, "with", ADDS_UP)
 WHOLE_UNITS = ("count", "money")
@@ -117,10 +117,10 @@ class SlotReader:
 
     def _title_and_unit(self, title: Box, unit: Box) -> tuple[str, str]:
         """Return the title and the unit of an own indicator. A scale belongs in the title, where reports find it."""
-        kind = counted_kind(unit.text)
+        kind = money_or_count_kind(unit.text)
         if kind is None:
             # An amount for each person or month, such as `đồng/em/tháng`, is of the kind of its first word.
-            kind = counted_kind(unit.text.partition("/")[0])
+            kind = money_or_count_kind(unit.text.partition("/")[0])
             if kind is not None:
                 return f"{title.text} ({unit.text})", str(kind)
             return self._with_any_unit(title, unit)
@@ -151,7 +151,7 @@ class SlotReader:
             name = id_of(title)
             while name in measures:
                 name += "-2"
-            high = str(HIGHEST.get(unit, USUAL_HIGHEST))
+            high = str(UPPER_LIMITS.get(unit, USUAL_HIGHEST))
             measure = {"title": title, "unit": unit, "low": "0", "high": high}
             if unit not in WHOLE_UNITS or self._has_decimals(title, unit, cells):
                 decimals = max(map(decimals_of_amount, (last_brackets(title), cells[UNIT].text)))
@@ -181,7 +181,7 @@ class SlotReader:
         if scale == 1 or NUMBER not in cells:
             return False
         try:
-            target = read_typed(self.value_of(cells[NUMBER], NUMBER), Quantity(unit), title)
+            target = parse_typed_number(self.value_of(cells[NUMBER], NUMBER), Quantity(unit), title)
         except NumberError:
             return False  # The loader names the cell.
         return target.denominator > 1
@@ -189,14 +189,20 @@ class SlotReader:
     def _criterion(self, box: Box) -> tuple[PathKey, Body]:
         criteria = _criteria(self.values.get("contents"))
         if box.text not in criteria:
-            raise SpecError(unknown("E216", box.span, word=box.text, words=list(criteria)))
+            raise SpecError(
+                unknown_name_diagnostic("E216", box.span, word=box.text, words=list(criteria))
+            )
         return criteria[box.text]
 
     def _unit(self, box: Box) -> int:
         titles = {unit["unit"]: _title(unit) for unit in self.values.get("units", ())}
         name = NameIndex({unit: (title,) for unit, title in titles.items()}).find(box.text)
         if name is None:
-            raise SpecError(unknown("E216", box.span, word=box.text, words=list(titles.values())))
+            raise SpecError(
+                unknown_name_diagnostic(
+                    "E216", box.span, word=box.text, words=list(titles.values())
+                )
+            )
         return list(titles).index(name)
 
 

@@ -10,8 +10,8 @@ from typing import Any
 from attrs import frozen
 
 from covenant_rules.model.terms import REGISTERED, Combine
-from covenant_rules.office.covenant_xlsx.cell_syntax import choices
-from covenant_rules.text.language import Text, unmarked, word
+from covenant_rules.office.covenant_xlsx.cell_syntax import choice_words
+from covenant_rules.text.language import Text, fold_for_search, word
 
 Values = Mapping[str, Any]
 
@@ -36,7 +36,7 @@ class TargetColumn:
 
 def is_target_header(text: str) -> bool:
     """Say whether *text* heads a column of targets."""
-    return re.match(r"(chi tieu|target)\b", unmarked(text), re.IGNORECASE) is not None
+    return re.match(r"(chi tieu|target)\b", fold_for_search(text), re.IGNORECASE) is not None
 
 
 def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator[TargetColumn]:
@@ -62,7 +62,9 @@ def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator
                 name if settings.count(setting) == 1 else ids[0]
             )
             if len(set(settings)) > 1:
-                header = Text.same("{}, {}").filled(header, choices("with").get(setting, setting))
+                header = Text.same("{}, {}").filled(
+                    header, choice_words("with").get(setting, setting)
+                )
             # There, `from` only renames the measures of another criterion.
             is_borrowed = "use" in criterion or ("like" in written and "from" in criterion)
             # An indicator's own lines take the first numbers, so such an id may be one of those.

@@ -10,7 +10,7 @@ from attrs import frozen
 
 from covenant_rules.files.tabular.grid import Box
 from covenant_rules.office.rule_text.shared_rule import split_reading
-from covenant_rules.office.rule_text.short_forms import beside_reference
+from covenant_rules.office.rule_text.short_forms import text_around_shared_reference
 from covenant_rules.office.rule_text.typed import replace_rule
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 
@@ -30,7 +30,7 @@ class TypedRule:
 
 def is_typed(box: Box) -> bool:
     """Say whether a cell states a rule in words, instead of naming one from the list."""
-    if split_reading(box.text) or beside_reference(box.text) is not None:
+    if split_reading(box.text) or text_around_shared_reference(box.text) is not None:
         return True
     has_points = re.search(r"\d|điểm|t[ỷỉ] lệ|chấm|/", box.text, re.IGNORECASE)
     is_words = box.problem is None and re.search(r"[\s/]", box.text)

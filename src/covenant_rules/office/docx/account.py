@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from covenant_rules.account.rows import statement
+from covenant_rules.account.rows import statement_rows
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.printed_numbers import format_points
 from covenant_rules.compiled.titles import printed_number
@@ -17,7 +17,7 @@ def write_account(year: Year, unit: str) -> bytes:
     """Return a sentence and the points for each criterion, with the class, the awards, and why there are no more."""
     language = year.language
     rows = []
-    for row in statement(year.standings[unit].ledger, language):
+    for row in statement_rows(year.standings[unit].ledger, language):
         standard = "" if row.standard is None else format_points(row.standard, language)
         points = row.amount(language, year.standings.covenant.rounding.decimals)
         cells = [printed_number(row.id), row.title, standard, points]

@@ -33,7 +33,7 @@ from covenant_rules.output.wording.sum_words import title_and_unit
 from covenant_rules.rules.indicators import TARGET
 from covenant_rules.text.language import key_for_count, say
 from covenant_rules.wording.line_clauses import NO_TARGETS
-from covenant_rules.wording.methods import Method, as_list, target_texts
+from covenant_rules.wording.methods import Method, join_paragraphs, target_texts
 from covenant_rules.wording.quotations import Quotations
 from covenant_rules.wording.slot_rules import indicator_text, slot_rule_texts
 from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
@@ -217,7 +217,7 @@ def _wordings(year: Year, criterion: Criterion, common: Container[str]) -> Itera
     ):
         if criterion.slot is None:
             general = evolve(method, is_target_told=has_fixed_target, standard=way)
-            rule = as_list(general.rule_texts(without=_barred_bonuses(criterion)))
+            rule = join_paragraphs(general.rule_texts(without=_barred_bonuses(criterion)))
         else:
             rule = " ".join(slot_rule_texts(criterion, year.language, way))
         if rule:

@@ -21,14 +21,14 @@ from covenant_rules.compiled.covenant import (
     Effect,
     Line,
     TieBreaker,
-    measures_behind,
+    underlying_measures,
 )
 from covenant_rules.compiled.printed_numbers import format_figure, format_number
 from covenant_rules.compiled.switches import Role
 from covenant_rules.compiled.titles import bare_title, line_title, measure_title, printed_number
 from covenant_rules.files.links.history import conditions_of
 from covenant_rules.formula.quantity import Quantity, Unit
-from covenant_rules.model.caps import OF_MEASURES
+from covenant_rules.model.caps import MEASURE_TIE_BREAKERS
 from covenant_rules.model.conditions import Marked, Measured
 from covenant_rules.model.terms import ALWAYS, Combine, NotApplicable, Unknown, rounds_total
 from covenant_rules.office.docx.year import Year
@@ -104,7 +104,9 @@ class _GeneralTerms:
         names += [breaker.node or "" for breaker in self.covenant.ranking.tie_breakers]
         names += policy.measures if policy else ()
         bare_names = {name.partition("@")[0] for name in names}
-        return {behind for name in bare_names for behind in measures_behind(name, self.covenant)}
+        return {
+            behind for name in bare_names for behind in underlying_measures(name, self.covenant)
+        }
 
     @cached_property
     def treatments(self) -> set[NotApplicable | None]:
@@ -452,7 +454,7 @@ class _GeneralTerms:
 
     def _breaker(self, breaker: TieBreaker) -> str:
         title = breaker_title(breaker.name, self.covenant).in_(self.year.language)
-        if breaker.what in OF_MEASURES:  # its title gives the direction
+        if breaker.what in MEASURE_TIE_BREAKERS:  # its title gives the direction
             return title
         if breaker.what in (Effect.BONUS, Effect.PENALTY) and any(self.caps):
             title = self.say("after_caps", title)

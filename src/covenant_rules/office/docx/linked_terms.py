@@ -8,7 +8,7 @@ from attrs import evolve, frozen
 
 from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.printed_numbers import format_band, format_number
-from covenant_rules.compiled.titles import item_title, measure_title, with_period
+from covenant_rules.compiled.titles import item_title, measure_title, title_with_period
 from covenant_rules.files.links.group_names import group_names
 from covenant_rules.files.links.structuring import ALL_UNITS, EACH_PERIOD, column_key
 from covenant_rules.formula.quantity import ANY
@@ -94,7 +94,7 @@ class _LinkedTerms:
             title = word(f"links.{link.take}_of").filled(item_title([covenant], link.of[0]))
         else:
             title = word(f"links.{link.take}")
-        return with_period(covenant, title, link.period or "")
+        return title_with_period(covenant, title, link.period or "")
 
     def _matches(self, source: str) -> Iterator[str]:
         """Yield, for each unit that does not simply take its own results, whose it takes."""

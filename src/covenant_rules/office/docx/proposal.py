@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from attrs import evolve
 
 from covenant_rules.account.phrases import lower_first
-from covenant_rules.account.sums import adjustment, applies
+from covenant_rules.account.sums import applies_to_unit, total_adjustment
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import bare_title
 from covenant_rules.model.policy import AwardRule
@@ -115,13 +115,13 @@ def _content_points(year: Year, unit: str) -> Iterator[str]:
     if len(card.contents) == 1:
         return
     for content in card.filled.contents:
-        if applies(card, content.id):
+        if applies_to_unit(card, content.id):
             earned = printed_points(card.contents[content.id].points, card.filled.rounding)
             points = format_points(earned, year.language)
             if content.points:
                 points += f"/{format_points(content.points, year.language)}"
             yield year.say("content_points", bare_title(content.title.in_(year.language)), points)
-    change = adjustment(card)
+    change = total_adjustment(card)
     if change:
         amount = format_points(change, year.language, signed=True)
         yield year.say("content_points", say("papers.adjusted", year.language), amount)

@@ -12,13 +12,13 @@ from covenant_rules.compiled.titles import content_number
 from covenant_rules.files.office import Body
 from covenant_rules.office.docx.tables import TEXT_WIDTH, Row, bar_chart, table
 from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.standings import MAX_NOTED, notes, total_text
+from covenant_rules.output.wording.standings import MAX_NOTED, standings_notes, total_text
 from covenant_rules.output.wording.tables import (
     INCLUDED,
     PointsTable,
-    by_bloc,
     content_table,
     ranking_table,
+    standings_by_bloc,
 )
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import say
@@ -37,12 +37,14 @@ MAX_RANGE = 8  # characters of a range on one line
 def ranking_values(year: Year) -> dict[str, object]:
     """Return `rankings`, each a caption and a table, and the `notes` under them."""
     rankings = []
-    for name, standings in by_bloc(year.standings).items():
+    for name, standings in standings_by_bloc(year.standings).items():
         for number, part in enumerate(_tables(year, standings)):
             rankings.append({"caption": year.say("continued") if number else name, "table": part})
     points = ranking_table(year.standings)
     remarks = [*_column_notes(year, points), *_rescaled_contents(year)]
-    remarks += [note.in_(year.language) for note in (*points.marks(), *notes(year.standings))]
+    remarks += [
+        note.in_(year.language) for note in (*points.marks(), *standings_notes(year.standings))
+    ]
     return {"rankings": rankings, "notes": remarks}
 
 

@@ -9,7 +9,7 @@ from attrs import evolve
 
 from covenant_rules.compiled.covenant import Content, Heading
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
-from covenant_rules.compiled.titles import content_number, numbered, printed_number
+from covenant_rules.compiled.titles import content_number, numbered_title, printed_number
 from covenant_rules.office.docx.ranking import chart, ranking_values
 from covenant_rules.office.docx.report_annex import criterion_table, unit_table
 from covenant_rules.office.docx.tables import Row, table
@@ -79,7 +79,9 @@ def _content(
     highlights = Highlights(overview)
     outline = list(content.outline())
     if not keeps_slots:
-        outline = [(headings, overview.as_common(content, one)) for headings, one in outline]
+        outline = [
+            (headings, overview.as_common_criterion(content, one)) for headings, one in outline
+        ]
     # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
     slots = [one for _, one in outline if one.slot is not None and not one.headings]
     if len(year.standings) > MAX_LISTED:
@@ -143,7 +145,7 @@ def _content(
 
 
 def _titles(headings: Sequence[Heading], language: Language) -> list[str]:
-    return [numbered(heading.id, heading.title).in_(language) for heading in headings]
+    return [numbered_title(heading.id, heading.title).in_(language) for heading in headings]
 
 
 def _comparison(year: Year, previous: Standings) -> Markup:

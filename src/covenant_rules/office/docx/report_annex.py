@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from covenant_rules.account.phrases import figure_title, printed_result
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.printed_numbers import format_figure
-from covenant_rules.compiled.titles import bare_title, numbered, upper_first
+from covenant_rules.compiled.titles import bare_title, numbered_title, upper_first
 from covenant_rules.formula.tree import Node
 from covenant_rules.office.docx.tables import TEXT_WIDTH, Row, table
 from covenant_rules.output.wording.overview import HIGHEST_LISTED, Overview
@@ -29,7 +29,7 @@ def criterion_table(
 ) -> str:
     """Return a row for each of *cards*, which are best first, and a column for each figure."""
     language = overview.language
-    title = numbered(criterion.id, criterion.title).in_(language)
+    title = numbered_title(criterion.id, criterion.title).in_(language)
     if len(cards) > MAX_ACCOUNTS:
         cards = cards[:HIGHEST_LISTED]
         title += "\n" + say("overview.highest_follow", language, HIGHEST_LISTED)
@@ -69,7 +69,7 @@ def unit_table(overview: Overview, card: Scorecard, slots: Sequence[Criterion]) 
     language = overview.language
     rows = []
     for slot in slots:
-        title = numbered(slot.id, card.filled.nodes[slot.id].title).in_(language)
+        title = numbered_title(slot.id, card.filled.nodes[slot.id].title).in_(language)
         result = upper_first(overview.result(card, slot)) or "—"
         rows.append(Row([title, result, overview.points_text(card, slot)]))
     keys = ("papers.head_target", "sentences.result", "papers.points")

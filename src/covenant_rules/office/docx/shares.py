@@ -11,7 +11,7 @@ from covenant_rules.awards.reasons import ShareFound
 from covenant_rules.awards.words import share_text
 from covenant_rules.compiled.printed_numbers import format_share
 from covenant_rules.office.docx.year import Year
-from covenant_rules.output.wording.tables import by_bloc
+from covenant_rules.output.wording.tables import standings_by_bloc
 from covenant_rules.text.language import key_for_count, say, word
 
 
@@ -30,7 +30,7 @@ def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
         if not any(share.whole for share in shares.values()):
             continue
         text = _added(blocs[0], list(shares.values()))
-        count = sum(len(by_bloc(year.standings)) for year in shares)
+        count = sum(len(standings_by_bloc(year.standings)) for year in shares)
         if movement is not None and len(blocs) > 1:
             text = f"{movement.title}. {text}"
         elif count > 1 or len(blocs) > 1:

@@ -17,7 +17,7 @@ from covenant_rules.output.wording.letterhead import text_or
 from covenant_rules.output.wording.tables import content_table, ranking_table
 from covenant_rules.scoring.cards import scorecard_of
 from covenant_rules.scoring.evidence import evidence_of
-from covenant_rules.scoring.periods import for_period
+from covenant_rules.scoring.periods import covenant_for_period
 from covenant_rules.scoring.standing import Position, Result, Standings
 from covenant_rules.text.language import say
 from covenant_rules.text.memo import once_per_value
@@ -95,7 +95,7 @@ def write_form_02(year: Year, unit: str) -> bytes:
 
 @once_per_value
 def _in_period(bloc: Bloc, period: str) -> Bloc:
-    return evolve(bloc, covenant=for_period(bloc.covenant, period), awards=None)
+    return evolve(bloc, covenant=covenant_for_period(bloc.covenant, period), awards=None)
 
 
 def _person(year: Year, unit: str) -> dict[str, str]:

@@ -21,7 +21,7 @@ from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
 
 from covenant_rules.office.docx.tables import TEXT_WIDTH
-from covenant_rules.output.atomic_write import DAY_ZERO, rezipped
+from covenant_rules.output.atomic_write import DAY_ZERO, reproducible_zip
 from covenant_rules.text.language import Language, say
 
 TEMPLATES = (
@@ -222,4 +222,4 @@ def _add_letterhead(document: Document, abbreviation: str, language: Language) -
 def _saved(document: Document) -> bytes:
     stream = BytesIO()
     document.save(stream)
-    return rezipped(stream.getvalue())
+    return reproducible_zip(stream.getvalue())

@@ -17,7 +17,7 @@ from markupsafe import Markup
 
 from covenant_rules.office.docx.tables import xml_text
 from covenant_rules.office.readers.ooxml import read_package
-from covenant_rules.output.atomic_write import DAY_ZERO, rezipped
+from covenant_rules.output.atomic_write import DAY_ZERO, reproducible_zip
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 from covenant_rules.text.language import word
 
@@ -58,7 +58,7 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
     document.docx.core_properties.modified = DAY_ZERO  # tells it from a paper that was edited
     stream = BytesIO()
     document.save(stream)
-    return rezipped(stream.getvalue())
+    return reproducible_zip(stream.getvalue())
 
 
 def uses_field(template: bytes, name: str, field: str) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from itertools import combinations
 
-from covenant_rules.awards.conclude import in_order
+from covenant_rules.awards.conclude import rules_in_decision_order
 from covenant_rules.awards.terms import PolicyTerms
 from covenant_rules.awards.titled import TitledWording, veto_line_titles
 from covenant_rules.compiled.covenant import Effect
@@ -68,7 +68,7 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
     if policy.vetoes or Effect.VETO in year.effects:
         yield _effects_of_vetoes(terms)
     yield from map(terms.unclassified, policy.unclassified)
-    yield from map(terms.decision, in_order(policy))
+    yield from map(terms.decision, rules_in_decision_order(policy))
     yield from map(terms.share, policy.shares)
     for key, below in (
         ("withdrawal", policy.withdrawal),

@@ -10,7 +10,7 @@ from functools import cached_property
 
 from attrs import field, frozen
 
-from covenant_rules.account.mid_year import mid_year_notice, provisional
+from covenant_rules.account.mid_year import mid_year_notice, title_at_stage
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.bloc import Registration, fill
@@ -36,7 +36,7 @@ from covenant_rules.output.wording.letterhead import body_of, letterhead, text_o
 from covenant_rules.output.wording.officers import officers_text
 from covenant_rules.output.wording.passed_over import PassedOver
 from covenant_rules.output.wording.standings import check_code, total_text
-from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bloc
+from covenant_rules.output.wording.tables import MAX_ACCOUNTS, sort_best_first, standings_by_bloc
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Language, Text, key_for_count, say, word
 from covenant_rules.text.stages import is_half_year, stage_name
@@ -170,7 +170,7 @@ class Year:
             for line in method.criterion.lines:
                 if line.effect is Effect.BONUS:
                     gates.add(method.gate(line) if line.only_if == "full" else "")
-                    deciding += not method.has_idle_gate
+                    deciding += not method.has_redundant_gate
         return gates.pop() if len(gates) == 1 and deciding > 1 else ""
 
     @cached_property
@@ -192,7 +192,7 @@ class Year:
     @cached_property
     def is_review(self) -> bool:
         """Whether the papers only tell the progress of six months, and rank nobody."""
-        return all(map(is_progress_review, by_bloc(self.standings).values()))
+        return all(map(is_progress_review, standings_by_bloc(self.standings).values()))
 
     @property
     def is_illustrative(self) -> bool:
@@ -265,7 +265,7 @@ class Year:
             return title.in_(self.language)
         if self.is_running:
             return self.say("while_running", title)
-        return provisional(title, self.standings.stage).in_(self.language)
+        return title_at_stage(title, self.standings.stage).in_(self.language)
 
     def decisions(self, kind: str) -> list[str]:
         """Return a line for each `class`, `award` or `election`, and the remarks on them."""
@@ -354,7 +354,7 @@ class Year:
 
     def own_reasons(self, unit: str, *, is_personal: bool = False) -> list[str]:
         """Return what a unit gets, and why it got no more; a person's paper names no colleague."""
-        return self.explanations.on_paper(unit, self.language, is_personal=is_personal)
+        return self.explanations.sentences_for_paper(unit, self.language, is_personal=is_personal)
 
     def _class_remarks(self) -> Iterator[str]:
         """Yield the reasons of unexpected classes, each once after all units that it is about."""
@@ -379,7 +379,7 @@ class Year:
                 continue
             text = share_remark(share).in_(self.language)
             if self.bloc and self.whole is not None:
-                text = self.say("over_blocs", text, len(by_bloc(self.whole.standings)))
+                text = self.say("over_blocs", text, len(standings_by_bloc(self.whole.standings)))
             yield text
 
     def registered_awards(self) -> Iterator[tuple[str, list[str]]]:
@@ -457,7 +457,7 @@ class Year:
                 "rank": result.position.shown,
                 "total": total_text(result.card, covenant.rounding, self.language),
             }
-            for result in best_first(standings)
+            for result in sort_best_first(standings)
         ]
         return {
             "office": letterhead(self.office, self.body, self.language, self.bloc),

@@ -10,7 +10,7 @@ from itertools import groupby
 
 from covenant_rules.office.drafting.items import Item, Question, ask
 from covenant_rules.office.rule_text.thresholds import read_threshold
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 
 def question_added_bands(root: Item) -> Iterator[Question]:
@@ -33,4 +33,4 @@ def _words_around_range(row: Item) -> str | None:
     threshold = read_threshold(row.title)
     if threshold is None or threshold.band.low == threshold.band.high:
         return None
-    return unmarked(threshold.words).rstrip(".;: ")
+    return fold_for_search(threshold.words).rstrip(".;: ")

@@ -12,7 +12,7 @@ from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.outline import MAX_DEPTH
 from covenant_rules.office.drafting.words import says
 from covenant_rules.office.rule_text.thresholds import read_threshold
-from covenant_rules.office.rule_text.vocabulary import LEVEL, find
+from covenant_rules.office.rule_text.vocabulary import LEVEL, search_pattern
 
 MAX_STEPS = 200_000  # of the search, for one table; beyond them the numbering stands as it is
 
@@ -49,7 +49,7 @@ def are_levels(options: Sequence[Item]) -> bool:
 
 def _is_level(option: Item) -> bool:
     threshold = read_threshold(option.title)
-    return bool(find(LEVEL, option.title) or (threshold and threshold.unit == "%"))
+    return bool(search_pattern(LEVEL, option.title) or (threshold and threshold.unit == "%"))
 
 
 def is_proved(item: Item) -> bool:

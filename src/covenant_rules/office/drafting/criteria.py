@@ -31,7 +31,7 @@ from covenant_rules.office.drafting.rule_text import has_cells, statements_of, w
 from covenant_rules.office.drafting.words import PATTERNS, number, says
 from covenant_rules.office.rule_text import vocabulary
 from covenant_rules.office.rule_text.adjustments import adjustment_lines
-from covenant_rules.office.rule_text.composer import compose, names_the_standard
+from covenant_rules.office.rule_text.composer import compose_lines, only_states_standard_points
 from covenant_rules.office.rule_text.limited import compose_limited
 from covenant_rules.office.rule_text.plans import PAYING_BY_SIZE
 from covenant_rules.office.rule_text.statements import (
@@ -50,7 +50,7 @@ from covenant_rules.office.rule_text.statements import (
 )
 from covenant_rules.office.rule_text.target_sentence import proposal_of
 from covenant_rules.office.rule_text.target_terms import TargetTerms
-from covenant_rules.office.rule_text.unused import unused_plan, unused_words
+from covenant_rules.office.rule_text.unused import unused_plan, unused_word_notes
 from covenant_rules.office.rule_text.writer import NOTHING_ASKED, Writer, WrittenLine
 from covenant_rules.office.scoring_tables.numbering import Label
 from covenant_rules.text.language import say
@@ -122,7 +122,9 @@ class CriterionReader:
             writer.lines = [WrittenLine(NOTHING_ASKED)]
             return
         is_loss = item.unread.startswith(("-", "–", "−"))
-        is_loss |= vocabulary.find(r"^trừ\b|\bđiểm trừ\b|\bbị trừ\b", item.unread) is not None
+        is_loss |= (
+            vocabulary.search_pattern(r"^trừ\b|\bđiểm trừ\b|\bbị trừ\b", item.unread) is not None
+        )
         sign = item.sign or ("penalty" if is_loss else "bonus")
         cap = PATTERNS["cap"].search(item.unread)
         most = number(cap[0]) if cap else None
@@ -243,7 +245,7 @@ class CriterionReader:
         """Return the criterion as the grammar reads it, or with what a person enters in its place."""
         writer = self._writer()
         try:
-            compose(writer, statements, printed)
+            compose_lines(writer, statements, printed)
             ask_for_percent_of_plan(writer)
         except NotUnderstoodError as error:
             self._leave(error.note, statements)
@@ -273,7 +275,7 @@ class CriterionReader:
         amounts = [entered.get(one, one) for one in printed]
         writer = self._writer()
         with suppress(NotUnderstoodError):
-            compose(writer, [entered.get(one, one) for one in statements], amounts)
+            compose_lines(writer, [entered.get(one, one) for one in statements], amounts)
             ask_for_percent_of_plan(writer)
             clauses = [clause for line in writer.lines for clause in line.clauses]
             # Penalties alone need no lines of their own: they are within the points that are entered.
@@ -288,7 +290,7 @@ class CriterionReader:
             one
             for one in statements
             if isinstance(one, Unread)
-            or (isinstance(one, Clause) and not names_the_standard(one, self.item.worth))
+            or (isinstance(one, Clause) and not only_states_standard_points(one, self.item.worth))
         ]
 
     def _check_title(self) -> None:
@@ -383,7 +385,7 @@ class CriterionReader:
         for words, amounts in attempts:
             writer = self._writer()
             try:
-                compose(writer, words, amounts, by_hand=True)
+                compose_lines(writer, words, amounts, by_hand=True)
             except NotUnderstoodError:
                 continue
             if amounts is printed and (entered := entered_instead(writer, printed)):
@@ -404,10 +406,12 @@ class CriterionReader:
             return None
         writer = self._writer()
         try:
-            compose(writer, [one for one in statements if one.origin.row not in unread], printed)
+            compose_lines(
+                writer, [one for one in statements if one.origin.row not in unread], printed
+            )
         except NotUnderstoodError:
             return None
-        if unused_words(writer, "\n".join(row.text for row in self.item.walk())):
+        if unused_word_notes(writer, "\n".join(row.text for row in self.item.walk())):
             return None
         self._enter_spoken(writer, [one for one in statements if one.origin.row in unread])
         return writer
@@ -419,7 +423,7 @@ class CriterionReader:
         signs = [one.sign or self.item.sign for one in stated if isinstance(one, Clause)]
         for one in stated:
             if isinstance(one, Unread) and (self.item.sign or says("amount", one.text)):
-                is_loss = vocabulary.find(r"\btrừ\b", one.text)
+                is_loss = vocabulary.search_pattern(r"\btrừ\b", one.text)
                 signs.append(self.item.sign or ("penalty" if is_loss else "bonus"))
         for sign in filter(None, dict.fromkeys(signs)):
             line = writer.entered(sign, NO_MAXIMUM, self.id, self.item.title)
@@ -436,9 +440,9 @@ class CriterionReader:
             one
             for one in statements
             if isinstance(one, Unread)
-            or (isinstance(one, Clause) and not names_the_standard(one, most))
+            or (isinstance(one, Clause) and not only_states_standard_points(one, most))
         ]
-        if not stated and (item.is_each or vocabulary.find(vocabulary.EACH, item.text)):
+        if not stated and (item.is_each or vocabulary.search_pattern(vocabulary.EACH, item.text)):
             return self._each(sign, most, Rate(), statements)
         if len(stated) == 1 and isinstance(only := stated[0], Clause) and only.rate:
             is_plain = not (only.at_most or only.rate.is_step or only.sign not in (None, sign))
@@ -492,4 +496,4 @@ def _is_level_or_remark(statement: Statement) -> bool:
         is_counted = statement.rate and not statement.rate.is_implied
         return not (statement.sign or statement.share or is_counted)
     about_points = f"{vocabulary.ABOUT_POINTS}|{vocabulary.POINT_WORD}"
-    return not vocabulary.find(about_points, statement.text)
+    return not vocabulary.search_pattern(about_points, statement.text)

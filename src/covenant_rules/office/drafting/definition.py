@@ -11,7 +11,7 @@ from textwrap import shorten
 from attrs import define, field, frozen
 
 from covenant_rules.compiled.covenant import MAX_HEADINGS
-from covenant_rules.compiler.covenant.builder import MOST_LINES
+from covenant_rules.compiler.covenant.builder import MAX_LINES
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.drafting.arithmetic import is_group, nodes_under
 from covenant_rules.office.drafting.criteria import CriterionReader, RuleState
@@ -21,8 +21,8 @@ from covenant_rules.office.drafting.reviews import Drafted, add_reviews
 from covenant_rules.office.drafting.rule_text import MAX_WORDING, printed_words, wording_of
 from covenant_rules.office.drafting.words import Effect, number, says
 from covenant_rules.office.drafting.writing import Noted
-from covenant_rules.office.rule_text.composer import names_the_standard
-from covenant_rules.office.rule_text.parser import parse
+from covenant_rules.office.rule_text.composer import only_states_standard_points
+from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.reading import reading_of
 from covenant_rules.office.rule_text.statements import (
     Cap,
@@ -221,10 +221,10 @@ class DefinitionBuilder:
         points = item.worth or item.limit or Fraction()
         unapplied = [
             one
-            for one in parse(item.text, points, Origin(item.row, is_title=True))
+            for one in parse_rule_text(item.text, points, Origin(item.row, is_title=True))
             if isinstance(one, Unread | Exemption | Requirement)
             or (isinstance(one, Cap) and one.points != points)
-            or (isinstance(one, Clause) and not names_the_standard(one, points))
+            or (isinstance(one, Clause) and not only_states_standard_points(one, points))
         ]
         for words in [statement.text for statement in unapplied] or points_in_words(item):
             self._ask(ask(item, "requirement", words, governs=item))
@@ -238,7 +238,7 @@ class DefinitionBuilder:
         criteria = []
         caps: list[tuple[Item, Cap]] = []
         for item in items:
-            if self.line_count > MOST_LINES:  # the table will be refused
+            if self.line_count > MAX_LINES:  # the table will be refused
                 break
             if is_group(item):
                 criteria += self._group(item)
@@ -269,7 +269,7 @@ class DefinitionBuilder:
         self._store_remark(method)
         # They have no points of their own, so a share shows only against those of the heading.
         points = heading.worth or heading.limit or Fraction()
-        for statement in parse(method.text, points):
+        for statement in parse_rule_text(method.text, points):
             if isinstance(statement, Clause | Unread):
                 self._ask(ask(method, "requirement", statement.text, governs=heading))
 

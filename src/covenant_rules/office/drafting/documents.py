@@ -11,12 +11,12 @@ from covenant_rules.office.drafting.reviews import Drafted
 from covenant_rules.office.drafting.rule_text import MAX_WORDING
 from covenant_rules.office.drafting.selection import Candidate
 from covenant_rules.office.drafting.stated_once import AS_ABOVE, merged_from_above
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.scoring_tables.header import ABOUT_POINTS, Hint
 from covenant_rules.office.scoring_tables.printed import match_points
 from covenant_rules.office.scoring_tables.rows import PrintedRow
 from covenant_rules.office.scoring_tables.table import ScoringTable
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 _HEADER = re.compile(r"(minh|kiem) chung|(tai lieu|ho so) chung minh|evidence|documents to hand in")
 _WORD = re.compile(r"[^\W\d_]\w")  # a dash, dots or an `x` name no document
@@ -92,7 +92,7 @@ def _requested_documents(
             if name in filled_rows:
                 above[column] = ""
                 continue
-            if (ditto := find(AS_ABOVE, text)) and column in above:
+            if (ditto := search_pattern(AS_ABOVE, text)) and column in above:
                 text = f"{above[column]}{text[ditto.end() :]}".strip()
             elif not text and merged_from_above(row, column):
                 text = above.get(column, "")
@@ -105,7 +105,7 @@ def _document_columns(table: ScoringTable) -> list[int]:
     return [
         column
         for column, texts in table.headers.items()
-        if _HEADER.search(unmarked(" ".join(texts)))
+        if _HEADER.search(fold_for_search(" ".join(texts)))
         and column not in table.columns.read
         and table.hint(column) not in ABOUT_POINTS
     ]

@@ -12,7 +12,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiler.covenant.builder import MOST_LINES
+from covenant_rules.compiler.covenant.builder import MAX_LINES
 from covenant_rules.compiler.documents.problems import read_data
 from covenant_rules.files.loader import load
 from covenant_rules.files.tabular.cells import DEFAULT_STAGE
@@ -185,7 +185,7 @@ def draft(
         columns_chosen=bool(columns.points),
     )
     if oversized and (candidate is None or tables):
-        raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MOST_LINES))
+        raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MAX_LINES))
     if candidate is None and any(
         table.hint(table.columns.points) in ABOUT_POINTS for table in results
     ):
@@ -255,8 +255,8 @@ def _draft(
     contents += builder.further_content([*_passages(candidate, builder, outside)])
     add_documents(candidate, builder.drafted)
     builder.mark_criteria([*_column_doubts(candidate)])
-    if builder.line_count > MOST_LINES:
-        raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MOST_LINES))
+    if builder.line_count > MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MAX_LINES))
     if not (contents and is_scored):
         raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
     printed = outline.total.worth if outline.total else None

@@ -16,8 +16,8 @@ from covenant_rules.office.rule_text.statements import Cap, Clause, Note, Origin
 from covenant_rules.office.rule_text.thresholds import comparison_in, per_cents_in
 from covenant_rules.office.rule_text.unused import (
     clauses_with_unused_figures,
-    unused_points,
-    unused_words,
+    unused_point_notes,
+    unused_word_notes,
 )
 from covenant_rules.office.rule_text.writer import Writer
 
@@ -33,8 +33,8 @@ def left_unused(
     for note in (*listed, *writer.notes):
         known |= {figure for figure in figures_about_points(_quoted(note)) if figure is not None}
     return [
-        *unused_words(writer, text),
-        *unused_points(writer, text, Origin(item.row), known),
+        *unused_word_notes(writer, text),
+        *unused_point_notes(writer, text, Origin(item.row), known),
         *(note for note in writer.notes if note.key == "requirement" and _has_terms(_quoted(note))),
     ]
 
@@ -42,7 +42,7 @@ def left_unused(
 def unused_in_cells(writer: Writer, printed: Sequence[Clause]) -> list[Note]:
     """Return the notes on those bonuses and penalties that rows print in cells of their own."""
     origins = {clause.origin for clause in printed if not clause.is_entered}
-    return [note for note in unused_words(writer, "") if note.origin in origins]
+    return [note for note in unused_word_notes(writer, "") if note.origin in origins]
 
 
 def lone_bands(writer: Writer) -> Iterator[Note]:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from covenant_rules.office.scoring_tables.header import Hint
 from covenant_rules.office.scoring_tables.table import ScoringTable
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 MAX_TITLE = 250
 MAX_TITLE_LINES = 3
@@ -59,12 +59,12 @@ def year_of(title: str) -> str:
 def lists_results(table: ScoringTable) -> bool:
     """Say whether the rows of a table are units or people with their scores, and no criteria."""
     columns = table.columns
-    header = unmarked(" ".join(table.headers.get(columns.text, ())))
+    header = fold_for_search(" ".join(table.headers.get(columns.text, ())))
     if table.hint(columns.text) is Hint.TEXT:
         return False
     if re.match(_NAMES_UNITS, header):
         return True
-    others = (unmarked(" ".join(texts)) for texts in table.headers.values())
+    others = (fold_for_search(" ".join(texts)) for texts in table.headers.values())
     if any(re.search(_NAMES_PLACES, text) for text in others):
         return True
     texts = [cells[columns.text] for cells in table.body.values() if columns.text in cells]

@@ -11,17 +11,17 @@ from attrs import define, field, frozen
 from covenant_rules.files.tabular.labels import is_signature
 from covenant_rules.office.drafting.words import Effect, says
 from covenant_rules.office.rule_text.clauses import read_rate
-from covenant_rules.office.rule_text.parser import parse
-from covenant_rules.office.rule_text.parts import best, likely_parts
+from covenant_rules.office.rule_text.parser import parse_rule_text
+from covenant_rules.office.rule_text.parts import highest_clause_points, likely_parts
 from covenant_rules.office.rule_text.sentences import figures_about_points
 from covenant_rules.office.rule_text.statements import Cap, Clause, Exemption, Note, Origin, Unread
-from covenant_rules.office.rule_text.vocabulary import CHOICE, POINTS_UNIT, find
+from covenant_rules.office.rule_text.vocabulary import CHOICE, POINTS_UNIT, search_pattern
 from covenant_rules.office.scoring_tables.columns import is_wording
 from covenant_rules.office.scoring_tables.header import Hint
 from covenant_rules.office.scoring_tables.numbering import Label, split_label
 from covenant_rules.office.scoring_tables.printed import match_points, parse_figure
 from covenant_rules.office.scoring_tables.rows import PrintedRow, title_of, with_whole_title
-from covenant_rules.text.language import Text, unmarked
+from covenant_rules.text.language import Text, fold_for_search
 
 MAX_RULE_TEXT = 4_000  # no rule is read from a longer cell: this bounds the time of the patterns
 _OWN_ACCOUNT = "giai trinh|thuyet minh|ly do|nhan xet|ket qua"
@@ -174,7 +174,9 @@ def _belongs_to_table(item: Item) -> bool:
         return False
     if item.has_figure or item.is_how or says("unranked", item.text):
         return True
-    return bool(parse(item.text, Fraction())) or (bool(item.label.number) and not item.is_wide)
+    return bool(parse_rule_text(item.text, Fraction())) or (
+        bool(item.label.number) and not item.is_wide
+    )
 
 
 def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
@@ -198,7 +200,9 @@ def _row_items(name: str, row: PrintedRow, *, is_bonus: bool) -> list[Item]:
     method = method[:MAX_RULE_TEXT]
     if item.is_total:
         return [item]
-    item.is_each = any(read_rate(text) or find(_PER_CASE, text) for text in _figure_headers(row))
+    item.is_each = any(
+        read_rate(text) or search_pattern(_PER_CASE, text) for text in _figure_headers(row)
+    )
     item.is_each &= not any(_header_rules(row))
     printed = match_points(row.points_text)
     item.is_rough = bool(printed and printed["range"])
@@ -273,7 +277,7 @@ def _holds_rules(row: PrintedRow, column: int) -> bool:
     table = row.table
     if column < table.columns.text or table.hint(column) is Hint.SCORE:
         return False
-    return not re.search(_OWN_ACCOUNT, unmarked(" ".join(table.headers.get(column, ()))))
+    return not re.search(_OWN_ACCOUNT, fold_for_search(" ".join(table.headers.get(column, ()))))
 
 
 def _words_about_points(row: PrintedRow) -> Iterator[tuple[int, str]]:
@@ -284,18 +288,18 @@ def _words_about_points(row: PrintedRow) -> Iterator[tuple[int, str]]:
         text = row.cell(column)[:MAX_RULE_TEXT]
         if column in read or not is_wording(text):
             continue
-        header = unmarked(" ".join(table.headers.get(column, ())))
-        statements = parse(text, row.points or Fraction())
+        header = fold_for_search(" ".join(table.headers.get(column, ())))
+        statements = parse_rule_text(text, row.points or Fraction())
         if re.search(_EVIDENCE, header):
             statements = [
                 one
                 for one in statements
-                if isinstance(one, Exemption) or find(rf"\d{POINTS_UNIT}", one.text)
+                if isinstance(one, Exemption) or search_pattern(rf"\d{POINTS_UNIT}", one.text)
             ]
         is_about_points = any(
             isinstance(one, Clause | Cap | Exemption | Unread) for one in statements
         )
-        changes_rule = find(CHOICE, text) and not re.search(_EVIDENCE, header)
+        changes_rule = search_pattern(CHOICE, text) and not re.search(_EVIDENCE, header)
         is_about_points |= bool(changes_rule or figures_about_points(text) - {row.points})
         is_about_points |= says("not_for_all", text) and not re.search(_EVIDENCE, header)
         if is_about_points or (statements and re.search(_NOTES, header)):
@@ -309,20 +313,26 @@ def _header_rules(row: PrintedRow) -> Iterator[str]:
     columns = row.table.columns
     for column in (columns.points, columns.method, columns.bonus, columns.penalty):
         for header in row.table.headers.get(column, ()):
-            clauses = (one for one in parse(header, row.points) if isinstance(one, Clause))
+            clauses = (
+                one for one in parse_rule_text(header, row.points) if isinstance(one, Clause)
+            )
             if any(clause.sign or clause.share for clause in clauses):
                 yield header
 
 
 def _points_in_words(method: str) -> Fraction | None:
     """Return the standard points that the levels of a method give, where no cell prints them."""
-    clauses = [one for one in parse(method, Fraction()) if isinstance(one, Clause)]
+    clauses = [one for one in parse_rule_text(method, Fraction()) if isinstance(one, Clause)]
     levels = [
         clause
         for clause in clauses
         if not clause.sign and (clause.rate is None or clause.rate.is_implied)
     ]
-    return (sum(map(best, likely_parts(levels)), Fraction()) or None) if levels else None
+    return (
+        (sum(map(highest_clause_points, likely_parts(levels)), Fraction()) or None)
+        if levels
+        else None
+    )
 
 
 def _stacked_points(item: Item, row: PrintedRow) -> list[Item]:

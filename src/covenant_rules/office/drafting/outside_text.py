@@ -10,7 +10,7 @@ from attrs import frozen
 from covenant_rules.office.drafting.selection import captions
 from covenant_rules.office.drafting.words import Effect, says
 from covenant_rules.office.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, TARGET
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.diagnostics import Span
 
@@ -80,7 +80,7 @@ def mentions_of_points(tables: Sequence[ScoringTable]) -> dict[str, Span]:
             is_heading = text.endswith(headings) and not text.endswith(".")
             if text.isupper() or is_short or is_heading:
                 continue
-            if find(_POINTS, re.sub(_NO_RULE, "", text, flags=re.IGNORECASE)):
+            if search_pattern(_POINTS, re.sub(_NO_RULE, "", text, flags=re.IGNORECASE)):
                 mentions.setdefault(text, table.grid.span(1, 1))
     return mentions
 
@@ -91,19 +91,31 @@ def paragraphs_around(table: ScoringTable) -> list[str]:
 
 
 def _is_about_points(text: str) -> bool:
-    if find(f"{_GIVES_POINTS}|{_EXCLUDES}", text) or says("points_in_words", text):
+    if search_pattern(f"{_GIVES_POINTS}|{_EXCLUDES}", text) or says("points_in_words", text):
         return True
-    return bool(find(_POINTS, text) and find(_COMPUTES, text)) and not text.isupper()
+    return (
+        bool(search_pattern(_POINTS, text) and search_pattern(_COMPUTES, text))
+        and not text.isupper()
+    )
 
 
 def is_rule_of_targets(text: str) -> bool:
     """Say whether *text* tells what meeting or missing a plan earns."""
-    if find(PERCENT_OF_PLAN, text) and find(_POINTS, text) and find(_FORMULA, text):
+    if (
+        search_pattern(PERCENT_OF_PLAN, text)
+        and search_pattern(_POINTS, text)
+        and search_pattern(_FORMULA, text)
+    ):
         return True
-    if not find(_GIVES_POINTS, text):
+    if not search_pattern(_GIVES_POINTS, text):
         return False
-    is_met_or_missed = find(TARGET, text) and find(rf"{_IN_PROPORTION}|{_MET_OR_MISSED}", text)
-    return bool(find(AGAINST_PLAN, text) or (is_met_or_missed and not find("định tính", text)))
+    is_met_or_missed = search_pattern(TARGET, text) and search_pattern(
+        rf"{_IN_PROPORTION}|{_MET_OR_MISSED}", text
+    )
+    return bool(
+        search_pattern(AGAINST_PLAN, text)
+        or (is_met_or_missed and not search_pattern("định tính", text))
+    )
 
 
 def rule_of_targets(paragraphs: Sequence[str]) -> list[str]:
@@ -119,12 +131,14 @@ def rule_of_targets(paragraphs: Sequence[str]) -> list[str]:
 
 
 def _goes_on(opening: str, text: str) -> bool:
-    is_lead = find(TARGET, opening) and find(r":$|\bđối với\b|\bcách (?:tính|chấm)", opening)
-    return bool(find(_GOES_ON, text) and (is_lead or is_rule_of_targets(opening)))
+    is_lead = search_pattern(TARGET, opening) and search_pattern(
+        r":$|\bđối với\b|\bcách (?:tính|chấm)", opening
+    )
+    return bool(search_pattern(_GOES_ON, text) and (is_lead or is_rule_of_targets(opening)))
 
 
 def _is_about_steps(text: str) -> bool:
-    return bool(_effects(text) and find(TARGET, text) and find(_STEP, text))
+    return bool(_effects(text) and search_pattern(TARGET, text) and search_pattern(_STEP, text))
 
 
 def _effects(text: str) -> tuple[Effect, ...]:

@@ -11,23 +11,23 @@ from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.rule_text import wording_of
-from covenant_rules.office.rule_text.awards import percent
-from covenant_rules.office.rule_text.parser import parse
+from covenant_rules.office.rule_text.awards import percent_quantity
+from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.plans import PERCENT_OF_PLAN, TARGET
-from covenant_rules.office.rule_text.questions import bands_of, may_pass_all
-from covenant_rules.office.rule_text.scales import ALL, EXCEEDED
+from covenant_rules.office.rule_text.questions import bands_of, may_exceed_100_percent
+from covenant_rules.office.rule_text.scales import FULL_PERCENT, MAX_PERCENT_OF_PLAN
 from covenant_rules.office.rule_text.statements import Cap, Clause, Origin, Rate, Statement
 from covenant_rules.office.rule_text.steps import step_line
 from covenant_rules.office.rule_text.target_terms import TargetTerms, read_terms, step_of
 from covenant_rules.office.rule_text.unused import has_registered_target
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Body, Writer, WrittenLine
 from covenant_rules.text.language import say
 
-_UP_TO_THE_PLAN = {"target": ALL, "exceed": "stop"}
+_UP_TO_THE_PLAN = {"target": FULL_PERCENT, "exceed": "stop"}
 
 
 def terms_of(item: Item, statements: Sequence[Statement]) -> TargetTerms | None:
@@ -35,7 +35,7 @@ def terms_of(item: Item, statements: Sequence[Statement]) -> TargetTerms | None:
     if not item.worth:
         return None
     if not statements:  # `Đạt chỉ tiêu được giao`, beside the points
-        statements = parse(f"{wording_of(item).rstrip('.')}: đủ điểm", item.worth)
+        statements = parse_rule_text(f"{wording_of(item).rstrip('.')}: đủ điểm", item.worth)
     terms = read_terms(item.title, statements, item.worth)
     if terms is not None and item.rule_source in ("heading", "outside"):
         # There a further penalty or a cap may be for each row, or for all of them together.
@@ -49,28 +49,32 @@ def ask_for_percent_of_plan(writer: Writer) -> None:
     if has_registered_target(writer):
         return
     for name, measure in writer.measures.items():
-        clauses = [clause for line in writer.lines if line.asking(name) for clause in line.clauses]
+        clauses = [
+            clause for line in writer.lines if line.members_scoring(name) for clause in line.clauses
+        ]
         words = "\n".join([measure["title"], *(clause.text for clause in clauses)])
-        if measure["unit"] != "percent" or not find(PERCENT_OF_PLAN, words):
+        if measure["unit"] != "percent" or not search_pattern(PERCENT_OF_PLAN, words):
             continue
         high = measure["high"]
-        if high == ALL:
+        if high == FULL_PERCENT:
             lines = [_open_above(line, name) for line in writer.lines]
-            if may_pass_all([member for line in lines for member in line.asking(name)], words):
+            if may_exceed_100_percent(
+                [member for line in lines for member in line.members_scoring(name)], words
+            ):
                 writer.lines = lines
-                high = EXCEEDED
+                high = MAX_PERCENT_OF_PLAN
         writer.measures[name] = {**measure, "title": _against_plan(measure["title"]), "high": high}
 
 
 def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) -> None:
     """Write *terms* as the lines of one question, the per cent of the plan."""
-    measure = writer.declare(writer.id, writer.title, percent(EXCEEDED))
+    measure = writer.declare(writer.id, writer.title, percent_quantity(MAX_PERCENT_OF_PLAN))
     title = _against_plan(writer.measures[measure]["title"])
     writer.measures[measure] = {**writer.measures[measure], "title": title}
     if terms.below == "proportion":
         award = _in_proportion(measure)
     else:
-        table = {f">= {ALL}": writer.points, "otherwise": Fraction(0)}
+        table = {f">= {FULL_PERCENT}": writer.points, "otherwise": Fraction(0)}
         award = {"award": "core.banded", "with": {"table": table}, "from": {"value": measure}}
     if terms.below is None:
         writer.note(origin, "missed_target")
@@ -78,13 +82,13 @@ def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) ->
     writer.lines = [WrittenLine(award, (clause,))]
     if terms.bonus:
         step = evolve(terms.bonus, rate=Rate(step_of(terms.bonus), "%", "above"))
-        bonus = step_line("bonus", "core.exceed_points", step, ALL, measure)
+        bonus = step_line("bonus", "core.exceed_points", step, FULL_PERCENT, measure)
         writer.lines.append(WrittenLine(bonus, (step,)))
         writer.note(origin, "whole_steps")
 
 
 def _against_plan(title: str) -> str:
-    return title if find(TARGET, title) else say("drafting.against_plan", "vi", title)
+    return title if search_pattern(TARGET, title) else say("drafting.against_plan", "vi", title)
 
 
 def _in_proportion(measure: str) -> dict[str, Any]:
@@ -94,7 +98,7 @@ def _in_proportion(measure: str) -> dict[str, Any]:
 
 def _open_above(line: WrittenLine, measure: str) -> WrittenLine:
     """Return *line* so that a result above 100 % earns what 100 % does."""
-    if not line.asking(measure):
+    if not line.members_scoring(measure):
         return line
     members = [_member_open_above(member, measure) for member in line.members]
     group = next((key for key in ("best_of", "sum") if key in line.body), None)
@@ -108,9 +112,9 @@ def _member_open_above(member: Body, measure: str) -> Body:
         return {**member, **_in_proportion(measure)}
     table: Mapping[str, Fraction] = (member.get("with") or {}).get("table") or {}
     opened = {
-        band.written(unmistakable_text): evolve(band, high=None).written(unmistakable_text)
+        band.written(unambiguous_text): evolve(band, high=None).written(unambiguous_text)
         for band in bands_of(member)
-        if band.high == ALL and band.with_high and band.low is not None
+        if band.high == FULL_PERCENT and band.with_high and band.low is not None
     }
     if not opened:
         return member

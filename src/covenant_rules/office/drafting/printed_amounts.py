@@ -12,7 +12,7 @@ from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.rule_text import has_cells
 from covenant_rules.office.drafting.words import number, says
 from covenant_rules.office.rule_text.clauses import read_rate
-from covenant_rules.office.rule_text.parser import parse
+from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.statements import (
     Cap,
     Clause,
@@ -61,7 +61,7 @@ class PrintedAmounts:
         yield from self._cells(row)
         if not (row.cells or says("choice", row.text) or says("if_full", row.text)):
             self._account_for(
-                parse(row.text.rstrip(":") + ":", self.criterion.worth, self._origin(row))
+                parse_rule_text(row.text.rstrip(":") + ":", self.criterion.worth, self._origin(row))
             )
         clauses: list[Clause] = []
         for child in row.items:
@@ -69,7 +69,7 @@ class PrintedAmounts:
                 clauses += self._row(child)
             else:
                 text = "\n".join(inner.text for inner in child.walk())
-                self._account_for(parse(text, self.criterion.worth, Origin(child.row)))
+                self._account_for(parse_rule_text(text, self.criterion.worth, Origin(child.row)))
         yield from self._under_heading(row, clauses)
 
     def _account_for(self, statements: list[Statement]) -> None:
@@ -115,7 +115,7 @@ class PrintedAmounts:
         if not row.cells:
             return
         origin = self._origin(row)
-        statements = parse(row.text, self.criterion.worth, evolve(origin, is_title=True))
+        statements = parse_rule_text(row.text, self.criterion.worth, evolve(origin, is_title=True))
         spoken = [one for one in statements if isinstance(one, Clause) and one.points]
         caps = [one for one in statements if isinstance(one, Cap)]
         cells = [self._by_its_sign(origin, sign, cell) for sign, cell in row.cells]

@@ -10,8 +10,8 @@ from attrs import evolve
 from covenant_rules.office.drafting.items import Item
 from covenant_rules.office.drafting.words import says
 from covenant_rules.office.rule_text.clauses import read_rate
-from covenant_rules.office.rule_text.composer import names_the_standard
-from covenant_rules.office.rule_text.parser import Parser, parse
+from covenant_rules.office.rule_text.composer import only_states_standard_points
+from covenant_rules.office.rule_text.parser import Parser, parse_rule_text
 from covenant_rules.office.rule_text.statements import (
     Cap,
     Clause,
@@ -97,7 +97,7 @@ def _read_row(parser: Parser, row: Item, *, is_limited: bool) -> None:
 def _adjustment(row: Item, sign: Sign, points: Fraction, standard: Fraction) -> list[Statement]:
     """Return the statements of a row under a criterion that prints *points* as a bonus or penalty."""
     origin = Origin(row.row, row.label.id, row.title)
-    statements = parse(row.text, standard, evolve(origin, is_title=True))
+    statements = parse_rule_text(row.text, standard, evolve(origin, is_title=True))
     if any(child.limit for child in row.items):
         return [*statements, Cap(row.title, origin, points, sign, is_total=True)]
     others = [one for one in statements if not isinstance(one, Clause)]
@@ -129,8 +129,8 @@ def _level(row: Item, points: Fraction, standard: Fraction, origin: Origin) -> l
     """Return the statements of a row that prints the points of its own condition."""
     statements = [
         statement
-        for statement in parse(row.text, standard, evolve(origin, is_title=True))
-        if not (isinstance(statement, Clause) and names_the_standard(statement, points))
+        for statement in parse_rule_text(row.text, standard, evolve(origin, is_title=True))
+        if not (isinstance(statement, Clause) and only_states_standard_points(statement, points))
     ]
     statements = [evolve(statement, origin=origin) for statement in statements]
     given = [one for one in statements if isinstance(one, Clause) and one.sign != "penalty"]

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from attrs import frozen
 
-from covenant_rules.compiler.covenant.builder import MOST_LINES
+from covenant_rules.compiler.covenant.builder import MAX_LINES
 from covenant_rules.compiler.documents.problems import LARGEST_FILE
 from covenant_rules.office.drafting.arithmetic import Regrouper
 from covenant_rules.office.drafting.items import Item, items_of
@@ -143,8 +143,8 @@ def captions(tables: Sequence[ScoringTable]) -> list[PrintedRow | None]:
 def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidate:
     location = tables[0].grid.span(1, 1)
     bodies = [cells for table in tables for cells in table.body.values()]
-    if len(bodies) > MOST_LINES:
-        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MOST_LINES))
+    if len(bodies) > MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
     if sum(len(text) for cells in bodies for text in cells.values()) > LARGEST_FILE:
         raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
     headings = captions(tables)
@@ -159,8 +159,8 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
         for row in rows
     ]
     items = items_of(named)
-    if len(items) > 2 * MOST_LINES:
-        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MOST_LINES))
+    if len(items) > 2 * MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
     runs = list(running_rows(items))
     outline = build_outline(items, regrouper)
     for run in () if outline.is_proved else runs:

@@ -21,13 +21,13 @@ from covenant_rules.office.drafting.outside_text import (
 from covenant_rules.office.drafting.rule_text import statements_of, wording_of
 from covenant_rules.office.drafting.selection import Candidate
 from covenant_rules.office.drafting.words import says
-from covenant_rules.office.rule_text.composer import names_the_standard
+from covenant_rules.office.rule_text.composer import only_states_standard_points
 from covenant_rules.office.rule_text.questions import stated_unit_of
 from covenant_rules.office.rule_text.statements import Clause, Requirement
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.scoring_tables.rows import PrintedRow
 from covenant_rules.office.scoring_tables.table import ScoringTable
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 AS_ABOVE = (
     r"^[-–( ]*(?:(?:(?:cách )?(?:chấm|tính)(?: điểm)? )?(?:tương tự như|giống như|như|giống|tương tự)"
@@ -73,18 +73,18 @@ def _units_of_measure(candidate: Candidate) -> dict[str, str]:
     for name, row in candidate.rows.items():
         column = columns[row.table]
         cell = " ".join((row.cell(column) or merged_from_above(row, column)).split())
-        if find(AS_ABOVE, cell):
+        if search_pattern(AS_ABOVE, cell):
             cell = above
         above = cell or above
         unit = re.sub(r"[()\[\]]", "", cell)
-        if not find(_NO_UNIT, unit):
+        if not search_pattern(_NO_UNIT, unit):
             units[name] = unit.lower() if unit == unit.capitalize() else unit
     return units
 
 
 def _unit_column(table: ScoringTable) -> int:
     for column, texts in table.headers.items():
-        header = re.sub(r"\W", "", unmarked("".join(texts[-1:])))
+        header = re.sub(r"\W", "", fold_for_search("".join(texts[-1:])))
         cells = (row[column] for row in table.body.values() if column in row)
         if header in ("dvt", "dvtinh", "donvitinh", "donvido"):
             return column
@@ -112,10 +112,10 @@ def _carry_down(nodes: Sequence[Item], rows: Mapping[str, PrintedRow]) -> None:
             cell = row.cell(column)
             rule = above.get(column, "")
             is_merged = bool(merged_from_above(row, column))
-            if (ditto := find(AS_ABOVE, cell)) and rule:
+            if (ditto := search_pattern(AS_ABOVE, cell)) and rule:
                 _remove_cell(node, cell)
                 _give(node, rule + cell[ditto.end() :], "above")
-            elif (ditto or find(_AS_ELSEWHERE, cell)) and column == columns.method:
+            elif (ditto or search_pattern(_AS_ELSEWHERE, cell)) and column == columns.method:
                 node.rule_source = "unknown"
             elif cell:
                 above[column] = cell if _states_rule(node, cell) else ""
@@ -153,7 +153,9 @@ def _give(node: Item, rule: str, source: str) -> None:
 def _has_rule(criterion: Item, closing_notes: Sequence[Item]) -> bool:
     of_table = {note.row for note in closing_notes}
     for statement in statements_of(criterion, criterion.worth, ""):
-        is_title = isinstance(statement, Clause) and names_the_standard(statement, criterion.worth)
+        is_title = isinstance(statement, Clause) and only_states_standard_points(
+            statement, criterion.worth
+        )
         if not (is_title or isinstance(statement, Requirement) or statement.origin.row in of_table):
             return True
     return False
@@ -165,9 +167,9 @@ def _measured(criteria: Sequence[Item]) -> list[Item]:
 
 def _seems_a_target(criterion: Item) -> bool:
     """Say whether its title or a heading shows a row to be measured, in a table without the column ĐVT."""
-    if stated_unit_of(criterion.title)[1] or find(r"^t[ỷỉ] lệ\b", criterion.title):
+    if stated_unit_of(criterion.title)[1] or search_pattern(r"^t[ỷỉ] lệ\b", criterion.title):
         return True
-    return any(find(r"\bchỉ tiêu\b", row.title) for row in criterion.ancestry())
+    return any(search_pattern(r"\bchỉ tiêu\b", row.title) for row in criterion.ancestry())
 
 
 def _carry_from_heading(

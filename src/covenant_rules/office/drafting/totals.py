@@ -18,9 +18,9 @@ from covenant_rules.office.drafting.arithmetic import (
 from covenant_rules.office.drafting.items import Item, Question, ask
 from covenant_rules.office.drafting.outline import Total, outline_by_numbers
 from covenant_rules.office.drafting.words import Effect, names_both_signs, number, sign_of
-from covenant_rules.office.rule_text.parser import parse
+from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.statements import Cap, Clause, Origin
-from covenant_rules.office.scoring_tables.printed import match_points, section_named
+from covenant_rules.office.scoring_tables.printed import match_points, section_of_total_row
 
 
 @frozen
@@ -117,7 +117,7 @@ def _place_subtotals(root: Item, totals: Sequence[Total], questions: list[Questi
     for total in totals:
         title = total.item.title
         headings = [row for row in total.after.ancestry() if row.items and row not in closed]
-        named = [row for row in headings if row.label.number == section_named(title)]
+        named = [row for row in headings if row.label.number == section_of_total_row(title)]
         equal = [row for row in headings if row.worth == total.item.worth]
         section = headings[-1] if headings and headings[-1].under is root else None
         if section is None:
@@ -151,7 +151,9 @@ def _sign_mixed_sections(root: Item, questions: list[Question]) -> None:
             if row.is_how or sign_of(row.title) or not row.worth:
                 continue
             text = "\n".join(inner.text for inner in row.walk())
-            amounts = (one for one in parse(text, row.worth) if isinstance(one, Clause | Cap))
+            amounts = (
+                one for one in parse_rule_text(text, row.worth) if isinstance(one, Clause | Cap)
+            )
             signs = {amount.sign for amount in amounts if amount.sign}
             if len(signs) == 1:
                 _give_sign(row, signs.pop())
@@ -207,7 +209,7 @@ def _count_as_standard(row: Item) -> None:
 
 
 def _names_own_loss(row: Item) -> bool:
-    clauses = (one for one in parse(row.text, Fraction()) if isinstance(one, Clause))
+    clauses = (one for one in parse_rule_text(row.text, Fraction()) if isinstance(one, Clause))
     spoken = {(clause.sign, clause.points) for clause in clauses if clause.sign}
     return spoken == {("penalty", row.points)} or row.text.rstrip(":").endswith(" trừ")
 
@@ -230,7 +232,7 @@ def _limit_in_title(heading: Item, sign: Effect) -> Fraction | None:
     """Return the limit that a heading names, as in `Điểm thưởng (tối đa 20 điểm)`."""
     if sign_of(heading.title) is None or not heading.items:
         return heading.points
-    statements = parse(heading.title, Fraction(), Origin(is_title=True))
+    statements = parse_rule_text(heading.title, Fraction(), Origin(is_title=True))
     caps = [one.points for one in statements if isinstance(one, Cap) and one.sign in (None, sign)]
     return caps[0] if len(caps) == len(statements) == 1 else heading.points
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from attrs import frozen
 
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import unambiguous_text
 
 WIDTH = 110
 _PLAIN = re.compile(
@@ -38,7 +38,7 @@ def values(value: object) -> Any:
         }
     if isinstance(value, list | tuple):
         return [values(one) for one in value]
-    return unmistakable_text(value) if isinstance(value, Fraction) else str(value)
+    return unambiguous_text(value) if isinstance(value, Fraction) else str(value)
 
 
 def plain_values(value: object) -> Any:
@@ -120,7 +120,7 @@ def _flow(value: object) -> str:
     if isinstance(value, list | tuple):
         return f"[{', '.join(map(_flow, value))}]"
     if isinstance(value, Fraction):
-        return unmistakable_text(value)
+        return unambiguous_text(value)
     if isinstance(value, str) and not _PLAIN.fullmatch(value):
         return json.dumps(value, ensure_ascii=False)
     return str(value)

@@ -11,19 +11,19 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.pairing import with_further_pairs
 from covenant_rules.compiler.documents.in_memory import Given
 from covenant_rules.compiler.documents.problems import read_data
-from covenant_rules.files.reports.builder import take_reports
+from covenant_rules.files.reports.builder import attach_reports
 from covenant_rules.files.reports.form_layout import (
     SAYS,
     Kind,
     Row,
-    kind_of,
+    kind_of_key,
     lay_out_pages,
-    name_of,
+    reporting_unit_name,
 )
-from covenant_rules.files.reports.readers import files_in, read_reports
+from covenant_rules.files.reports.readers import read_reports, report_files_in
 from covenant_rules.files.tabular.cells import SELF_SCORE, Cell, row_by_row
 from covenant_rules.files.tabular.formats import read_grids
-from covenant_rules.files.tabular.rows import skipped_rows
+from covenant_rules.files.tabular.rows import skipped_rows_warning
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.office.forms.filled_forms import (
@@ -89,7 +89,7 @@ def _read_files(
     carriers = []
     files: Sequence[Path | Given] = [source]
     if isinstance(source, Path) and source.is_dir():
-        files = files_in(source, problems)
+        files = report_files_in(source, problems)
     for file in files:
         form = _outdated_form(file, bloc)
         if form and (of_any_edition or form.passport.edition == bloc.covenant.edition):
@@ -115,7 +115,7 @@ def _outdated_form(file: Path | Given, bloc: Bloc) -> FilledForm | None:
         return None
     form.problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
     if form.skipped:
-        form.problems.append(skipped_rows(form.skipped))
+        form.problems.append(skipped_rows_warning(form.skipped))
     return form
 
 
@@ -126,7 +126,7 @@ def _take_what_fits(
     while True:
         found: list[Diagnostic] = []
         carried = [cell for carrier in carriers for cell in carrier.form.cells]
-        reported = take_reports(bloc, [*cells, *carried], found)
+        reported = attach_reports(bloc, [*cells, *carried], found)
         # Which of two files holds is for a person to say.
         refusals = {one.span: one for one in errors_among(found) if one.code != IN_TWO_FILES}
         dropped = sum(carrier.drop(refusals) for carrier in carriers)
@@ -190,7 +190,7 @@ class _Carrier:
         if unit not in vocabulary.reporters:
             self.lost[at] = word("papers.gone").filled(name)
             return None
-        now = name_of(unit, vocabulary.reporters[unit], old.language)
+        now = reporting_unit_name(unit, vocabulary.reporters[unit], old.language)
         if name != now:
             self.changed[at] = word("papers.carried_reworded").filled(name, now)
         return unit
@@ -243,4 +243,4 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
 def _is_points(key: str, row: Row) -> bool:
     """Say whether an answer gives points that count, out of the standard that its form showed."""
     is_judged = row.quantity is not None and row.quantity.unit is Unit.POINTS
-    return is_judged or kind_of(key) is Kind.POINTS
+    return is_judged or kind_of_key(key) is Kind.POINTS

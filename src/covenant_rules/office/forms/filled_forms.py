@@ -16,13 +16,19 @@ from covenant_rules.files.links.structuring import YEAR
 from covenant_rules.files.reports.form_layout import (
     CHOICES,
     COLUMNS,
-    PRINTED,
+    PRINTED_COLUMN_COUNT,
     SAYS,
     Kind,
-    choice,
-    kind_of,
+    choice_word,
+    kind_of_key,
 )
-from covenant_rules.files.tabular.cells import CITED, SELF_SCORE, Cell, Origin, noted
+from covenant_rules.files.tabular.cells import (
+    EVIDENCE_PREFIX,
+    SELF_SCORE,
+    Cell,
+    Origin,
+    join_note_and_evidence,
+)
 from covenant_rules.files.tabular.grid import Box, Grid
 from covenant_rules.files.tabular.headers import is_figure
 from covenant_rules.files.tabular.labels import is_total
@@ -39,10 +45,10 @@ FORM = "covenant-rules form"
 VERSION = "2"
 
 # The first row of every sheet of a form is hidden and names its columns, wherever they are moved.
-MARK = "cr:"
+COLUMN_NAME_PREFIX = "cr:"
 OF, KEY = "of", "key"
 MARKED = (*COLUMNS, OF, KEY)
-VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED:]
+VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED_COLUMN_COUNT:]
 
 FORM_OF_ANOTHER_UNIT = "E622"
 FORM_OF_ANOTHER_YEAR = "W426"
@@ -81,11 +87,11 @@ class Passport:
         return cls(**said, language=language)
 
 
-def parted(note: str) -> tuple[str, str]:
+def split_note_and_evidence(note: str) -> tuple[str, str]:
     """Return the two columns of a form, note and evidence, for the note of a report."""
-    if note.startswith(CITED):
-        return "", note.removeprefix(CITED)
-    said, _, cited = note.partition(f"\n{CITED}")
+    if note.startswith(EVIDENCE_PREFIX):
+        return "", note.removeprefix(EVIDENCE_PREFIX)
+    said, _, cited = note.partition(f"\n{EVIDENCE_PREFIX}")
     return said, cited
 
 
@@ -104,8 +110,8 @@ def marked_columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
     for row in islice(grid.values, MAX_ROWS_ABOVE):
         named: dict[str, list[int]] = {}
         for column, text in grid.filled_texts(row).items():
-            if text.startswith(MARK):
-                named.setdefault(text.removeprefix(MARK), []).append(column)
+            if text.startswith(COLUMN_NAME_PREFIX):
+                named.setdefault(text.removeprefix(COLUMN_NAME_PREFIX), []).append(column)
         if named:
             return row, named
     return None
@@ -312,14 +318,14 @@ class FilledForm:
 
     def take_answer(self, unit: str, key: str, row: FilledRow) -> None:
         """Take what was filled in on a row that asks for something."""
-        kind = kind_of(key)
+        kind = kind_of_key(key)
         problems = [found for name in (VALUE, EVIDENCE, NOTE) if (found := row.problem(name))]
-        note = noted(row.text(NOTE), row.text(EVIDENCE))
+        note = join_note_and_evidence(row.text(NOTE), row.text(EVIDENCE))
         is_blank = row.is_blank(VALUE)
         if kind in CHOICES and not row.problem(VALUE):
             box = row[VALUE]
             if not is_clear_answer(kind, box.value) or (note and is_blank):
-                said = choice(kind).in_(self.passport.language)
+                said = choice_word(kind).in_(self.passport.language)
                 problems.append(diagnostic("E924", box.span, value=box.text[:40], choice=said))
             if is_blank:
                 self.problems += problems

@@ -15,10 +15,10 @@ from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiled.roster import roster_of
 from covenant_rules.files.reports.form_layout import (
     COLUMNS,
-    HOW,
-    PRINTED,
+    HOW_SCORED_COLUMN,
+    PRINTED_COLUMN_COUNT,
     SAYS,
-    SCORED,
+    SELF_SCORE_COLUMN,
     Kind,
     Row,
     has_made_up_number,
@@ -28,7 +28,7 @@ from covenant_rules.files.reports.form_layout import (
 )
 from covenant_rules.files.tabular.cells import Cell
 from covenant_rules.files.tabular.grid import Box, Grid
-from covenant_rules.files.tabular.rows import skipped_rows
+from covenant_rules.files.tabular.rows import skipped_rows_warning
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.office.forms import form_v1
@@ -52,7 +52,7 @@ from covenant_rules.text.diagnostics import (
     Sheet,
     Span,
     diagnostic,
-    fitted_list,
+    truncated_list,
 )
 from covenant_rules.text.language import Language, Text, say, word
 from covenant_rules.text.names import name_key
@@ -87,7 +87,7 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
             0, word("papers.edition").filled(form.passport.edition, bloc.covenant.edition)
         )
     if changes:
-        named = fitted_list(changes, "; ", word("papers.more"), LONGEST_LIST)
+        named = truncated_list(changes, "; ", word("papers.more"), LONGEST_LIST)
         remedy = word("papers.prefill_stage").filled(form.passport.stage, form.passport.stage)
         raise ReportError(diagnostic(OTHER_EDITION, form.start, differences=named, own_help=remedy))
     problems += form.problems
@@ -192,7 +192,7 @@ class _Reader:
         _, row = self.printed.get((unit, key), ("", None))
         if filled is None or row is None or row.kind is Kind.SECTION:
             return []
-        return [text for text in filled.texts[PRINTED:] if text]
+        return [text for text in filled.texts[PRINTED_COLUMN_COUNT:] if text]
 
     def read(self) -> list[tuple[Diagnostic, Text]]:
         """Take what was filled in, and return where the form is not what would be printed now.
@@ -204,7 +204,7 @@ class _Reader:
             box, now = self.reworded[0]
             self.form.add_problem(REWORDED, box, count=len(self.reworded), text=box.text, now=now)
         if self.form.skipped:
-            self.form.problems.append(skipped_rows(self.form.skipped))
+            self.form.problems.append(skipped_rows_warning(self.form.skipped))
         return differences
 
     @cached_property
@@ -240,7 +240,7 @@ class _Reader:
 
     def _check_waiver(self, row: Row, filled: FilledRow) -> None:
         """Note a waiver whose line now counts something else: lines are known by their place."""
-        counted = filled[COLUMNS[HOW]]
+        counted = filled[COLUMNS[HOW_SCORED_COLUMN]]
         if filled.text(VALUE) and counted.text and name_key(counted.text) != name_key(row.how):
             self.reworded.append((counted, row.how))
 
@@ -335,13 +335,16 @@ def _changed(row: Row, texts: Sequence[str], language: Language) -> list[int]:
     """
     if texts == row.texts:
         return []
-    ignored = {HOW, SCORED}  # units add up their self-scores beside the headings
+    ignored = {
+        HOW_SCORED_COLUMN,
+        SELF_SCORE_COLUMN,
+    }  # units add up their self-scores beside the headings
     if row.extra or row.kind in (Kind.SECTION, Kind.REMARK):
-        ignored.update(range(PRINTED))
+        ignored.update(range(PRINTED_COLUMN_COUNT))
     if has_made_up_number(row) and not texts[0]:  # earlier forms print it
         ignored.add(0)
     if row.is_asked:
-        ignored.update(range(PRINTED, len(COLUMNS)))
+        ignored.update(range(PRINTED_COLUMN_COUNT, len(COLUMNS)))
     return [
         index
         for index, (text, expected) in enumerate(zip(texts, row.texts, strict=True))

@@ -18,8 +18,15 @@ from covenant_rules.compiled.pairing import (
     pair_by_title,
     place_descriptions,
 )
-from covenant_rules.compiled.switches import at_period
-from covenant_rules.files.reports.form_layout import HOW, SAYS, Kind, Row, kind_of, without_hints
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.files.reports.form_layout import (
+    HOW_SCORED_COLUMN,
+    SAYS,
+    Kind,
+    Row,
+    kind_of_key,
+    without_hints,
+)
 from covenant_rules.files.tabular.cells import MARKS
 from covenant_rules.formula.units_of_measure import last_brackets, title_scale
 from covenant_rules.office.forms.filled_forms import POINTS, TITLE, FilledRow, Key
@@ -126,7 +133,7 @@ class Outline:
             elif criterion:
                 # A figure that is asked elsewhere has a remark under each further criterion.
                 owners[key.removeprefix(f"{criterion}:")].append(criterion)
-            elif kind_of(key) is Kind.WAIVER:
+            elif kind_of_key(key) is Kind.WAIVER:
                 line = key.partition(":")[2]
                 owners[key].append(f"{SAYS}{line.partition('/')[0]}")
         for key in self.texts:
@@ -141,8 +148,8 @@ class Outline:
     def title(self, key: str) -> str:
         """Return what a row asks. Two penalties of one criterion may differ only in what they count."""
         texts = self.texts[key]
-        if kind_of(key) is Kind.WAIVER:
-            return f"{texts[TITLE]}: {texts[HOW]}"
+        if kind_of_key(key) is Kind.WAIVER:
+            return f"{texts[TITLE]}: {texts[HOW_SCORED_COLUMN]}"
         return without_hints(texts[TITLE], self.language)
 
     def titles(self, key: str) -> list[str]:
@@ -164,7 +171,7 @@ class Outline:
     def label(self, key: str) -> str:
         """Return what a message calls a row. A repeated title comes after those above it."""
         *criterion, own = self.titles(key)
-        if kind_of(key) is Kind.MEASURE:
+        if kind_of_key(key) is Kind.MEASURE:
             own = self.texts[key][TITLE]  # with its hints
         if criterion and criterion[0] not in own:
             own = f"{criterion[0]}: {own}"
@@ -195,7 +202,9 @@ class Outline:
         descriptions = {}
         for key, owners in self.owners.items():
             places = [place for owner in owners for place in self.places[owner]]
-            descriptions[key] = [(kind_of(key), self.title(key), *one) for one in places or [()]]
+            descriptions[key] = [
+                (kind_of_key(key), self.title(key), *one) for one in places or [()]
+            ]
         return descriptions
 
 
@@ -271,5 +280,5 @@ def _with_special_rows(pairs: Mapping[str, str], old: Outline) -> dict[str, str]
         mark = key.partition(":")[0]
         name = pairs[subject].removeprefix(SAYS).removeprefix(f"{mark}:")
         period = None if mark == Kind.INVALID else key.partition("@")[2]
-        special[key] = f"{mark}:{at_period(name, period or None)}"
+        special[key] = f"{mark}:{id_at_period(name, period or None)}"
     return {**pairs, **special}

@@ -13,7 +13,7 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.scoring_tables.header import Hint, hint_of
 from covenant_rules.office.scoring_tables.printed import match_points
 from covenant_rules.office.scoring_tables.table import ScoringTable
-from covenant_rules.text.language import id_of, unmarked
+from covenant_rules.text.language import fold_for_search, id_of
 from covenant_rules.text.stages import usual_stage
 
 SCORE_HINTS = (Hint.SCORE, Hint.POINTS)
@@ -107,7 +107,7 @@ def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary
         if text in table.unit_names or vocabulary.unit(text):
             return text
     for text in reversed(texts):
-        words = unmarked(text)
+        words = fold_for_search(text)
         if _SCORER.fullmatch(words) or _SCORING.search(words) or vocabulary.period(text):
             continue
         if _OFFICE.match(words) or hint_of(text) is Hint.NONE:
@@ -117,7 +117,7 @@ def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary
 
 def _names_scores(texts: Sequence[str]) -> bool:
     lowest = texts[-1]
-    words = unmarked(lowest)
+    words = fold_for_search(lowest)
     if hint_of(lowest) in SCORE_HINTS or usual_stage(lowest) or _APPRAISER.fullmatch(words):
         return True
     return len(texts) > 1 and bool(_SCORER.fullmatch(words) or words.startswith("tong"))
@@ -125,7 +125,7 @@ def _names_scores(texts: Sequence[str]) -> bool:
 
 def _stage(texts: Sequence[str]) -> str:
     for text in reversed(texts):
-        words = unmarked(text.partition("(")[0]).strip()
+        words = fold_for_search(text.partition("(")[0]).strip()
         stages = (stage for pattern, stage in _STAGES if re.search(pattern, words))
         stage = usual_stage(text) or next(stages, "")
         if stage != DEFAULT_STAGE or re.search("chinh thuc|cuoi cung|dat duoc", words):

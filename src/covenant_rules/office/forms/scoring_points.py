@@ -9,11 +9,11 @@ from fractions import Fraction
 from attrs import define, evolve, field
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.tabular.cells import NOT_APPLICABLE, STATED, Cell, Origin
 from covenant_rules.files.tabular.values import parse_points
 from covenant_rules.formula.tree import Symbol, amount, evaluate
-from covenant_rules.model.caps import Parts, limit_steps
+from covenant_rules.model.caps import Parts, apply_caps_stepwise
 from covenant_rules.model.terms import Combine
 from covenant_rules.office.forms.scoring_columns import Scorer
 from covenant_rules.office.forms.scoring_rows import Matching, Node, nodes_of, title_key
@@ -21,7 +21,7 @@ from covenant_rules.office.scoring_tables.printed import match_points, parse_fig
 from covenant_rules.office.scoring_tables.rows import PrintedRow
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.diagnostics import Diagnostic, NumberError, Span, diagnostic
-from covenant_rules.text.language import Text, unmarked
+from covenant_rules.text.language import Text, fold_for_search
 from covenant_rules.text.names import clean_name
 
 UNKNOWN_ROW = "E955"
@@ -125,7 +125,7 @@ class ColumnReader:
         table = row.table
         remarks = (row.cell(column) for column in table.remark_columns)
         note = "\n".join(filter(None, [note, *remarks]))
-        measure = at_period(key, self.scorer.period or None)
+        measure = id_at_period(key, self.scorer.period or None)
         origin = Origin(table.grid)
         return Cell(
             self.scorer.unit, self.scorer.stage, measure, value, note, origin, *self._position(row)
@@ -162,7 +162,7 @@ class ColumnReader:
 
     def _criterion(self, node: Node, criterion: Criterion) -> Iterator[Cell]:
         rows = self._rows(node) or [next(iter(self.matching.rows.values()))]
-        if unmarked(self._text(rows[0])) in _EXEMPT:
+        if fold_for_search(self._text(rows[0])) in _EXEMPT:
             yield self._cell(
                 rows[0], f"{NOT_APPLICABLE}:{criterion.id}", "yes", self._text(rows[0])
             )
@@ -291,7 +291,9 @@ class ColumnReader:
             above = contents[: contents.index(around[-1]) + 1] if around else contents
             # A total may be of the sections so far, of all, or of the one that it closes.
             readings = [above, contents]
-            if "+" in row.title or "chuan" in unmarked(row.title):  # it may leave out the bonuses
+            if "+" in row.title or "chuan" in fold_for_search(
+                row.title
+            ):  # it may leave out the bonuses
                 readings.append([node for node in above if node.part.points])
             readings += [[node] for node in reversed(around) if not node.is_criterion]
             fitting = [
@@ -338,5 +340,5 @@ def _capped(base: Fraction, changes: Sequence[Fraction], node: Content | Criteri
     bonus = sum((change for change in changes if change > 0), Fraction())
     penalty = bonus - sum(changes)
     parts = Parts(amount(base), amount(bonus), amount(penalty))
-    steps = [parts, *(limited for _, limited in limit_steps(parts, node.limits))]
+    steps = [parts, *(limited for _, limited in apply_caps_stepwise(parts, node.limits))]
     return evaluate([steps[-1].points], {})[0]

@@ -11,7 +11,7 @@ from attrs import frozen
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Heading
 from covenant_rules.office.scoring_tables.numbering import Label
-from covenant_rules.office.scoring_tables.printed import IN_TITLE, seen_text
+from covenant_rules.office.scoring_tables.printed import IN_TITLE, visible_text
 from covenant_rules.office.scoring_tables.rows import PrintedRow, title_of, with_whole_title
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.text.names import name_key
@@ -58,7 +58,7 @@ class Matching:
 
 def title_key(title: str) -> str:
     """Return a key that all spellings of a title share, with or without its `(10 điểm)`."""
-    return name_key(IN_TITLE.sub("", title_of(seen_text(title))).rstrip(" ;,"))
+    return name_key(IN_TITLE.sub("", title_of(visible_text(title))).rstrip(" ;,"))
 
 
 @once_per_value

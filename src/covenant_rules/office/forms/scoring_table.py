@@ -24,7 +24,7 @@ from covenant_rules.office.scoring_tables.printed import match_points
 from covenant_rules.office.scoring_tables.rows import PrintedRow, printed_rows
 from covenant_rules.office.scoring_tables.table import ScoringTable, find_scoring_tables
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
-from covenant_rules.text.language import Text, unmarked
+from covenant_rules.text.language import Text, fold_for_search
 
 NO_UNIT = "E958"
 NO_PERIOD = "E959"
@@ -130,7 +130,7 @@ def _holds_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabular
         all(map(entered_line, criteria))
         or any(row.cell(column) for row in sums for column in scored)
         or any(
-            "diem" in unmarked(text) or (has_standard and hint_of(text) is Hint.SCORE)
+            "diem" in fold_for_search(text) or (has_standard and hint_of(text) is Hint.SCORE)
             for text in headers
         )
     )

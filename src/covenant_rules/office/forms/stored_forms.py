@@ -7,7 +7,7 @@ from pathlib import Path
 from attrs import frozen
 
 from covenant_rules.compiler.documents.problems import read_data
-from covenant_rules.files.reports.form_layout import COLUMNS, PRINTED
+from covenant_rules.files.reports.form_layout import COLUMNS, PRINTED_COLUMN_COUNT
 from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.formats import read_grids
 from covenant_rules.files.tabular.grid import Grid
@@ -58,6 +58,8 @@ def _has_entries(page: Grid, language: Language) -> bool:
     header_row, columns = marked
     if OF not in columns:
         return True
-    answers = [column for name in COLUMNS[PRINTED:] for column in columns.get(name, ())]
+    answers = [
+        column for name in COLUMNS[PRINTED_COLUMN_COUNT:] for column in columns.get(name, ())
+    ]
     rows = (row for row in page.values if row > header_row and page.text(row, columns[OF][0]))
     return any(page.text(row, column) for row in rows for column in answers)

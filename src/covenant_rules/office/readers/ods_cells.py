@@ -12,8 +12,8 @@ from xml.etree.ElementTree import Element
 from attrs import evolve
 
 from covenant_rules.files.tabular.grid import BadCell
-from covenant_rules.formula.computed_numbers import SURE_DIGITS
-from covenant_rules.formula.quantity import GROUP, LONGEST_NUMBER, shortest_decimal
+from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
+from covenant_rules.formula.quantity import DIGITS_PER_GROUP, LONGEST_NUMBER, shortest_decimal
 from covenant_rules.office.readers.display import (
     PLAIN,
     UNSEEN,
@@ -110,7 +110,7 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
     if text.isdecimal() and text == f"{number:.0f}":  # most cells
         return NumberDisplay(percent=plain.percent, places=0)
     stored = shortest_decimal(number) * (100 if plain.percent else 1)
-    is_too_long = not stored.is_finite() or abs(stored) >= 10**SURE_DIGITS
+    is_too_long = not stored.is_finite() or abs(stored) >= 10**RELIABLE_FLOAT_DIGITS
     if is_too_long or style.only_rounds or _ROUNDED.search(text):
         return plain
     matches = list(_DIGITS.finditer(text[: 2 * LONGEST_NUMBER]))
@@ -140,7 +140,7 @@ def _readings(digits: str) -> Iterator[tuple[int, Decimal]]:
     """Yield the decimal places and the number, if the last separator parts thousands and if it does not."""
     first, *groups = re.split("[^0-9]", digits)
     number = Decimal(first + "".join(groups))
-    if not groups or len(groups[-1]) == GROUP:
+    if not groups or len(groups[-1]) == DIGITS_PER_GROUP:
         yield 0, number
     if groups:
         yield len(groups[-1]), number.scaleb(-len(groups[-1]))

@@ -26,8 +26,8 @@ from covenant_rules.files.tabular.limits import (
     MEGABYTE,
 )
 from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
-from covenant_rules.text.memo import Remembered
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.memo import MemoizedFunction
+from covenant_rules.text.progress import track_progress
 
 # A cell has up to three elements. What stands in no worksheet counts for more, since files need fewer.
 MAX_ELEMENTS = 3 * MAX_CELLS
@@ -70,12 +70,12 @@ class Package:
         too_much = ReportError(diagnostic("E611", self.whole, part=part))
         if self.count > MAX_ELEMENTS or text.count(b"<row") > MAX_YIELDED:
             raise too_much
-        name_by_tag = Remembered[str, str](lambda tag: tag.rpartition("}")[2])
+        name_by_tag = MemoizedFunction[str, str](lambda tag: tag.rpartition("}")[2])
         parser: Any = XMLPullParser()
         may_hold_too_many = count > MAX_HELD
         held = 0
         yielded = 0
-        for start in tracked(range(0, len(data) + _CHUNK, _CHUNK), "file"):
+        for start in track_progress(range(0, len(data) + _CHUNK, _CHUNK), "file"):
             chunk = data[start : start + _CHUNK]
             if may_hold_too_many:
                 held += chunk.count(b"<") - chunk.count(b"</")

@@ -25,7 +25,7 @@ from covenant_rules.text.diagnostics import (
     Sheet,
     Span,
     diagnostic,
-    from_extra,
+    importing_extra,
 )
 
 DAMAGED_PDF = "E967"
@@ -145,7 +145,7 @@ def read_pdf(data: bytes, shown: str) -> tuple[tuple[Grid, ...], list[int]]:
         ReportError: it is damaged or too large, a scan, without a ruled table, or its text is garbled.
         MissingPackageError: the extra `pdf` is not installed.
     """
-    with from_extra("pdf"):
+    with importing_extra("pdf"):
         import pdfplumber  # noqa: PLC0415  (optional)
 
     start = Span(shown, 1, 1)

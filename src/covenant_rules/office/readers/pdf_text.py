@@ -11,7 +11,7 @@ from statistics import median
 from attrs import frozen
 
 from covenant_rules.office.readers.pdf_letters import Letter
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 SPACE = 0.15  # of the size of the letters: a wider gap parts two words
 SMALL = 0.8  # smaller digits are the marks of footnotes
@@ -97,5 +97,5 @@ def is_garbled(text: str) -> bool:
     words = re.findall(r"\S+", text)
     foreign = sum(bool(re.search(_FOREIGN, word)) for word in words)
     small = [word for word in words if word.isalpha() and word.islower()]
-    without_vowel = sum(not re.search("[aeiouy]", unmarked(word)) for word in small)
+    without_vowel = sum(not re.search("[aeiouy]", fold_for_search(word)) for word in small)
     return 10 * foreign > len(words) or 4 * without_vowel > len(small) + 20

@@ -33,7 +33,7 @@ from covenant_rules.office.readers.number_formats import (
 from covenant_rules.office.readers.ooxml import Package, name_of, read_package
 from covenant_rules.office.readers.xlsx_styles import Styles, look_of
 from covenant_rules.text.diagnostics import ReportError, Sheet, Span, diagnostic
-from covenant_rules.text.memo import Remembered
+from covenant_rules.text.memo import MemoizedFunction
 
 MAX_MERGED_AREAS = 200_000
 MAX_CELL_LENGTH = 32_767  # Excel shows no more
@@ -67,7 +67,7 @@ class _Workbook:
     strings: list[str | _RichText] = field(factory=list)
     styles: Styles = field(factory=Styles)
     values: dict[tuple[str, str, str], object] = field(factory=dict)  # by kind, text and style
-    columns: Remembered[str, int] = field(factory=lambda: Remembered(_column_number))
+    columns: MemoizedFunction[str, int] = field(factory=lambda: MemoizedFunction(_column_number))
     since_1904: bool = False
     awaits_calculation: bool = False
     cell_count: int = 0

@@ -32,9 +32,9 @@ from covenant_rules.office.rule_review.edges import (
 )
 from covenant_rules.office.rule_review.examples import result_text
 from covenant_rules.office.rule_review.figures import has_bonus, has_row_of_bonuses
-from covenant_rules.office.rule_text.parser import parse
+from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.reading import single_lines
-from covenant_rules.office.rule_text.reading_forms import quotable
+from covenant_rules.office.rule_text.reading_forms import quotable_title
 from covenant_rules.office.rule_text.target_sentence import reading_of_terms
 from covenant_rules.office.rule_text.target_terms import TargetTerms, read_terms
 from covenant_rules.office.rule_text.typed import (
@@ -113,7 +113,9 @@ def _terms_of(criterion: Criterion) -> TargetTerms | None:
     wording = criterion.wording or ""
     if not criterion.points or len(wording) > MAX_TEXT:
         return None
-    return read_terms(criterion.title.vi, parse(wording, criterion.points), criterion.points)
+    return read_terms(
+        criterion.title.vi, parse_rule_text(wording, criterion.points), criterion.points
+    )
 
 
 def _target_of(criterion: Criterion) -> Target | None:
@@ -132,7 +134,7 @@ def _write_terms(
     unsaid = {"below": misses.get(line.rule.id, "proportion")}
     unit = {Unit.PERCENT: "%", Unit.MONEY: "đồng"}.get(target.quantity.unit, "số")
     better = "higher" if target.direction > 0 else "lower"
-    name = f"{quotable(terms.title)} ({unit})"
+    name = f"{quotable_title(terms.title)} ({unit})"
     replace_rule(around, body, reading_of_terms(terms, name, [better], unsaid))
     if target.setting in line.settings:
         body["with"]["target"] = line.settings[target.setting]

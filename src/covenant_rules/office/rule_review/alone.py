@@ -9,21 +9,21 @@ from typing import Any
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect, Line
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiler.covenant.builder import build_covenant
 from covenant_rules.compiler.covenant.lines import LineScope
-from covenant_rules.compiler.covenant.measures import declare
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.covenant.measures import declare_measures
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.formula import tree
-from covenant_rules.formula.labels import figure_at
+from covenant_rules.formula.labels import figure_label_of
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.tree import Calculation, Node, Symbol
 from covenant_rules.model.covenant import Covenant as WrittenCovenant
 from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.whole import whole
+from covenant_rules.scoring.whole import build_whole_formula
 from covenant_rules.text.diagnostics import CovenantError, Severity
 from covenant_rules.text.language import Text
 
@@ -121,13 +121,13 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
     content = {"id": "_", "title": "-", "points": criterion.get("points"), "criteria": [criterion]}
     values = {**_AROUND, "contents": [content], "measures": dict(measures)}
     try:
-        document = parse_yaml(written(values), "-")
+        document = parse_yaml(to_yaml_text(values), "-")
         problems = Problems(document.places)
         shape = structure(document, WrittenCovenant, problems)
         if shape is None:
             return None
         scope = LineScope(Registry.of(), problems, when_missing=shape.when_missing)
-        declare(shape.measures, scope)
+        declare_measures(shape.measures, scope)
         covenant = build_covenant(shape, scope)
     except CovenantError:
         return None
@@ -142,7 +142,9 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
         return None
     content = Content("", criterion.title, criterion.points, (criterion,))
     ranking = evolve(covenant.ranking, tie_breakers=())
-    formula = whole(evolve(covenant, contents=(content,), periods=(), ranking=ranking))
+    formula = build_whole_formula(
+        evolve(covenant, contents=(content,), periods=(), ranking=ranking)
+    )
     stand_ins, questions = _questions(criterion, covenant)
 
     def with_stand_ins(root: Node) -> Node:
@@ -157,7 +159,7 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
     for symbol in tree.symbols(points, vetoes, *lines.values()):
         if symbol.name in asked:
             continue
-        role, _ = role_of(symbol.name)
+        role, _ = split_variable_name(symbol.name)
         if role is Role.TARGET and symbol.quantity.unit is not Unit.DATE:
             target = _SAMPLE_RATE if symbol.quantity.unit is Unit.PERCENT else _SAMPLE_TARGET
             switches[symbol.name] = target
@@ -181,14 +183,14 @@ def _questions(
             if node in questions:
                 questions[node] = evolve(questions[node], lines=(*questions[node].lines, line))
             elif isinstance(node, Symbol):
-                if role_of(node.name)[0] is None:
+                if split_variable_name(node.name)[0] is None:
                     measure = covenant.measures.get(node.name)
                     title = line.title if measure is None else measure.title
                     questions[node] = Question(node.name, title, source.quantity, (line,))
             else:
                 name = f"figure {len(questions)}"
                 stand_ins[node] = Symbol(name, source.quantity)
-                title = figure_at(source.node) or line.title
+                title = figure_label_of(source.node) or line.title
                 reported = [one.name for one in tree.symbols(node) if one.name in covenant.measures]
                 titles = {measure: covenant.measures[measure].title for measure in reported}
                 questions[node] = Question(name, title, source.quantity, (line,), node, titles)

@@ -12,9 +12,9 @@ from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.table import Table
 from covenant_rules.formula.tree import Constant, arrange
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
-from covenant_rules.office.rule_text.plans import misses_in, plan_left_out
+from covenant_rules.office.rule_text.plans import below_choices_in, unused_plan_phrase
 from covenant_rules.office.rule_text.vocabulary import read_number
-from covenant_rules.rules.indicators import AWARDS, EACH, with_usual
+from covenant_rules.rules.indicators import EACH, RULE_BY_BELOW, with_default_settings
 from covenant_rules.text.language import Text, number_text, word
 
 _NUMBER = r"(?<![\w.,/])\d{1,12}(?:[.,]\d{1,6}){0,4}(?![\d/])"
@@ -66,7 +66,7 @@ def changed_figure(criterion: Criterion) -> Text | None:
     """Return which figure of the printed words the rule has replaced with another, or None."""
     words = f"{criterion.title.vi}\n{criterion.wording or ''}"
     if criterion.slot is not None and criterion.slot.with_ is not None:
-        return _changed_in_slot(words, with_usual(criterion.slot.with_), criterion)
+        return _changed_in_slot(words, with_default_settings(criterion.slot.with_), criterion)
     amounts = Counter(amount for line in criterion.lines for amount in _amounts(line, criterion))
     amounts.update(abs(cap) for _, cap in criterion.limits)
     amounts.update(group.at_most for group in groups_of(criterion.items) if group.at_most)
@@ -97,7 +97,7 @@ def contradicted_target(criterion: Criterion, covenant: Covenant) -> Text | None
         return None
     award = lines[0]
     if re.search(_PLAIN_MISS, words, re.IGNORECASE):
-        for below, rule in AWARDS.items():
+        for below, rule in RULE_BY_BELOW.items():
             if rule.startswith(f"{award.rule.id}@") and (difference := _changed_miss(words, below)):
                 return difference
     stated = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
@@ -122,7 +122,7 @@ def has_row_of_bonuses(covenant: Covenant) -> bool:
 
 
 def _changed_miss(words: str, below: str) -> Text | None:
-    misses = misses_in(words)
+    misses = below_choices_in(words)
     if not misses or below in (*misses, REGISTERED):
         return None
     ways = (word(f"choices.slot.below.{way}") for way in (misses[0], below))
@@ -166,7 +166,7 @@ def left_out_plan(criterion: Criterion, covenant: Covenant) -> Text | None:
         measure = covenant.measures[name]
         titles = rates if measure.quantity.unit is Unit.PERCENT else others
         titles += [measure.title.vi, *measure.quantity.names]
-    phrase = plan_left_out(criterion.wording or "", rates, others) if lines else None
+    phrase = unused_plan_phrase(criterion.wording or "", rates, others) if lines else None
     return None if phrase is None else word("rule_review.plan_left_out").filled(phrase)
 
 

@@ -114,7 +114,7 @@ def guessed_difference(criterion: Criterion, covenant: Covenant) -> Text | None:
     return None if difference == lasting else difference
 
 
-def words_differ(
+def words_differ_warning(
     span: Span, criterion_id: str, to_confirm: str, reason: Text, *, is_guess: bool
 ) -> Diagnostic:
     """Return the warning that a criterion's words give another rule.
@@ -163,7 +163,7 @@ def review_rules(covenant: Covenant, document: Document, problems: Problems) -> 
             lasting = verdict_on(criterion, _confirmed(written), covenant).difference
             is_guess = verdict.difference != lasting
             problems.found.append(
-                words_differ(
+                words_differ_warning(
                     span, criterion.id, fingerprint(written), verdict.difference, is_guess=is_guess
                 )
             )

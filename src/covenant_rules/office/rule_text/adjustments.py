@@ -11,11 +11,11 @@ from typing import Any
 from attrs import evolve
 
 from covenant_rules.formula.table import Band
-from covenant_rules.office.rule_text.awards import percent
+from covenant_rules.office.rule_text.awards import percent_quantity
 from covenant_rules.office.rule_text.naming import name_of
 from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Origin
 from covenant_rules.office.rule_text.steps import step_line
-from covenant_rules.office.rule_text.vocabulary import ORDINAL, RANK, SUM_LEVEL, find
+from covenant_rules.office.rule_text.vocabulary import ORDINAL, RANK, SUM_LEVEL, search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine, case_title, count_title
 
 ONE_CASE = Band(Fraction(1), Fraction(1))
@@ -84,7 +84,7 @@ def _continues(before: Clause, clause: Clause) -> bool:
 
 def _is_sum_level(clause: Clause) -> bool:
     """Say whether a clause holds once, for a range of money."""
-    return not clause.rate and find(SUM_LEVEL, clause.condition) is not None
+    return not clause.rate and search_pattern(SUM_LEVEL, clause.condition) is not None
 
 
 def _subject(clause: Clause) -> str:
@@ -95,7 +95,9 @@ def _subject(clause: Clause) -> str:
 
 def _may_add_up(run: Sequence[Clause]) -> bool:
     """Say whether levels of which one is chosen could also be meant to count together."""
-    if _are_ranks(*run[:2]) or any(find("trừ (?:thêm|tiếp)", one.text) for one in run[1:]):
+    if _are_ranks(*run[:2]) or any(
+        search_pattern("trừ (?:thêm|tiếp)", one.text) for one in run[1:]
+    ):
         return True
     subjects = sorted(filter(None, map(_subject, run)), key=len)
     return any(subjects[0] not in subject for subject in subjects)
@@ -105,7 +107,7 @@ def _are_ranks(before: Clause, clause: Clause) -> bool:
     """Say whether one sentence names bonuses for several ranks of the same honour."""
     if clause.opens or clause.sign != "bonus" or before.rate or clause.rate:
         return False
-    return all(find(RANK, one.condition) for one in (before, clause))
+    return all(search_pattern(RANK, one.condition) for one in (before, clause))
 
 
 def _run_lines(writer: Writer, run: Sequence[Clause]) -> Iterator[WrittenLine]:
@@ -120,7 +122,9 @@ def _run_lines(writer: Writer, run: Sequence[Clause]) -> Iterator[WrittenLine]:
     elif last.rate and not last.rate.is_implied:
         if len(run) > 2 or first.threshold is None:  # noqa: PLR2004  (a threshold, then its steps)
             raise NotUnderstoodError(last.origin, "clause", last.text)
-        measure = writer.declare(first.origin.name, first.origin.title or first.text, percent())
+        measure = writer.declare(
+            first.origin.name, first.origin.title or first.text, percent_quantity()
+        )
         settings = {
             "over": first.threshold.band.low,
             "first": first.points,
@@ -169,13 +173,13 @@ def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
         writer.note(clause.origin, "whole_steps")
         title = clause.origin.title or clause.text
         if rate.unit == "%":
-            measure = writer.declare(name, title, percent())
+            measure = writer.declare(name, title, percent_quantity())
         else:
             measure = writer.count(name, title, 100 * rate.step)
         return step_line(effect, "core.exceed_points", clause, 0, measure)
     if rate.is_step and is_own_words:
         writer.note(clause.origin, "counted_steps")
-    elif find(ORDINAL, clause.condition) or (
+    elif search_pattern(ORDINAL, clause.condition) or (
         is_own_words and clause.threshold and clause.threshold.band != ONE_CASE
     ):
         writer.note(clause.origin, "counted_beyond", clause.condition)

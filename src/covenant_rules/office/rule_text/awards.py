@@ -8,15 +8,22 @@ from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import Quantity, Unit, unmistakable_text
+from covenant_rules.formula.quantity import Quantity, Unit, unambiguous_text
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.naming import name_of
-from covenant_rules.office.rule_text.parts import Part, best, is_ordered
-from covenant_rules.office.rule_text.scales import ALL, EXCEEDED, LARGEST, ZERO, Scale, read_scale
+from covenant_rules.office.rule_text.parts import Part, highest_clause_points, is_ordered
+from covenant_rules.office.rule_text.scales import (
+    FULL_PERCENT,
+    LARGEST,
+    MAX_PERCENT_OF_PLAN,
+    ZERO,
+    Scale,
+    read_scale,
+)
 from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Share
 from covenant_rules.office.rule_text.thresholds import has_figure
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine, level_names
 from covenant_rules.text.language import say
 
@@ -24,7 +31,7 @@ RESULT = Quantity(Unit.NUMBER, ZERO, LARGEST, 2)
 _EMPTY_WHOLE = r"\b[a-z] ?= ?0\b"
 
 
-def percent(high: Fraction = ALL) -> Quantity:
+def percent_quantity(high: Fraction = FULL_PERCENT) -> Quantity:
     """Return the quantity of a reported share."""
     return Quantity(Unit.PERCENT, ZERO, high, 2)
 
@@ -39,7 +46,9 @@ def part_lines(
         raise NotUnderstoodError(part[0].origin, "clause", part[0].text)
     if len(part) == 1:
         return [WrittenLine(_single_line(writer, part[0]), tuple(part))]
-    has_gate = any(clause.is_for_all for clause in part) and best(part) < writer.points
+    has_gate = (
+        any(clause.is_for_all for clause in part) and highest_clause_points(part) < writer.points
+    )
     scale = None if by_hand or has_gate else _scale_or_note(writer, part)
     title = part_title(writer, part)
     if scale is not None:
@@ -48,7 +57,7 @@ def part_lines(
     is_exclusive = any(
         not clause.points
         or clause.threshold
-        or find(f"{words.LEVEL}|{words.LESSER}", clause.condition)
+        or search_pattern(f"{words.LEVEL}|{words.LESSER}", clause.condition)
         for clause in part
     )
     if not (is_exclusive and is_ordered([clause for clause in part if clause.points])):
@@ -58,7 +67,7 @@ def part_lines(
     if has_gate:
         lost = dict.fromkeys(line["with"]["levels"], ZERO)
         for name, clause in zip(level_names(part), part, strict=True):
-            lost[name] = writer.points - best(part) if clause.is_for_all else ZERO
+            lost[name] = writer.points - highest_clause_points(part) if clause.is_for_all else ZERO
         gate = {"penalty": "core.levels", "with": {"levels": lost}, "from": line["from"]}
         lines.append(WrittenLine(gate, tuple(clause for clause in part if clause.is_for_all)))
         writer.limits["floor"] = ZERO
@@ -67,7 +76,7 @@ def part_lines(
 
 def part_title(writer: Writer, part: Part) -> str:
     """Return what a part is about: the criterion, its lead, or the words of its first level."""
-    if best(part) == writer.points:
+    if highest_clause_points(part) == writer.points:
         return writer.title
     first = part[0]
     if first.lead:
@@ -98,7 +107,7 @@ def banded_line(scale: Scale, measure: str) -> dict[str, Any]:
 
 
 def _written(band: Band) -> str:
-    return band.written(unmistakable_text)
+    return band.written(unambiguous_text)
 
 
 def _scale_or_note(writer: Writer, part: Part) -> Scale | None:
@@ -111,8 +120,8 @@ def _scale_or_note(writer: Writer, part: Part) -> Scale | None:
 
 def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
     title = clause.origin.title or (clause.condition and name_of(clause))
-    is_fact = find(words.FACT, clause.condition) or not clause.is_label
-    if not clause.condition or (find(words.DEGREE, clause.condition) and not is_fact):
+    is_fact = search_pattern(words.FACT, clause.condition) or not clause.is_label
+    if not clause.condition or (search_pattern(words.DEGREE, clause.condition) and not is_fact):
         return writer.entered("award", clause.points, clause.origin.name, title)
     if not is_fact:
         writer.note(clause.origin, "all_or_nothing")
@@ -126,17 +135,17 @@ def _share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> d
     formula = formulas[0]
     share = formula.share
     assert share is not None
-    if_empty = [clause for clause in part if find(_EMPTY_WHOLE, clause.condition)]
-    if find(words.PLAN_MISSED, formula.condition):
+    if_empty = [clause for clause in part if search_pattern(_EMPTY_WHOLE, clause.condition)]
+    if search_pattern(words.PLAN_MISSED, formula.condition):
         # The proportion gives all points at the plan anyway.
         part = [
             one
             for one in part
-            if not (find(words.PLAN_MET, one.condition) and one.points == formula.points)
+            if not (search_pattern(words.PLAN_MET, one.condition) and one.points == formula.points)
         ]
     levels = [clause for clause in part if clause not in if_empty]
     unread = NotUnderstoodError(formula.origin, "clause", formula.text)
-    if any(clause.is_for_all for clause in part) and best(part) < writer.points:
+    if any(clause.is_for_all for clause in part) and highest_clause_points(part) < writer.points:
         raise unread
     for clause in formulas:
         _check_condition(writer, clause)
@@ -147,7 +156,7 @@ def _share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> d
             raise unread
         return {**_counted_share(writer, formula, if_empty, definitions), **own, **rounding}
     meaning = definitions.get(share.parts[0][0], share.parts[0][0])
-    if not share.whole and not find(f"{words.SHARE_WORD}|hài lòng", meaning):
+    if not share.whole and not search_pattern(f"{words.SHARE_WORD}|hài lòng", meaning):
         raise unread  # a letter that may be a count
     title = _share_title(writer, part, share, definitions)
     if len(part) == 1 and not formula.threshold:
@@ -166,19 +175,27 @@ def _share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> d
 def _check_condition(writer: Writer, formula: Clause) -> None:
     """Words before a formula that are no band can only name its share."""
     condition = formula.condition
-    if not condition or formula.threshold or find(f"{words.REST}|{words.PLAN_MISSED}", condition):
+    if (
+        not condition
+        or formula.threshold
+        or search_pattern(f"{words.REST}|{words.PLAN_MISSED}", condition)
+    ):
         return
-    if find(f"{words.CONDITIONAL}|{words.LESSER}", condition) or has_figure(condition):
+    if search_pattern(f"{words.CONDITIONAL}|{words.LESSER}", condition) or has_figure(condition):
         raise NotUnderstoodError(formula.origin, "clause", formula.text)
     if not formula.origin.is_title:
         writer.note(formula.origin, "share_of", condition)
 
 
 def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[str, str]) -> str:
-    title = writer.title if best(part) == writer.points else part[0].lead or part[0].condition
+    title = (
+        writer.title
+        if highest_clause_points(part) == writer.points
+        else part[0].lead or part[0].condition
+    )
     names = [definitions.get(name, name) for name in (share.parts[0][0], share.whole) if name]
     if (
-        find("^t[ỷỉ] lệ(?: %)?(?: hoàn thành)?$", names[0])
+        search_pattern("^t[ỷỉ] lệ(?: %)?(?: hoàn thành)?$", names[0])
         or names[0].casefold() in title.casefold()
     ):
         return title
@@ -186,11 +203,13 @@ def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[
 
 
 def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> dict[str, Any]:
-    is_of_plan = find(rf"^{words.PLAN}$", share.whole)
-    is_rate = find(words.SHARE_WORD, writer.title)
+    is_of_plan = search_pattern(rf"^{words.PLAN}$", share.whole)
+    is_rate = search_pattern(words.SHARE_WORD, writer.title)
     target: object = share.target
-    quantity = percent(EXCEEDED if is_of_plan or share.target > ALL else ALL)
-    if is_of_plan and (is_rate or find("đăng k", share.whole)):
+    quantity = percent_quantity(
+        MAX_PERCENT_OF_PLAN if is_of_plan or share.target > FULL_PERCENT else FULL_PERCENT
+    )
+    if is_of_plan and (is_rate or search_pattern("đăng k", share.whole)):
         # The target of a rate is seldom 100 %, and the table does not print it.
         writer.note(formula.origin, "registered")
         target = "registered"
@@ -199,7 +218,7 @@ def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> d
     elif is_of_plan:
         title = say("drafting.against_plan", "vi", writer.title)
     measure = writer.declare(writer.id, title, quantity)
-    if target == ALL and not is_of_plan:
+    if target == FULL_PERCENT and not is_of_plan:
         return {"award": "core.percentage", "from": {"value": measure}}
     settings = {"target": target, "exceed": "stop"}
     return {"award": "core.proportional", "with": settings, "from": {"actual": measure}}
@@ -211,8 +230,8 @@ def _counted_share(
     """Return the line for `(b/a) × 1 + (c/a) × 0,5`, which asks for each letter."""
     share = formula.share
     assert share is not None
-    if share.target != ALL or any(
-        not find(rf"\b{share.whole} ?=", one.condition) for one in if_empty
+    if share.target != FULL_PERCENT or any(
+        not search_pattern(rf"\b{share.whole} ?=", one.condition) for one in if_empty
     ):
         raise NotUnderstoodError(formula.origin, "clause", formula.text)
     if not if_empty:
@@ -224,8 +243,8 @@ def _counted_share(
 
     whole = declare(share.whole)
     weights = {declare(name): points for name, points in share.parts}
-    most = ALL * formula.points
-    if_zero = ALL * if_empty[0].points if if_empty else ZERO
+    most = FULL_PERCENT * formula.points
+    if_zero = FULL_PERCENT * if_empty[0].points if if_empty else ZERO
     ratio = {"of": {"sum": weights}, "to": whole, "if_zero": if_zero}
     return {
         "award": "core.proportional",

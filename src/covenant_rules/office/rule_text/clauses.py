@@ -21,7 +21,7 @@ from covenant_rules.office.rule_text.formulas import read_formula
 from covenant_rules.office.rule_text.sentences import blank, outcomes_in
 from covenant_rules.office.rule_text.statements import Cap, Clause, Origin, Rate, Share, Sign
 from covenant_rules.office.rule_text.thresholds import has_figure, read_threshold
-from covenant_rules.office.rule_text.vocabulary import NUMBER, find, read_number
+from covenant_rules.office.rule_text.vocabulary import NUMBER, read_number, search_pattern
 
 _FORMULA_START = (
     r"(?:\bthì )?(?:\b(?:tính|chấm) )?(?:\bđiểm )?(?:đánh giá )?(?:được )?(?:tính )?"
@@ -59,7 +59,7 @@ def read_amount(match: re.Match[str], standard: Fraction) -> Fraction | None:
     if match["full"]:
         return standard
     part = match["part"].casefold()
-    is_bare = find(_BARE_POINTS, match.string[match.end("part") :])
+    is_bare = search_pattern(_BARE_POINTS, match.string[match.end("part") :])
     if is_bare and not part.endswith("%") and standard != 1:
         return None  # `1/2 điểm` is half a point to some, and half the standard to others
     if part.endswith("nửa"):
@@ -77,13 +77,13 @@ def read_cap(piece: str, origin: Origin, standard: Fraction) -> tuple[Cap | None
         points = None if match["cases"] else read_amount(match, standard)
         if points is None:
             continue
-        takes = find(r"\btrừ\b|-\d", match[0])
-        adds = find(r"\b(?:cộng|thưởng)\b|\+\d", match[0])
+        takes = search_pattern(r"\btrừ\b|-\d", match[0])
+        adds = search_pattern(r"\b(?:cộng|thưởng)\b|\+\d", match[0])
         sign: Sign | None = None
         if bool(takes) != bool(adds):
             sign = "penalty" if takes else "bonus"
         section = match["section"] or match["section_after"] or ""
-        is_total = bool(find(r"\btổng\b", match[0]) or (takes and adds))
+        is_total = bool(search_pattern(r"\btổng\b", match[0]) or (takes and adds))
         return Cap(piece, origin, points, sign, section, is_total), blank(piece, match)
     return None, piece
 
@@ -96,8 +96,8 @@ def read_clause(piece: str, origin: Origin, standard: Fraction) -> Clause | None
     ('penalty', '1/2', '2')
     """
     cap, rest = read_cap(piece, origin, standard)
-    rounding = find(words.ROUNDING, rest)
-    for rider in (rounding, find(words.DOWN_TO_ZERO, rest)):
+    rounding = search_pattern(words.ROUNDING, rest)
+    for rider in (rounding, search_pattern(words.DOWN_TO_ZERO, rest)):
         if rider:
             rest = blank(rest, rider)
     rest = re.sub(r"\([ ,]*\)", "", rest).rstrip(" ,.")
@@ -133,34 +133,34 @@ def with_cap(clause: Clause, cap: Cap) -> Clause | None:
 
 def read_rate(condition: str) -> Rate | None:
     """Return how a condition says `for each`, if it does."""
-    step = find(_STEP, condition)
+    step = search_pattern(_STEP, condition)
     if step:
         size = read_number(step["step"], may_group=not step["percent"]) or Fraction()
         unit = "%" if step["percent"] else ""
         return Rate(size, unit, _direction(condition))
-    if find(words.EACH, condition):
+    if search_pattern(words.EACH, condition):
         return Rate()
-    if find(rf"{_MOVE} 0?1 ?%(?! trở)", condition):
+    if search_pattern(rf"{_MOVE} 0?1 ?%(?! trở)", condition):
         return Rate(unit="%", direction=_direction(condition), is_implied=True)
-    if find(words.ONE, re.sub(words.SUM_LEVEL, "", condition, flags=re.IGNORECASE)):
+    if search_pattern(words.ONE, re.sub(words.SUM_LEVEL, "", condition, flags=re.IGNORECASE)):
         return Rate(is_implied=True)
     return None
 
 
 def _direction(condition: str) -> Literal["above", "below", ""]:
-    is_below = find(rf"{words.BELOW}|% dưới \d", condition)
-    is_above = find(words.ABOVE, re.sub(rf"({words.BELOW}) thêm", r"\1", condition))
+    is_below = search_pattern(rf"{words.BELOW}|% dưới \d", condition)
+    is_above = search_pattern(words.ABOVE, re.sub(rf"({words.BELOW}) thêm", r"\1", condition))
     if bool(is_above) == bool(is_below):
         return ""
     return "above" if is_above else "below"
 
 
 def _share_clause(text: str, origin: Origin, standard: Fraction) -> Clause | None:
-    named = find(words.IN_PROPORTION, text)
-    if named and standard and not find("quy định", named["name"]):
+    named = search_pattern(words.IN_PROPORTION, text)
+    if named and standard and not search_pattern("quy định", named["name"]):
         share = Share(((f"tỷ lệ{named['name']}", standard),))
         return _with_share(text[: named.start()], share, origin)
-    if not find(words.TIMES, text):
+    if not search_pattern(words.TIMES, text):
         return None
     starts = list(re.finditer(_FORMULA_START, text, re.IGNORECASE))
     # The start of the piece is tried last: a condition must not be taken for a name.
@@ -232,17 +232,17 @@ def _sign(outcome: re.Match[str]) -> Sign | None:
 
 def _with_riders(clause: Clause, tail: str) -> Clause | None:
     """Return *clause* with what follows its amount, or None where some of that is no rider."""
-    cases = find(words.CAP, tail)
+    cases = search_pattern(words.CAP, tail)
     if cases:
         tail = blank(tail, cases).rstrip(" ,()")
-    if unit := find(_UNIT, tail):
+    if unit := search_pattern(_UNIT, tail):
         name = unit["unit"].strip(_PUNCTUATION)
         step = read_number(unit["step"] or "1", may_group=True) or Fraction()
         direction = _direction(f"{clause.condition} {name}")
         rate = Rate(step, "%" if name.startswith("%") else name, direction)
         if not (clause.rate and clause.rate.is_step):
             clause = evolve(clause, rate=rate)
-        if find(words.ABOUT_POINTS, name):
+        if search_pattern(words.ABOUT_POINTS, name):
             return None
         tail = tail[unit.end() :]
     if cases:
@@ -254,46 +254,48 @@ def _with_riders(clause: Clause, tail: str) -> Clause | None:
             return None  # it limits something else than the cases
         rate = evolve(clause.rate, is_implied=False)
         clause = evolve(clause, rate=rate, at_most=count * clause.points)
-    if for_all := find(rf"^ {words.FOR_ALL}", tail):
+    if for_all := search_pattern(rf"^ {words.FOR_ALL}", tail):
         if clause.points:
             return None
         clause = evolve(clause, is_for_all=True)
         tail = tail[for_all.end() :]
     tail = re.sub(rf"(?i)^{words.THIS_ROW}", "", tail)
-    if after := find(_CONDITION_AFTER, tail):
+    if after := search_pattern(_CONDITION_AFTER, tail):
         condition = _tidy(f"{clause.condition} {after['condition']}")
         return evolve(clause, condition=condition, rate=clause.rate or read_rate(condition))
     remarks = re.findall(r"\(([^()]*)\)", tail)
-    if any(map(_says_more, remarks)) or find(r"\w", re.sub(r"\([^()]*\)", "", tail)):
+    if any(map(_says_more, remarks)) or search_pattern(r"\w", re.sub(r"\([^()]*\)", "", tail)):
         return None
     return clause
 
 
 def _says_more(remark: str) -> bool:
     """Say whether words in brackets may change the amount before them."""
-    if find(r"^không liên quan|^đồng thời bị trừ điểm tại", remark):
+    if search_pattern(r"^không liên quan|^đồng thời bị trừ điểm tại", remark):
         return False  # they point to another row
-    return has_figure(remark) or bool(find(f"{words.ABOUT_POINTS}|tối đa|{words.EACH}", remark))
+    return has_figure(remark) or bool(
+        search_pattern(f"{words.ABOUT_POINTS}|tối đa|{words.EACH}", remark)
+    )
 
 
 def _is_condition(text: str) -> bool:
     """Say whether *text* says nothing about the points of the criterion."""
-    if find(r"\b(?:không|chưa|hoặc|từ|đến)$", text) and find(r"\s", text):
+    if search_pattern(r"\b(?:không|chưa|hoặc|từ|đến)$", text) and search_pattern(r"\s", text):
         return False
-    if find(_STRAY_VERB, text):
+    if search_pattern(_STRAY_VERB, text):
         return False
-    if read_threshold(text) and not find(", |: ", text):
+    if read_threshold(text) and not search_pattern(", |: ", text):
         text = re.sub(rf"(?i)\d{words.POINTS_UNIT}", "", text)  # a score elsewhere is the figure
     text = re.sub(
         r"(?i)\b[a-z] ?= ?0\b|không (?:được )?xếp loại|^điểm (?:trừ|cộng|thưởng):", "", text
     )
-    return not find(words.ABOUT_POINTS, text)
+    return not search_pattern(words.ABOUT_POINTS, text)
 
 
 def _tidy(condition: str) -> str:
     """Return a condition without its punctuation, and without a title before an open bracket."""
     before, bracket, inside = condition.rpartition("(")
     if bracket and ")" not in inside:
-        condition = inside if find(r"\w", inside) else before
+        condition = inside if search_pattern(r"\w", inside) else before
     condition = re.sub(r"\([ ,]*\)", "", " ".join(condition.split()))
     return re.sub(r"(?i)[ ,]+(?:thì|sẽ|bị|được)$", "", condition.rstrip(_PUNCTUATION)).lstrip(" ,:")

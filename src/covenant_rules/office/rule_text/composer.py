@@ -11,7 +11,12 @@ from covenant_rules.model.terms import NotApplicable
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.adjustments import adjustment_lines, rate_line
 from covenant_rules.office.rule_text.awards import part_lines
-from covenant_rules.office.rule_text.parts import Part, best, likely_parts, prove_parts
+from covenant_rules.office.rule_text.parts import (
+    Part,
+    highest_clause_points,
+    likely_parts,
+    prove_parts,
+)
 from covenant_rules.office.rule_text.statements import (
     Cap,
     Clause,
@@ -25,14 +30,14 @@ from covenant_rules.office.rule_text.statements import (
     Unread,
 )
 from covenant_rules.office.rule_text.steps import compares_with_target, rising_lines, target_lines
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine
 
 ZERO = Fraction(0)
 _ONCE = ("core.if_any", "core.levels")
 
 
-def compose(
+def compose_lines(
     writer: Writer,
     statements: Sequence[Statement],
     printed: Sequence[Clause] = (),
@@ -70,7 +75,7 @@ def _exempt(writer: Writer, exemption: Exemption) -> None:
         writer.note(exemption.origin, "rescaled")
 
 
-def names_the_standard(clause: Clause, points: Fraction) -> bool:
+def only_states_standard_points(clause: Clause, points: Fraction) -> bool:
     """Say whether a title only ends with the points of its criterion."""
     is_plain = clause.is_label and not clause.sign and not (clause.rate and clause.rate.unit)
     return clause.origin.is_title and is_plain and clause.points == points
@@ -93,7 +98,7 @@ class _Composer:
         taken = [clause for clause in self.clauses if clause.sign == "penalty"]
         if given and not writer.points:
             raise NotUnderstoodError(given[0].origin, "clause", given[0].text)
-        titles = [clause for clause in given if names_the_standard(clause, writer.points)]
+        titles = [clause for clause in given if only_states_standard_points(clause, writer.points)]
         given = [clause for clause in given if clause not in titles]
         if added and writer.points and not self._is_on_top(added, given, taken):
             given = [clause for clause in self.clauses if clause in given or clause in added]
@@ -125,8 +130,10 @@ class _Composer:
         kept = []
         for clause in clauses:
             is_full = clause.points == self.writer.points and not (clause.sign or clause.share)
-            is_goal = clause is clauses[0] and not find(words.NOT_CONCERNED, clause.condition)
-            if is_full and not is_goal and find(words.NOT_ARISING, clause.condition):
+            is_goal = clause is clauses[0] and not search_pattern(
+                words.NOT_CONCERNED, clause.condition
+            )
+            if is_full and not is_goal and search_pattern(words.NOT_ARISING, clause.condition):
                 self.writer.not_applicable = NotApplicable.FULL
             else:
                 kept.append(clause)
@@ -172,7 +179,7 @@ class _Composer:
         points = self.writer.points
         rates = [clause for clause in given if clause.rate and not clause.rate.is_implied]
         fixed = [clause for clause in given if clause not in rates]
-        is_one_case = len(given) == 1 and find(words.ONE, given[0].condition)
+        is_one_case = len(given) == 1 and search_pattern(words.ONE, given[0].condition)
         if is_one_case and not rates and 0 < given[0].points < points:
             self.writer.note(given[0].origin, "one_is_each")  # `có 01 mô hình cộng 2 điểm`
             return [], [evolve(given[0], rate=Rate())]
@@ -196,7 +203,7 @@ class _Composer:
                 ]
             ]
         if parts is None:
-            reached = sum(map(best, likely_parts(fixed)), ZERO)
+            reached = sum(map(highest_clause_points, likely_parts(fixed)), ZERO)
             raise NotUnderstoodError(fixed[0].origin, "sum_in_words", points, reached)
         return parts, []
 
@@ -209,7 +216,7 @@ class _Composer:
         if parts is not None:
             return parts
         parts = likely_parts(fixed) if fixed else []
-        reached = sum(map(best, parts), ZERO)
+        reached = sum(map(highest_clause_points, parts), ZERO)
         if reached >= points or reached + caps < points:
             raise NotUnderstoodError(rates[0].origin, "sum_in_words", points, reached + caps)
         if fixed and not any(clause.rate and clause.rate.is_step for clause in rates):
@@ -233,7 +240,9 @@ class _Composer:
             awards = rising_lines(writer, parts[0], rates[0])
         else:
             awards = [line for part in parts for line in self._part_lines(part, parts, effects)]
-            awards += self._rate_lines(rates, writer.points - sum(map(best, parts)))
+            awards += self._rate_lines(
+                rates, writer.points - sum(map(highest_clause_points, parts))
+            )
         if writer.points and not awards:
             awards = [self._base_line(effects)]
         writer.lines = [*awards, *effects]
@@ -272,7 +281,11 @@ class _Composer:
         is_habit = any(_share_a_line(one, penalty) for one in earlier for penalty in penalties)
         if len(owners) != 1 or not is_habit:
             return None
-        return owners[0] if (clause.at_most or clause.points) <= best(owners[0]) else None
+        return (
+            owners[0]
+            if (clause.at_most or clause.points) <= highest_clause_points(owners[0])
+            else None
+        )
 
     def _within_part(self, clause: Clause, parts: Sequence[Part]) -> Clause:
         """Let a penalty that belongs to one of several parts take no more than that part gives."""
@@ -282,7 +295,9 @@ class _Composer:
         if part is None:
             self.writer.note(clause.origin, "from_whole")
         elif clause.rate and clause.at_most is None:
-            self.clauses[self.clauses.index(clause)] = clause = evolve(clause, at_most=best(part))
+            self.clauses[self.clauses.index(clause)] = clause = evolve(
+                clause, at_most=highest_clause_points(part)
+            )
         return clause
 
     def _part_lines(
@@ -296,9 +311,15 @@ class _Composer:
             if clause.sign == "penalty" and self._part_of(clause, parts) is part
         ]
         if len(part) == 1 and not part[0].share and _starts_from_full(part[0], penalties):
-            if find("^trường hợp", part[0].condition):  # a special case, and not the usual one
+            if search_pattern(
+                "^trường hợp", part[0].condition
+            ):  # a special case, and not the usual one
                 writer.note(part[0].origin, "requirement", part[0].text)
-            own = {"points": best(part)} if best(part) != writer.points else {}
+            own = (
+                {"points": highest_clause_points(part)}
+                if highest_clause_points(part) != writer.points
+                else {}
+            )
             return [WrittenLine({"award": "core.full", **own}, tuple(part))]
         definitions = {one.name: one.text for one in self.statements if isinstance(one, Definition)}
         return part_lines(writer, part, definitions, by_hand=self.by_hand)
@@ -368,11 +389,20 @@ def _is_small_surplus(clause: Clause, points: Fraction) -> bool:
 
 def _falls_from_title(levels: Sequence[Clause], points: Fraction) -> bool:
     """Say whether only the lesser levels are named, so that the title is the best one."""
-    if not best(levels):  # `không thực hiện: 0` leaves open what part of the work is worth
-        return all(find(r"để xảy ra|vi phạm|\bbị\b", clause.condition) for clause in levels)
-    is_lesser = all(find(words.LESSER, clause.condition) for clause in levels)
+    if not highest_clause_points(
+        levels
+    ):  # `không thực hiện: 0` leaves open what part of the work is worth
+        return all(
+            search_pattern(r"để xảy ra|vi phạm|\bbị\b", clause.condition) for clause in levels
+        )
+    is_lesser = all(search_pattern(words.LESSER, clause.condition) for clause in levels)
     is_plain = not any(clause.share or clause.sign for clause in levels)
-    return is_lesser and is_plain and len(likely_parts(levels)) == 1 and 0 < best(levels) < points
+    return (
+        is_lesser
+        and is_plain
+        and len(likely_parts(levels)) == 1
+        and 0 < highest_clause_points(levels) < points
+    )
 
 
 def _starts_from_full(clause: Clause, penalties: Sequence[Clause]) -> bool:
@@ -380,4 +410,4 @@ def _starts_from_full(clause: Clause, penalties: Sequence[Clause]) -> bool:
     if not penalties:
         return False
     counts_cases = all(one.rate and not one.rate.is_step for one in penalties)
-    return not (counts_cases and find(r"^có (?!\d|từ|đủ)", clause.condition))
+    return not (counts_cases and search_pattern(r"^có (?!\d|từ|đủ)", clause.condition))

@@ -20,8 +20,8 @@ from covenant_rules.office.rule_text.vocabulary import (
     STANDARD,
     THIS_ROW,
     TIMES,
-    find,
     read_number,
+    search_pattern,
 )
 
 HUNDRED = Fraction(100)
@@ -57,7 +57,7 @@ class _Term:
             self.factor *= self.standard
             self.of_level = bool(named[1])
             self.has_points = True
-        elif find(_NOT_A_NAME, words):
+        elif search_pattern(_NOT_A_NAME, words):
             raise _NoFormulaError
         else:
             (self.below if divides else self.above).append(words)
@@ -127,7 +127,7 @@ def _term(symbols: list[str], standard: Fraction) -> _Term:
         elif re.fullmatch(_OPERATOR, symbol, re.IGNORECASE):
             if expects_factor:
                 raise _NoFormulaError
-            divides = find(_DIVIDED, symbol) is not None
+            divides = search_pattern(_DIVIDED, symbol) is not None
             expects_factor = True
         elif expects_factor:
             term.take(symbol, divides=divides)
@@ -135,7 +135,8 @@ def _term(symbols: list[str], standard: Fraction) -> _Term:
         else:
             raise _NoFormulaError
     is_share = len(term.above) == 1 and (
-        len(term.below) == 1 or (not term.below and find(rf"{SHARE_WORD}|^[a-z]$", term.above[0]))
+        len(term.below) == 1
+        or (not term.below and search_pattern(rf"{SHARE_WORD}|^[a-z]$", term.above[0]))
     )
     if expects_factor or not is_share or not term.has_points:
         raise _NoFormulaError

@@ -8,7 +8,7 @@ from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.office.rule_text.composer import compose, names_the_standard
+from covenant_rules.office.rule_text.composer import compose_lines, only_states_standard_points
 from covenant_rules.office.rule_text.statements import (
     Cap,
     Clause,
@@ -39,12 +39,13 @@ def compose_limited(
         if isinstance(one, Exemption):
             writer.note(one.origin, "exempt")
         elif not (
-            isinstance(one, Cap) or (isinstance(one, Clause) and names_the_standard(one, most))
+            isinstance(one, Cap)
+            or (isinstance(one, Clause) and only_states_standard_points(one, most))
         ):
             kept.append(one)
     clauses = [one for one in kept if isinstance(one, Clause)]
     if len(clauses) == 1 and clauses[0].points == most and not clauses[0].share:
-        compose(
+        compose_lines(
             writer, [evolve(one, sign=sign) if isinstance(one, Clause) else one for one in kept]
         )
         if clauses[0].rate:
@@ -52,7 +53,9 @@ def compose_limited(
             writer.note(clauses[0].origin, "rate", most)
         return
     earned = Writer(writer.id, writer.title, most, writer.taken)
-    compose(earned, [evolve(one, sign="bonus") if isinstance(one, Clause) else one for one in kept])
+    compose_lines(
+        earned, [evolve(one, sign="bonus") if isinstance(one, Clause) else one for one in kept]
+    )
     writer.lines = [WrittenLine(_as(sign, line.body, most), line.clauses) for line in earned.lines]
     writer.measures = earned.measures
     writer.notes += earned.notes

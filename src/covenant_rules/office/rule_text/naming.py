@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from covenant_rules.office.rule_text.statements import Clause
-from covenant_rules.office.rule_text.vocabulary import COMPOUND, find
+from covenant_rules.office.rule_text.vocabulary import COMPOUND, search_pattern
 
 
 def name_of(clause: Clause) -> str:
@@ -14,8 +14,8 @@ def name_of(clause: Clause) -> str:
     A level is named by all that stands before its colon, and no word is cut in half.
 
     >>> from fractions import Fraction
-    >>> from covenant_rules.office.rule_text.parser import parse
-    >>> [name_of(level) for level in parse("Được công nhận: 5 điểm; không đạt: 0 điểm", Fraction(5))]
+    >>> from covenant_rules.office.rule_text.parser import parse_rule_text
+    >>> [name_of(level) for level in parse_rule_text("Được công nhận: 5 điểm; không đạt: 0 điểm", Fraction(5))]
     ['Được công nhận', 'không đạt']
     """
     condition = clause.condition
@@ -27,10 +27,12 @@ def name_of(clause: Clause) -> str:
     else:
         return condition
     before_colon = re.match(r"(?: [^\W\d]+)+(?= ?:)", rest)
-    is_verb = find(r"^ (?:thì|sẽ|điểm|được (?:tính|chấm|cho))\b", rest)  # `… thì được tính: 3 điểm`
+    is_verb = search_pattern(
+        r"^ (?:thì|sẽ|điểm|được (?:tính|chấm|cho))\b", rest
+    )  # `… thì được tính: 3 điểm`
     if before_colon and not (is_verb or clause.sign or clause.share):
         return f"{condition}{before_colon[0]}".strip()
     following = re.match(r" [^\W\d]+", rest)
-    if following and find(rf"{COMPOUND}$", condition + following[0]):
+    if following and search_pattern(rf"{COMPOUND}$", condition + following[0]):
         return condition + following[0]
     return condition

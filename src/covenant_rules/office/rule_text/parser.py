@@ -38,7 +38,7 @@ from covenant_rules.office.rule_text.statements import (
     Unread,
 )
 from covenant_rules.office.rule_text.thresholds import has_figure
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 
 _LETTER = r"(?<![\w/])([a-zA-Z]\d?) ?(?:là |: |= ?(?=[^\W\d]{2}))"
 _REMARK_LABEL = r"(?i)^\(?(?:ghi chú|lưu ý|chú ý|cách (?:chấm|tính)(?: điểm)?|thang điểm) ?: ?"
@@ -48,7 +48,7 @@ _ANNOUNCES = (
 )
 
 
-def parse(text: str, standard: Fraction, origin: Origin | None = None) -> list[Statement]:
+def parse_rule_text(text: str, standard: Fraction, origin: Origin | None = None) -> list[Statement]:
     """Return what *text* says about a criterion of so many *standard* points."""
     parser = Parser(standard)
     parser.read(text, origin or Origin())
@@ -92,7 +92,7 @@ class Parser:
                 sentences.pop()
                 for pieces in sentences:
                     self._read_sentence(pieces, origin, depth)
-                if find(words.EXPLANATION, line):
+                if search_pattern(words.EXPLANATION, line):
                     self._explained_depth = depth
                 elif not origin.is_title:
                     self._lead = last.rstrip(": ")
@@ -104,11 +104,11 @@ class Parser:
             self._read_sentence(pieces, origin, depth)
 
     def _is_lead(self, text: str, *, is_marked: bool) -> bool:
-        if outcomes_in(text) or find(f"{words.NOT_SCORED}|{words.SCALE_SHRINKS}", text):
+        if outcomes_in(text) or search_pattern(f"{words.NOT_SCORED}|{words.SCALE_SHRINKS}", text):
             return False
-        if not is_marked and find(words.CONDITIONAL, text):
+        if not is_marked and search_pattern(words.CONDITIONAL, text):
             return False
-        return not find(words.ABOUT_POINTS, re.sub(_ANNOUNCES, "", text))
+        return not search_pattern(words.ABOUT_POINTS, re.sub(_ANNOUNCES, "", text))
 
     def _read_sentence(self, pieces: list[str], origin: Origin, depth: int) -> None:
         waiting: list[str] = []  # words that may begin the condition of the next clause
@@ -143,7 +143,7 @@ class Parser:
             if not opens:
                 clause = _like_the_first_rank(clause, self.statements[-1:])
             self.statements.append(_under_lead(clause))
-            if opens and find(rf"^(?:{words.EACH})[^:\d]*: ", clause.condition):
+            if opens and search_pattern(rf"^(?:{words.EACH})[^:\d]*: ", clause.condition):
                 lead = clause.condition.partition(":")[0]  # `Mỗi quý: đúng hạn …; trễ hạn …`
             opens = False
         if waiting:
@@ -152,9 +152,9 @@ class Parser:
     def _exemption(self, piece: str, origin: Origin) -> Exemption | None:
         if has_figure(piece):
             return None
-        if find(words.SCALE_SHRINKS, piece):
+        if search_pattern(words.SCALE_SHRINKS, piece):
             return Exemption(piece, origin, NotApplicable.RESCALE_SHEET)
-        if not find(words.NOT_SCORED, piece):
+        if not search_pattern(words.NOT_SCORED, piece):
             return None
         outcomes = outcomes_in(piece)
         if any(outcome["full"] and not outcome["take"] for outcome in outcomes):
@@ -171,9 +171,11 @@ class Parser:
             yield from self._capped(cap, rest.strip(" ,.:()"))
         elif re.fullmatch(rf"(?i)\W*(?:{words.DOWN_TO_ZERO})\W*", piece):
             return
-        elif find(words.BY_PEOPLE, piece) and self._names_only_the_scale(piece):
+        elif search_pattern(words.BY_PEOPLE, piece) and self._names_only_the_scale(piece):
             yield Judgement(piece, origin)
-        elif find(words.EXPLANATION, piece) and not find(words.POINT_WORD + r"|\dđ", piece):
+        elif search_pattern(words.EXPLANATION, piece) and not search_pattern(
+            words.POINT_WORD + r"|\dđ", piece
+        ):
             yield from _definitions(piece, origin)
         elif _is_plain(re.sub(r"(?i)không (?:bị )?trừ điểm", "", piece)):
             yield Requirement(piece, origin)  # it only says which cases count
@@ -182,7 +184,7 @@ class Parser:
 
     def _capped(self, cap: Cap, rest: str) -> Iterator[Statement]:
         is_standard = cap.points == self.standard and not cap.sign
-        if rest and not cap.origin.is_title and not find(words.BY_PEOPLE, rest):
+        if rest and not cap.origin.is_title and not search_pattern(words.BY_PEOPLE, rest):
             yield Unread(cap.text, cap.origin)  # `Tốt: tối đa 5 điểm` is a range of points
             return
         if rest and is_standard:
@@ -202,7 +204,7 @@ class Parser:
 
     def _names_only_the_scale(self, piece: str) -> bool:
         numbers = {words.read_number(number) for number in re.findall(words.NUMBER, piece)}
-        return numbers <= {0, self.standard} and not find("trừ|cộng|thưởng", piece)
+        return numbers <= {0, self.standard} and not search_pattern("trừ|cộng|thưởng", piece)
 
     def _is_only_a_title(self, piece: str) -> bool:
         """Say whether a title speaks of points without stating any, as `Điểm trừ khác` does."""
@@ -210,13 +212,15 @@ class Parser:
             return self._names_only_the_scale(re.sub(_ANNOUNCES, "", piece))
         rest = re.sub(_ANNOUNCES, "", piece)
         rest = re.sub(r"(?i)hệ số|quy đổi|công thức(?!:)", "", rest)
-        if not find(words.ABOUT_POINTS, rest):
-            return not find(r"(?:trừ|cộng) điểm", piece) or not self.standard
-        return bool(find(r"\b0 ?(?:[-–]|đến) ?\d", piece)) and self._names_only_the_scale(piece)
+        if not search_pattern(words.ABOUT_POINTS, rest):
+            return not search_pattern(r"(?:trừ|cộng) điểm", piece) or not self.standard
+        return bool(search_pattern(r"\b0 ?(?:[-–]|đến) ?\d", piece)) and self._names_only_the_scale(
+            piece
+        )
 
     def _described(self, text: str, origin: Origin) -> Iterator[Statement]:
         """Yield what words say that name no points."""
-        if find(words.MET_OR_NOT, text) and self.standard:
+        if search_pattern(words.MET_OR_NOT, text) and self.standard:
             for level, points in zip(text.split("/"), (self.standard, Fraction()), strict=True):
                 yield Clause(text, origin, level.strip(), points, opens=bool(points))
         elif origin.is_title:
@@ -224,16 +228,18 @@ class Parser:
                 yield Requirement(text, origin)
         elif definitions := list(_definitions(text, origin)):
             yield from definitions
-        elif find(words.BY_PEOPLE, text) and not has_figure(text):
+        elif search_pattern(words.BY_PEOPLE, text) and not has_figure(text):
             yield Judgement(text, origin)
-        elif find(words.ONLY_ONE, text) and not find(words.CONDITIONAL, text):
+        elif search_pattern(words.ONLY_ONE, text) and not search_pattern(words.CONDITIONAL, text):
             return
-        elif find(words.EXPLANATION, text) or self._explained_depth is not None:
-            if find(rf"(?<!chấm ){words.POINT_WORD}|\bthì (?:không|bị)\b", text):
+        elif search_pattern(words.EXPLANATION, text) or self._explained_depth is not None:
+            if search_pattern(rf"(?<!chấm ){words.POINT_WORD}|\bthì (?:không|bị)\b", text):
                 yield Requirement(text, origin)
-        elif find(words.CONDITIONAL, text):
+        elif search_pattern(words.CONDITIONAL, text):
             yield Unread(text, origin)
-        elif has_figure(text) or find(f"{words.POINT_WORD}|{words.EACH}|{words.CONSEQUENCE}", text):
+        elif has_figure(text) or search_pattern(
+            f"{words.POINT_WORD}|{words.EACH}|{words.CONSEQUENCE}", text
+        ):
             yield Requirement(text, origin)
 
 
@@ -244,20 +250,20 @@ def _split_aside(piece: str) -> tuple[str, str]:
         has_figure(match[2]) and _is_plain(match[2]) and outcomes_in(match[1])
     ):
         return piece, ""
-    if find(f"{words.EACH}|tối đa|không quá", match[2]):
+    if search_pattern(f"{words.EACH}|tối đa|không quá", match[2]):
         return piece, ""
     return match[1], match[2]
 
 
 def _defines_share(piece: str) -> bool:
     return bool(
-        find(r"^(?:t[ỷỉ] lệ[^=<>]*=|[a-z]\d? ?= ?[^\W\d]{2})", piece)
-        and not find(words.POINT_WORD, piece)
+        search_pattern(r"^(?:t[ỷỉ] lệ[^=<>]*=|[a-z]\d? ?= ?[^\W\d]{2})", piece)
+        and not search_pattern(words.POINT_WORD, piece)
     )
 
 
 def _is_plain(piece: str) -> bool:
-    return not (find(words.ABOUT_POINTS, piece) or outcomes_in(piece))
+    return not (search_pattern(words.ABOUT_POINTS, piece) or outcomes_in(piece))
 
 
 def _restates(clause: Clause, before: Statement) -> bool:
@@ -268,7 +274,7 @@ def _restates(clause: Clause, before: Statement) -> bool:
     return (
         is_same
         and before.rate.is_implied
-        and bool(find("lũy kế|luỹ kế|tiếp theo", clause.condition))
+        and bool(search_pattern("lũy kế|luỹ kế|tiếp theo", clause.condition))
     )
 
 
@@ -276,8 +282,12 @@ def _like_the_first_rank(clause: Clause, before: list[Statement]) -> Clause:
     """Let `mỗi sáng kiến cấp tỉnh …, cấp cơ sở …` be for each case in both of its halves."""
     for one in before:
         is_each = isinstance(one, Clause) and one.rate == Rate() and one.sign == clause.sign
-        is_rank = find(words.RANK, one.text) and find(words.RANK, clause.condition)
-        is_sum = find(words.SUM_LEVEL, one.text) and find(f"^{words.SUM_LEVEL}", clause.condition)
+        is_rank = search_pattern(words.RANK, one.text) and search_pattern(
+            words.RANK, clause.condition
+        )
+        is_sum = search_pattern(words.SUM_LEVEL, one.text) and search_pattern(
+            f"^{words.SUM_LEVEL}", clause.condition
+        )
         if is_each and (is_rank or is_sum) and clause.rate is None:
             return evolve(clause, rate=Rate())
     return clause
@@ -286,11 +296,13 @@ def _like_the_first_rank(clause: Clause, before: list[Statement]) -> Clause:
 def _under_lead(clause: Clause) -> Clause:
     """Give a clause what its lead says of all under it: that points are taken, or for each case."""
     lead = clause.lead
-    if clause.sign is None and find(r"trừ điểm|điểm trừ|\btrừ$", f"{lead}\n{clause.condition[:9]}"):
+    if clause.sign is None and search_pattern(
+        r"trừ điểm|điểm trừ|\btrừ$", f"{lead}\n{clause.condition[:9]}"
+    ):
         clause = evolve(clause, sign="penalty")
-    if clause.sign is None and find(r"cộng điểm|điểm (?:cộng|thưởng)", lead):
+    if clause.sign is None and search_pattern(r"cộng điểm|điểm (?:cộng|thưởng)", lead):
         clause = evolve(clause, sign="bonus")
-    if clause.rate is None and find(rf"{words.EACH}|/ ?0?1 lần", lead):
+    if clause.rate is None and search_pattern(rf"{words.EACH}|/ ?0?1 lần", lead):
         clause = evolve(clause, rate=Rate())
     return clause
 

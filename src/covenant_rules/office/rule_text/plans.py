@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from covenant_rules.office.rule_text.vocabulary import NUMBER, find
+from covenant_rules.office.rule_text.vocabulary import NUMBER, search_pattern
 
 _ASSIGNED = r"(?:(?:đã |được )?(?:giao|đăng k[ýí]|phân bổ))"
 TARGET = (
@@ -36,15 +36,15 @@ _MISSES = {
 }
 
 
-def misses_in(words: str) -> list[str]:
+def below_choices_in(words: str) -> list[str]:
     """Return the choices of `below` that an office's *words* name for a missed target."""
-    misses = [way for way, pattern in _MISSES.items() if find(pattern, words)]
+    misses = [way for way, pattern in _MISSES.items() if search_pattern(pattern, words)]
     if "proportion" in misses:
         misses.append("ratio")  # Offices call both formulas `theo tỷ lệ`.
     return misses
 
 
-def plan_left_out(words: str, rates: Sequence[str], others: Sequence[str]) -> str | None:
+def unused_plan_phrase(words: str, rates: Sequence[str], others: Sequence[str]) -> str | None:
     """Return the phrase in which *words* compare with a plan or target, if no question of a rule does.
 
     Args:
@@ -52,16 +52,16 @@ def plan_left_out(words: str, rates: Sequence[str], others: Sequence[str]) -> st
         rates: the titles of the questions that ask for a per cent.
         others: the titles of the other questions, and the names of their levels. They count only without rates.
 
-    >>> plan_left_out("Đạt chỉ tiêu: đủ điểm", ["Tỷ lệ hộ nghèo"], [])
+    >>> unused_plan_phrase("Đạt chỉ tiêu: đủ điểm", ["Tỷ lệ hộ nghèo"], [])
     'Đạt chỉ tiêu'
-    >>> plan_left_out("Đạt 100% dự toán: đủ điểm", ["Thu ngân sách so với dự toán"], [])
+    >>> unused_plan_phrase("Đạt 100% dự toán: đủ điểm", ["Thu ngân sách so với dự toán"], [])
     """
-    phrase = find(AGAINST_PLAN, words)
+    phrase = search_pattern(AGAINST_PLAN, words)
     if phrase is None:
         return None
     # `Tỷ lệ hộ nghèo (chỉ tiêu 5)` names a target, and still asks for the bare rate.
-    is_any_mention = not rates or find(PERCENT_OF_PLAN, words)
+    is_any_mention = not rates or search_pattern(PERCENT_OF_PLAN, words)
     naming = TARGET if is_any_mention else PERCENT_OF_PLAN
-    if any(find(naming, title) for title in rates or others):
+    if any(search_pattern(naming, title) for title in rates or others):
         return None
     return phrase[0]

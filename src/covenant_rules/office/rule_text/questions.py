@@ -9,7 +9,7 @@ from typing import Any
 
 from covenant_rules.formula.table import Band
 from covenant_rules.formula.units_of_measure import split_unit
-from covenant_rules.office.rule_text.vocabulary import OUTCOME, PLAN, find, read_number
+from covenant_rules.office.rule_text.vocabulary import OUTCOME, PLAN, read_number, search_pattern
 from covenant_rules.text.diagnostics import NumberError
 
 _UNIT_WORD = (
@@ -25,7 +25,7 @@ _STATED_UNIT = (
 _STEPS = ("core.exceed_points", "core.exceed_relative", "core.stepped")
 _ALL = 100
 # Every measure has a range; the worksheet of measures can give another.
-HIGHEST = {"money": 10**15, "percent": 1000}
+UPPER_LIMITS = {"money": 10**15, "percent": 1000}
 USUAL_HIGHEST = 10**9
 
 
@@ -44,7 +44,7 @@ def stated_unit_of(title: str) -> tuple[str, str]:
     >>> stated_unit_of("Trồng rừng, đơn vị tính: ha"), stated_unit_of("Nước sạch (theo quy chuẩn)")
     (('Trồng rừng', 'ha'), ('Nước sạch (theo quy chuẩn)', ''))
     """
-    stated = find(rf"(?:{_STATED_UNIT})\.?$", title)
+    stated = search_pattern(rf"(?:{_STATED_UNIT})\.?$", title)
     if stated is None:
         return split_unit(title)
     unit = re.sub(_INTRODUCTION, "", stated[0], flags=re.IGNORECASE)
@@ -61,11 +61,11 @@ def is_only_an_amount(title: str) -> bool:
     return rest != title and not re.search(r"\w", rest)
 
 
-def may_pass_all(lines: list[Mapping[str, Any]], words: str) -> bool:
+def may_exceed_100_percent(lines: list[Mapping[str, Any]], words: str) -> bool:
     """Say whether the per cent that *lines* score can be above 100, as it can against a plan or a target."""
     if not all(map(_scores_any_excess, lines)):
         return False
-    return find(PLAN, words) is not None or any(map(_measures_from_target, lines))
+    return search_pattern(PLAN, words) is not None or any(map(_measures_from_target, lines))
 
 
 def _rule_of(line: Mapping[str, Any]) -> str:

@@ -25,7 +25,7 @@ from covenant_rules.office.rule_text.reading_forms import (
     NoSentenceError,
     gaps_of,
     number_of,
-    quotable,
+    quotable_title,
     show_number,
     show_points,
 )
@@ -156,8 +156,8 @@ class _Printer:
         if name is None or name not in self.measures or len(line["from"]) != 1:
             raise NoSentenceError
         rule = self.with_riders(self.rule(line, effect, settings, self.measures[name]), line)
-        title = quotable(self.measures[name].get("title"))
-        is_title = title == quotable(self.criterion.get("title"))
+        title = quotable_title(self.measures[name].get("title"))
+        is_title = title == quotable_title(self.criterion.get("title"))
         if is_title and line[effect] == "core.graded":
             text = rule[0].upper() + rule[1:]
         elif is_title and len(title) > MAX_REPEATED_TITLE:
@@ -227,7 +227,9 @@ class _Printer:
             raise NoSentenceError
         parts = (
             self.say(
-                "share", name=f"“{quotable(self.measures[name]['title'])}”", points=self.points(n)
+                "share",
+                name=f"“{quotable_title(self.measures[name]['title'])}”",
+                points=self.points(n),
             )
             for name, n in weights.items()
         )
@@ -267,7 +269,9 @@ class _Printer:
         if table.keys() != set(names):
             raise NoSentenceError
         return "; ".join(
-            self.say("level", name=f"“{quotable(name)}”", amount=self.amount(effect, table[name]))
+            self.say(
+                "level", name=f"“{quotable_title(name)}”", amount=self.amount(effect, table[name])
+            )
             for name in (reversed(names) if effect == "award" else names)
         )
 

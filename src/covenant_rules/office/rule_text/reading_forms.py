@@ -181,7 +181,7 @@ def typed_amount(text: str, language: Language) -> tuple[str | None, Fraction]:
     return None, typed_number(text, language)
 
 
-def quotable(title: Any) -> str:
+def quotable_title(title: Any) -> str:
     """Return the Vietnamese of a title or a name as it stands between quotation marks."""
     if isinstance(title, Mapping):
         title = title.get("vi") or next(iter(title.values()), "")

@@ -8,7 +8,7 @@ from typing import Any
 
 from attrs import define, field, frozen
 
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.formula.table import Band
 from covenant_rules.model.terms import NO_MAXIMUM, REGISTERED
 from covenant_rules.office.rule_text.reading_forms import (
@@ -23,11 +23,16 @@ from covenant_rules.office.rule_text.reading_forms import (
     NoSentenceError,
     match,
     number_of,
-    quotable,
+    quotable_title,
     typed_amount,
     typed_number,
 )
-from covenant_rules.office.rule_text.scales import ALL, DECIMALS, EXCEEDED, LARGEST
+from covenant_rules.office.rule_text.scales import (
+    DECIMALS,
+    FULL_PERCENT,
+    LARGEST,
+    MAX_PERCENT_OF_PLAN,
+)
 from covenant_rules.office.rule_text.writer import ENTERED_DECIMALS, MAX_CASES, Body
 from covenant_rules.text.language import Language, decimal_places
 
@@ -61,7 +66,7 @@ class Asked:
         """Say whether a measure that exists gives such answers."""
         unit = measure.get("unit")
         if self.unit == "level":
-            return sorted(map(quotable, measure.get("names") or ())) == sorted(self.names)
+            return sorted(map(quotable_title, measure.get("names") or ())) == sorted(self.names)
         if unit is not None and unit != self.unit and (self.unit or unit in _CHOICES):
             return False
         try:
@@ -79,7 +84,11 @@ class Asked:
         if self.unit == "points":
             high = self.reach
         elif self.unit == "percent":
-            high = ALL if self.reach <= ALL else max(EXCEEDED, Fraction(2 * int(self.reach)))
+            high = (
+                FULL_PERCENT
+                if self.reach <= FULL_PERCENT
+                else max(MAX_PERCENT_OF_PLAN, Fraction(2 * int(self.reach)))
+            )
         else:
             high = max(LARGEST, Fraction(1000 * int(self.reach)))
         return {"unit": self.unit or "number", "low": 0, "high": high, "decimals": self.decimals}
@@ -201,12 +210,12 @@ class _LineReader:
                 raise NoSentenceError
             self.shares[self._quoted(share["name"])] = self._number(share["points"])
         most = max(self.shares.values())
-        ratio = {"if_zero": ALL * self._amount(gaps["worth"])}
+        ratio = {"if_zero": FULL_PERCENT * self._amount(gaps["worth"])}
         return {
             self._effect(): "core.proportional",
             "points": most,
-            "with": {"target": ALL * most, "exceed": "stop"},
-            "from": {"actual": {"ratio": ratio, "low": 0, "high": ALL * most}},
+            "with": {"target": FULL_PERCENT * most, "exceed": "stop"},
+            "from": {"actual": {"ratio": ratio, "low": 0, "high": FULL_PERCENT * most}},
         }
 
     def _of_form(self, form: Form, gaps: dict[str, str]) -> tuple[dict[str, Any], Asked]:
@@ -254,7 +263,7 @@ class _LineReader:
         if gaps := self._match("band_otherwise", text):
             return "otherwise", self._amount(gaps["amount"])
         if gaps := self._match("band_exactly", text):
-            return unmistakable_text(self._figure(gaps["low"])), self._amount(gaps["amount"])
+            return unambiguous_text(self._figure(gaps["low"])), self._amount(gaps["amount"])
         for key, (with_low, with_high) in BAND_ENDS.items():
             if gaps := self._match(key, text):
                 low, high = (
@@ -263,5 +272,5 @@ class _LineReader:
                 if low is not None and with_low is False:
                     self.figures.append(low + Fraction(1, 100))
                 band = Band(low, high, with_low is not False, with_high is not False)
-                return band.written(unmistakable_text), self._amount(gaps["amount"])
+                return band.written(unambiguous_text), self._amount(gaps["amount"])
         raise NoSentenceError

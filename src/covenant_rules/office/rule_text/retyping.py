@@ -23,7 +23,7 @@ from covenant_rules.office.rule_text.reading_forms import (
     LIMITS,
     NoSentenceError,
     match,
-    quotable,
+    quotable_title,
     typed_number,
 )
 from covenant_rules.office.rule_text.retyped_lines import Asked, read_line, split_riders
@@ -76,7 +76,7 @@ def read_back(
 
 def _sentences(text: str, quotations: list[str]) -> Iterator[_Sentence]:
     def set_aside(quotation: re.Match[str]) -> str:
-        quotations.append(quotable(quotation[0][1:-1]))
+        quotations.append(quotable_title(quotation[0][1:-1]))
         return f"“{len(quotations) - 1}”"
 
     # A keyboard has only straight quotation marks.
@@ -182,12 +182,12 @@ class _Retyper:
             name = writer.declare("", measure["title"], measure)
         if target.merge:
             writer.measures[name] = {**writer.measures[name], "merge": target.merge}
-        self.asked[number, quotable(measure["title"]), "figure"] = name
+        self.asked[number, quotable_title(measure["title"]), "figure"] = name
         indicator = {"figure": name, "better": target.better}
         writer.indicator = {"indicator": indicator, "with": target.settings}
 
     def _lines(self, sentence: _Sentence) -> list[dict[str, Any]]:
-        title = quotable(self.writer.title)
+        title = quotable_title(self.writer.title)
         rule = sentence.text
         if gaps := match("ask", rule, self.language):
             title = self.quotations[int(gaps["name"].strip("“”"))]
@@ -230,7 +230,7 @@ class _Retyper:
             measure = self.measures.get(name)
             if name in self.asked.values() or not isinstance(measure, Mapping):
                 continue
-            if quotable(measure.get("title")) == title and asked.fits(measure):
+            if quotable_title(measure.get("title")) == title and asked.fits(measure):
                 self.asked[key] = name
                 return name
         repeated = self._repeated(asked, title)
@@ -272,7 +272,9 @@ class _Retyper:
         if line[effect] == "core.levels" and measure is not None:
             # A name was shown with other quotation marks and spaces than it is stored with.
             levels: Mapping[str, Fraction] = line["with"]["levels"]
-            line["with"]["levels"] = {name: levels[quotable(name)] for name in measure["names"]}
+            line["with"]["levels"] = {
+                name: levels[quotable_title(name)] for name in measure["names"]
+            }
         return line
 
 

@@ -10,16 +10,16 @@ from functools import partial
 from attrs import evolve, frozen
 
 from covenant_rules.compiled.printed_numbers import format_band
-from covenant_rules.compiler.covenant.band_tables import MOST_NAMED
+from covenant_rules.compiler.covenant.band_tables import MAX_NAMED
 from covenant_rules.formula.quantity import Quantity, Unit
 from covenant_rules.formula.table import Band, Row, Table, Values, coverage
 from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Threshold
-from covenant_rules.office.rule_text.vocabulary import NEGATION, REST, find
+from covenant_rules.office.rule_text.vocabulary import NEGATION, REST, search_pattern
 from covenant_rules.text.language import Text
 
 ZERO = Fraction(0)
-ALL = Fraction(100)
-EXCEEDED = Fraction(1000)  # per cent, where a plan may be passed
+FULL_PERCENT = Fraction(100)
+MAX_PERCENT_OF_PLAN = Fraction(1000)  # per cent, where a plan may be passed
 LARGEST = Fraction(10**9)
 DECIMALS = 2
 _MEASURED = r"^(?:tỷ|tỉ|triệu|nghìn|ngàn|đồng|ha|km2?|m2?|km²|m²|tấn|tạ|kg|giờ|phút|điểm|lít|usd)$"
@@ -51,15 +51,16 @@ def quantity_of(thresholds: Sequence[Threshold]) -> Quantity:
     limits = [limit for threshold in thresholds for limit in threshold.band.limits]
     decimals = max([DECIMALS, *(_decimals(limit) for limit in limits)])
     if any(threshold.unit == "%" for threshold in thresholds):
-        is_passed = max(limits) > ALL or any(
-            threshold.band.low == ALL and threshold.band.high is None for threshold in thresholds
+        is_passed = max(limits) > FULL_PERCENT or any(
+            threshold.band.low == FULL_PERCENT and threshold.band.high is None
+            for threshold in thresholds
         )
-        high = max(EXCEEDED, 2 * max(limits)) if is_passed else ALL
+        high = max(MAX_PERCENT_OF_PLAN, 2 * max(limits)) if is_passed else FULL_PERCENT
         return Quantity(Unit.PERCENT, ZERO, high, decimals)
     high = max(LARGEST, 1000 * max(limits))
     nouns = [threshold.unit for threshold in thresholds if threshold.unit]
     is_whole = all(limit.denominator == 1 for limit in limits)
-    if is_whole and nouns and not any(find(_MEASURED, noun) for noun in nouns):
+    if is_whole and nouns and not any(search_pattern(_MEASURED, noun) for noun in nouns):
         return Quantity(Unit.COUNT, ZERO, high, 0)
     return Quantity(Unit.NUMBER, ZERO, high, decimals)
 
@@ -117,11 +118,11 @@ def _is_in_order(bands: Sequence[tuple[Band, Clause]]) -> bool:
 
 def _position(pair: tuple[Band, Clause]) -> tuple[Fraction, bool]:
     band, _ = pair
-    return -ALL if band.low is None else band.low, not band.with_low
+    return -FULL_PERCENT if band.low is None else band.low, not band.with_low
 
 
 def _is_rest(clause: Clause) -> bool:
-    return bool(find(REST, clause.condition) or (clause.share and not clause.threshold))
+    return bool(search_pattern(REST, clause.condition) or (clause.share and not clause.threshold))
 
 
 def _in_percent(clause: Clause) -> Clause:
@@ -129,10 +130,10 @@ def _in_percent(clause: Clause) -> Clause:
     threshold = clause.threshold
     if threshold is None or threshold.unit == "%" or max(threshold.band.limits) > 1:
         return clause
-    if not find(r"t[ỷỉ] lệ|\w/\w", threshold.words):
+    if not search_pattern(r"t[ỷỉ] lệ|\w/\w", threshold.words):
         return clause
     band = threshold.band
-    low, high = (None if limit is None else limit * ALL for limit in (band.low, band.high))
+    low, high = (None if limit is None else limit * FULL_PERCENT for limit in (band.low, band.high))
     return evolve(clause, threshold=Threshold(evolve(band, low=low, high=high), "%", ""))
 
 
@@ -143,9 +144,9 @@ def _are_alike(thresholds: Sequence[Threshold], around: str, *, is_strict: bool)
     joints = {frozenset(re.findall(_JOINTS, one.words.casefold())) for one in thresholds}
     if len(joints) > 1:
         return False
-    moves = [bool(find(_MOVES, one.words)) for one in thresholds]
+    moves = [bool(search_pattern(_MOVES, one.words)) for one in thresholds]
     if any(moves) and any(
-        find(r"\b(?:đạt|hoàn thành)\b", one.words) and not is_move
+        search_pattern(r"\b(?:đạt|hoàn thành)\b", one.words) and not is_move
         for one, is_move in zip(thresholds, moves, strict=True)
     ):
         return False  # `vượt 10%` and `đạt 100%` count from different places
@@ -175,7 +176,9 @@ def _unnested(bands: Sequence[tuple[Band, Clause]]) -> list[tuple[Band, Clause]]
 
 def _add_nothing_done(bands: list[tuple[Band, Clause]], clause: Clause, quantity: Quantity) -> bool:
     """Take `không có …` for the figure 0, unless a band gives that figure other points."""
-    if not find(NEGATION, clause.condition) or find(r"\bhoặc không\b|\bnhưng\b", clause.condition):
+    if not search_pattern(NEGATION, clause.condition) or search_pattern(
+        r"\bhoặc không\b|\bnhưng\b", clause.condition
+    ):
         return False
     holder = next((other for band, other in bands if band.holds(ZERO)), None)
     if holder is not None:
@@ -233,6 +236,6 @@ def _in_words(runs: Sequence[tuple[Values, Values]], quantity: Quantity) -> Text
     for (first,), (last,) in dict.fromkeys(runs):
         band = Band(first) if last == quantity.high else Band(first, last)
         texts.append(Text.each(partial(format_band, band, quantity)))
-    if len(texts) > MOST_NAMED:
-        texts[MOST_NAMED:] = [Text.same("…")]
+    if len(texts) > MAX_NAMED:
+        texts[MAX_NAMED:] = [Text.same("…")]
     return Text.joined("; ", texts)

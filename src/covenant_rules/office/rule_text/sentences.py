@@ -16,8 +16,8 @@ from covenant_rules.office.rule_text.vocabulary import (
     OUTCOME,
     POINTS_FIGURE,
     TIMES,
-    find,
     read_number,
+    search_pattern,
 )
 
 MAX_LINE = 4_000  # this bounds the time of the patterns
@@ -61,7 +61,9 @@ def _goes_on(before: str, line: str) -> bool:
     if before.endswith(":"):
         return re.fullmatch(rf"(?i)(?:{OUTCOME})[.;]?", line) is not None
     end = before[-_LONGEST_OUTCOME:]
-    if find(_OPEN_END, end) and not find(r"điểm (?:tối đa|trừ|cộng)$|: ?\d+,$", end):
+    if search_pattern(_OPEN_END, end) and not search_pattern(
+        r"điểm (?:tối đa|trừ|cộng)$|: ?\d+,$", end
+    ):
         return True
     if line.startswith("("):
         return not outcomes_in(line) or not outcomes_in(end)
@@ -99,7 +101,9 @@ def _parted_by_dots(part: str) -> Iterator[str]:
     level, *rest = re.split(r"( ?[·•] | [·•])", part)
     for dot, words in zip(rest[::2], rest[1::2], strict=True):
         is_factor = re.match(r"[\d.,]+(?: điểm)?$", words)
-        if not is_factor and (outcomes_in(level) or find(f"{ABOUT_POINTS}|{IN_PROPORTION}", level)):
+        if not is_factor and (
+            outcomes_in(level) or search_pattern(f"{ABOUT_POINTS}|{IN_PROPORTION}", level)
+        ):
             yield level.rstrip(" .,")
             level = words
         else:
@@ -116,7 +120,7 @@ def figures_about_points(text: str) -> set[Fraction | None]:
 
 
 def _keep_together(brackets: re.Match[str]) -> str:
-    if find(ABOUT_POINTS, brackets[0]):
+    if search_pattern(ABOUT_POINTS, brackets[0]):
         return brackets[0]
     return brackets[0].translate(_HIDDEN)
 
@@ -147,22 +151,24 @@ def _is_outcome(match: re.Match[str]) -> bool:
     if is_denied or re.match(COMPARED_AFTER, after):
         return False
     if match["per"]:
-        return bool(find(r"\b(?:trừ|cộng)\b", match[0]))
+        return bool(search_pattern(r"\b(?:trừ|cộng)\b", match[0]))
     if match["bare"]:
-        is_count = find(r"^(?:giảm|thêm|đạt(?!:)|tương)", match[0]) and not has_colon
+        is_count = search_pattern(r"^(?:giảm|thêm|đạt(?!:)|tương)", match[0]) and not has_colon
         return (has_verb or has_colon) and not is_count
     if match["full"]:
-        is_condition = find(r"^[^,;.]*(?:\bthì\b|:)", after)
+        is_condition = search_pattern(r"^[^,;.]*(?:\bthì\b|:)", after)
         return (has_verb or has_colon) and not is_condition
-    return has_verb or not find(COMPARED_BEFORE, before[-20:])
+    return has_verb or not search_pattern(COMPARED_BEFORE, before[-20:])
 
 
 def _one_outcome_each(part: str) -> Iterator[str]:
     while outcomes := outcomes_in(part):
         end = outcomes[0].end()
-        if find(TIMES, part[:end]):
+        if search_pattern(TIMES, part[:end]):
             break
-        later = outcomes[1] if len(outcomes) > 1 else find(f"{TIMES}|{IN_PROPORTION}", part)
+        later = (
+            outcomes[1] if len(outcomes) > 1 else search_pattern(f"{TIMES}|{IN_PROPORTION}", part)
+        )
         if later is None or later.start() < end:
             break
         gap = part[end : later.start() + 1]
@@ -170,8 +176,8 @@ def _one_outcome_each(part: str) -> Iterator[str]:
         if not joints:
             break
         # After `5 điểm nếu …` the words up to the last joint are still the first condition.
-        joint = joints[-1] if find(r"^ (?:nếu|khi)\b", gap) else joints[0]
-        cap = find(CAP, gap)
+        joint = joints[-1] if search_pattern(r"^ (?:nếu|khi)\b", gap) else joints[0]
+        cap = search_pattern(CAP, gap)
         if cap and not cap["cases"]:
             joint = next((one for one in joints if one.start() >= cap.end()), joint)
         yield part[: end + joint.start()]

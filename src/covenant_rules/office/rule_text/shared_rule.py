@@ -13,7 +13,7 @@ from fractions import Fraction
 
 from attrs import evolve, frozen
 
-from covenant_rules.office.rule_text.plans import misses_in
+from covenant_rules.office.rule_text.plans import below_choices_in
 from covenant_rules.office.rule_text.reading import reading_of
 from covenant_rules.office.rule_text.reading_forms import NoSentenceError, number_of
 from covenant_rules.office.rule_text.stated_bonuses import stated_bonuses
@@ -165,7 +165,7 @@ def _with_exceptions(
     """
 
     def fits_words(rule: SharedRule) -> bool:
-        return read_rule(rule.text, language)["below"] in misses_in(rule.paragraph)
+        return read_rule(rule.text, language)["below"] in below_choices_in(rule.paragraph)
 
     def headings_of(rule: SharedRule) -> set[Hashable]:
         return {headings[member] for member in rule.members}

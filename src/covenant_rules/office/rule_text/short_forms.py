@@ -33,7 +33,7 @@ def whole_reading(
     """
     whole = split_reading(text)
     if whole is not None:
-        added = beside_reference(whole.rule)
+        added = text_around_shared_reference(whole.rule)
         if not added:
             return whole
         return _with_rule(whole, say("reading.target_shared", whole.language), added)
@@ -46,7 +46,7 @@ def whole_reading(
         return evolve(present, rule=rule)
     if undone("short-form-keeps-target"):
         return None
-    if (added := beside_reference(text)) is not None:
+    if (added := text_around_shared_reference(text)) is not None:
         return _with_rule(present, reference, added)
     # The bonus may be a sentence of its own, so the longest rule is tried first.
     for end in reversed(list(re.finditer(_END_OF_RULE, text[:MAX_RULE]))):
@@ -55,12 +55,12 @@ def whole_reading(
     return None
 
 
-def beside_reference(text: str) -> str | None:
+def text_around_shared_reference(text: str) -> str | None:
     """Return the sentences around the words for the shared rule, or None if *text* lacks those.
 
-    >>> beside_reference("Theo quy tắc chung. Mỗi vụ trừ 2 điểm.")
+    >>> text_around_shared_reference("Theo quy tắc chung. Mỗi vụ trừ 2 điểm.")
     'Mỗi vụ trừ 2 điểm.'
-    >>> beside_reference("Theo quy tắc chung của tỉnh, mỗi vụ trừ 2 điểm.") is None
+    >>> text_around_shared_reference("Theo quy tắc chung của tỉnh, mỗi vụ trừ 2 điểm.") is None
     True
     """
     words = word("reading.target_shared")

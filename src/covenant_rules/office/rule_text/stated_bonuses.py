@@ -13,11 +13,11 @@ from typing import Any
 
 from attrs import frozen
 
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.office.rule_text.reading_forms import NoSentenceError, number_of
-from covenant_rules.rules.indicators import EACH, TARGET, with_usual
-from covenant_rules.rules.percent_bonus import AMOUNTS, MOST, percent_of
-from covenant_rules.text.arguments import expect
+from covenant_rules.rules.indicators import EACH, TARGET, with_default_settings
+from covenant_rules.rules.percent_bonus import AMOUNT_SETTINGS, MOST, percent_of
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import decimal_places, exact_text
 
 _CAP = r"(?<!điểm )tối đa|không (?:được )?(?:vượt )?quá|(?:nhiều|cao) nhất|at most"
@@ -58,7 +58,7 @@ def stated_bonuses(criteria: Iterable[Mapping[str, Any]]) -> list[dict[str, str]
     >>> cr.stated_bonuses([forest])
     [{}]
     """
-    expect(criteria, Iterable, "criteria")
+    require_type(criteria, Iterable, "criteria")
     rows = [_row_of(criterion) for criterion in criteria]
     likely = {row: row.rules for row in rows}
     # In the second round, a row no longer vouches for a rule that the first has ruled out for it.
@@ -68,19 +68,19 @@ def stated_bonuses(criteria: Iterable[Mapping[str, Any]]) -> list[dict[str, str]
 
 
 def _row_of(criterion: Mapping[str, Any]) -> _Row:
-    expect(criterion, Mapping, "criteria")
+    require_type(criterion, Mapping, "criteria")
     wording = " ".join(str(criterion.get("wording") or "").split()).rstrip(".")
-    settings = with_usual(criterion.get("with") or {})
+    settings = with_default_settings(criterion.get("with") or {})
     settings.pop(TARGET, None)
-    has_percent = any(percent_of(settings.get(name)) is not None for name in AMOUNTS)
+    has_percent = any(percent_of(settings.get(name)) is not None for name in AMOUNT_SETTINGS)
     points = _number(criterion.get("points")) or Fraction()
     options = []
     for name, value in settings.items():
         texts = [str(value)]
         if (percent := percent_of(value)) is not None:
             texts = [f"{exact_text(percent)}%"]
-        elif name in AMOUNTS and (amount := _number(value)) is not None:
-            texts = [unmistakable_text(amount)]
+        elif name in AMOUNT_SETTINGS and (amount := _number(value)) is not None:
+            texts = [unambiguous_text(amount)]
             if points and not has_percent and decimal_places(amount / points) is not None:
                 texts.append(f"{exact_text(100 * amount / points)}%")
         options.append([(name, text) for text in texts])
@@ -116,11 +116,11 @@ def _amounts_in(wording: str) -> set[tuple[str, str]]:
     for found in re.finditer(_AMOUNT, wording, re.IGNORECASE):
         if found["cap"] or found["verb"] or found["points"]:
             number = Fraction(found["number"].replace(",", "."))
-            text = f"{exact_text(number)}%" if found["sign"] else unmistakable_text(number)
+            text = f"{exact_text(number)}%" if found["sign"] else unambiguous_text(number)
             amounts.add((MOST if found["cap"] else EACH, text))
     return amounts
 
 
 def _common_amounts(rules: Sequence[Rule]) -> dict[str, str]:
     common = dict(frozenset.intersection(*rules))
-    return {name: common[name] for name in AMOUNTS if name in common}
+    return {name: common[name] for name in AMOUNT_SETTINGS if name in common}

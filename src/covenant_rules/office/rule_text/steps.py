@@ -11,12 +11,17 @@ from attrs import evolve
 
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text import vocabulary as words
-from covenant_rules.office.rule_text.awards import RESULT, banded_line, percent, with_unit
-from covenant_rules.office.rule_text.parts import Part, best
-from covenant_rules.office.rule_text.scales import ALL, EXCEEDED, Scale, quantity_of
+from covenant_rules.office.rule_text.awards import RESULT, banded_line, percent_quantity, with_unit
+from covenant_rules.office.rule_text.parts import Part, highest_clause_points
+from covenant_rules.office.rule_text.scales import (
+    FULL_PERCENT,
+    MAX_PERCENT_OF_PLAN,
+    Scale,
+    quantity_of,
+)
 from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError
 from covenant_rules.office.rule_text.thresholds import read_threshold
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine
 from covenant_rules.text.language import say
 
@@ -28,11 +33,13 @@ def compares_with_target(clause: Clause) -> bool:
     rate = clause.rate
     if rate is None or rate.unit != "%" or not rate.direction or not clause.sign:
         return False
-    compared = find(r"\bso với (.*)", clause.condition)
-    if compared and not find(rf"^(?:{words.PLAN}|mức|quy định|yêu cầu|\d)", compared[1]):
+    compared = search_pattern(r"\bso với (.*)", clause.condition)
+    if compared and not search_pattern(rf"^(?:{words.PLAN}|mức|quy định|yêu cầu|\d)", compared[1]):
         return False
     without_cap = re.sub(words.CAP, "", clause.text, flags=re.IGNORECASE)
-    return not find(r"\b(?:nếu|khi|nhưng)\b", without_cap.partition(" ")[2].partition("nhưng t")[0])
+    return not search_pattern(
+        r"\b(?:nếu|khi|nhưng)\b", without_cap.partition(" ")[2].partition("nhưng t")[0]
+    )
 
 
 def target_lines(
@@ -45,10 +52,10 @@ def target_lines(
     wording = met.condition if met else writer.title
     threshold = read_threshold(wording)
     spoken = " ".join([wording, *(step.condition for step in steps)])
-    is_of_plan = find(words.PLAN, spoken) is not None
-    if find(words.EARLIER_PERIOD, wording) and threshold is None:
-        is_of_plan = all(find(words.PLAN, step.condition) for step in steps)
-    is_rate = find(words.SHARE_WORD, writer.title) is not None
+    is_of_plan = search_pattern(words.PLAN, spoken) is not None
+    if search_pattern(words.EARLIER_PERIOD, wording) and threshold is None:
+        is_of_plan = all(search_pattern(words.PLAN, step.condition) for step in steps)
+    is_rate = search_pattern(words.SHARE_WORD, writer.title) is not None
     named = {words.read_number(limit) for limit in re.findall(_NAMED_TARGET, spoken, re.IGNORECASE)}
     target: Fraction | None
     if threshold and threshold.unit == "%" and len(set(threshold.band.limits)) == 1:
@@ -59,7 +66,7 @@ def target_lines(
         is_rate = not is_of_plan
     elif is_of_plan and not re.search(r"\d", wording):
         # The target of a rate is seldom 100 %, and the table does not print it.
-        target = None if is_rate or find("đăng k", spoken) else ALL
+        target = None if is_rate or search_pattern("đăng k", spoken) else FULL_PERCENT
     else:
         return None
     _check_sides(steps)
@@ -68,14 +75,18 @@ def target_lines(
     title = writer.title if met is None or met.points == writer.points else met.condition
     if target is not None and not is_rate:
         title = say("drafting.against_plan", "vi", title)
-    measure = writer.declare(writer.id, title, RESULT if is_relative else percent(EXCEEDED))
+    measure = writer.declare(
+        writer.id, title, RESULT if is_relative else percent_quantity(MAX_PERCENT_OF_PLAN)
+    )
     if target is None:
         writer.note(origin, "registered")
     writer.note(origin, "whole_steps")
     if target is None and is_rate:
         writer.note(origin, "percentage_points")
-    is_share = is_rate and target is not None and find(words.SHARE_WORD, title) is not None
-    if is_share and target == ALL and all(step.sign == "penalty" for step in steps):
+    is_share = (
+        is_rate and target is not None and search_pattern(words.SHARE_WORD, title) is not None
+    )
+    if is_share and target == FULL_PERCENT and all(step.sign == "penalty" for step in steps):
         writer.note(origin, "may_pass_all")
     rule = "core.exceed_relative" if is_relative else "core.exceed_points"
     lines = []
@@ -112,7 +123,7 @@ def step_line(effect: str, rule: str, step: Clause, target: object, measure: str
 def rising_lines(writer: Writer, base: Part, step: Clause) -> list[WrittenLine]:
     """Return the lines for points at a threshold, and more for each step above it up to the standard."""
     first = base[0]
-    room = writer.points - best(base)
+    room = writer.points - highest_clause_points(base)
     unread = NotUnderstoodError(step.origin, "clause", step.text)
     if len(base) > 1 or first.threshold is None or first.share or step.rate is None:
         raise unread

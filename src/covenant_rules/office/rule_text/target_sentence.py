@@ -13,26 +13,26 @@ from attrs import frozen
 
 from covenant_rules.formula.quantity import Unit
 from covenant_rules.formula.units_of_measure import (
-    counted_kind,
     decimals_of_amount,
     last_brackets,
+    money_or_count_kind,
     multiplier_of,
     with_unit,
 )
 from covenant_rules.model.terms import REGISTERED
-from covenant_rules.office.rule_text.questions import HIGHEST, USUAL_HIGHEST, stated_unit_of
+from covenant_rules.office.rule_text.questions import UPPER_LIMITS, USUAL_HIGHEST, stated_unit_of
 from covenant_rules.office.rule_text.reading_forms import (
     NoSentenceError,
     match,
     number_of,
-    quotable,
+    quotable_title,
     show_points,
 )
 from covenant_rules.office.rule_text.statements import NotUnderstoodError, Origin
 from covenant_rules.office.rule_text.target_rule import read_rule, rule_text
 from covenant_rules.office.rule_text.target_terms import TargetTerms, step_of
 from covenant_rules.office.rule_text.writer import Body
-from covenant_rules.rules.indicators import EACH, OF_THE_BONUS, TARGET, with_usual
+from covenant_rules.rules.indicators import BONUS_SETTINGS, EACH, TARGET, with_default_settings
 from covenant_rules.text.language import Language, say
 
 _DIRECTIONS = ("higher", "lower")
@@ -55,7 +55,7 @@ def question_name(measure: Body) -> str | None:
     """Return a measure as the sentence names it, or None where it is not a figure that units report."""
     if measure.get("unit") in (None, *_NO_FIGURES):
         return None
-    title = quotable(measure.get("title"))
+    title = quotable_title(measure.get("title"))
     return with_unit(title, "%") if measure["unit"] == Unit.PERCENT else title
 
 
@@ -72,13 +72,13 @@ def sentence_of(criterion: Body, measures: Body, language: Language) -> str:
         raise NoSentenceError
     measure = measures.get(figure) or {}
     name = question_name(measure)
-    is_known = settings.keys() <= {"below", *OF_THE_BONUS} and REGISTERED not in settings.values()
+    is_known = settings.keys() <= {"below", *BONUS_SETTINGS} and REGISTERED not in settings.values()
     if name is None or not is_known or indicator.get("better") not in _DIRECTIONS:
         raise NoSentenceError
     traits = [indicator["better"]]
     if measure.get("merge") in _MERGES:
         traits.append(measure["merge"])
-    return _sentence(name, traits, rule_text(with_usual(settings), language), language)
+    return _sentence(name, traits, rule_text(with_default_settings(settings), language), language)
 
 
 def proposal_of(title: str, unit: str, terms: TargetTerms | None) -> str:
@@ -86,8 +86,8 @@ def proposal_of(title: str, unit: str, terms: TargetTerms | None) -> str:
 
     *unit* is what its column of units of measure says. Without *terms*, it refers to a shared rule.
     """
-    title, in_title = stated_unit_of(quotable(title))
-    unit = quotable(unit) or in_title
+    title, in_title = stated_unit_of(quotable_title(title))
+    unit = quotable_title(unit) or in_title
     if in_title and in_title.casefold() != unit.casefold():
         unit = ""  # the table names two
     traits = ["blank_better"] if unit in _PERCENT else ["blank_better", "blank_merge"]
@@ -182,7 +182,7 @@ def new_measure(name: str) -> dict[str, Any]:
         raise NotUnderstoodError(Origin(), "target_unit", name)
     title = name
     amount, per_head, _ = unit.partition("/")
-    kind = counted_kind(amount.strip()) or Unit.NUMBER
+    kind = money_or_count_kind(amount.strip()) or Unit.NUMBER
     if unit.casefold() in _PERCENT:
         title = name.rpartition("(")[0].strip() or name
         kind = Unit.PERCENT
@@ -193,6 +193,6 @@ def new_measure(name: str) -> dict[str, Any]:
         "title": title,
         "unit": str(kind),
         "low": 0,
-        "high": HIGHEST.get(kind, USUAL_HIGHEST),
+        "high": UPPER_LIMITS.get(kind, USUAL_HIGHEST),
     }
     return measure if is_whole else {**measure, "decimals": decimals_of_amount(unit)}

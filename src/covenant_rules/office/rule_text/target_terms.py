@@ -8,13 +8,13 @@ from fractions import Fraction
 
 from attrs import define, evolve, field
 
-from covenant_rules.office.rule_text.composer import names_the_standard
+from covenant_rules.office.rule_text.composer import only_states_standard_points
 from covenant_rules.office.rule_text.naming import name_of
 from covenant_rules.office.rule_text.plans import AGAINST_PLAN, PERCENT_OF_PLAN, TARGET
-from covenant_rules.office.rule_text.scales import ALL
+from covenant_rules.office.rule_text.scales import FULL_PERCENT
 from covenant_rules.office.rule_text.statements import Cap, Clause, Requirement, Statement, Unread
 from covenant_rules.office.rule_text.thresholds import has_figure
-from covenant_rules.office.rule_text.vocabulary import SHARE_WORD, find
+from covenant_rules.office.rule_text.vocabulary import SHARE_WORD, search_pattern
 
 _IF = r"(?:(?:nếu|khi|trường hợp|đơn vị|xã|phường|kết quả|thực hiện|giảm|tăng|còn) ){0,3}"
 # A few words may say who assigned the target, but none may add a condition.
@@ -78,7 +78,9 @@ class TargetTerms:
     def is_percent_of_plan(self) -> bool:
         """Whether the words score the per cent of a plan, which a unit can report as such."""
         words = f"{self.title}\n{self.met}\n{self.missed}"
-        is_named = find(PERCENT_OF_PLAN, words) or find(_COMPLETION, self.missed)
+        is_named = search_pattern(PERCENT_OF_PLAN, words) or search_pattern(
+            _COMPLETION, self.missed
+        )
         return bool(is_named) and not self.may_be_ceiling
 
     @property
@@ -87,32 +89,36 @@ class TargetTerms:
         words = f"{self.met}\n{self.missed}"
         if not self.is_percent_of_plan:
             # `Hoàn thành kế hoạch: 5 điểm` may be about a plan of work, which has no level.
-            has_level = find(_LEVEL_OF_EACH_UNIT, f"{self.title}\n{words}")
+            has_level = search_pattern(_LEVEL_OF_EACH_UNIT, f"{self.title}\n{words}")
             return bool(has_level or self.below in _PARTIAL or self.bonus)
         # The target of a rate is seldom 100 %, and may be a ceiling.
-        is_rate = find(SHARE_WORD, self.title) and not find(TARGET, self.title)
-        return bool(is_rate or find(_GIVEN_LEVEL, words) or find("chỉ tiêu|giao", self.met))
+        is_rate = search_pattern(SHARE_WORD, self.title) and not search_pattern(TARGET, self.title)
+        return bool(
+            is_rate
+            or search_pattern(_GIVEN_LEVEL, words)
+            or search_pattern("chỉ tiêu|giao", self.met)
+        )
 
 
 def read_terms(title: str, statements: Sequence[Statement], points: Fraction) -> TargetTerms | None:
     """Return the terms of a target, if they are all that *statements* say of the standard *points*.
 
-    >>> from covenant_rules.office.rule_text.parser import parse
+    >>> from covenant_rules.office.rule_text.parser import parse_rule_text
     >>> words = "Đạt chỉ tiêu được giao: đủ điểm; không đạt thì tính theo tỷ lệ"
-    >>> terms = read_terms("Tỷ lệ hộ nghèo", parse(words, Fraction(10)), Fraction(10))
+    >>> terms = read_terms("Tỷ lệ hộ nghèo", parse_rule_text(words, Fraction(10)), Fraction(10))
     >>> terms.below, terms.is_assigned, terms.is_percent_of_plan
     ('proportion', True, False)
     """
     terms = TargetTerms(title)
     for statement in statements:
-        is_title = isinstance(statement, Clause) and names_the_standard(statement, points)
+        is_title = isinstance(statement, Clause) and only_states_standard_points(statement, points)
         if not (is_title or _take(terms, statement, points)):
             return None
     has_award = bool(terms.met) or terms.below in _PARTIAL
     if not has_award or (terms.others and terms.below is None):
         return None  # the other penalties may be what a miss costs
     words = f"{title}\n{terms.met}\n{terms.missed}"
-    return terms if terms.below == "ratio" or find(AGAINST_PLAN, words) else None
+    return terms if terms.below == "ratio" or search_pattern(AGAINST_PLAN, words) else None
 
 
 def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
@@ -123,18 +129,18 @@ def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
         return _take_adjustment(terms, statement)
     if not isinstance(statement, Clause | Unread | Requirement):
         return False
-    if missed := find(_PROPORTIONAL_MISS, statement.text):
+    if missed := search_pattern(_PROPORTIONAL_MISS, statement.text):
         return _take_miss(terms, "proportion", statement.text, missed)
     if not isinstance(statement, Clause) or statement.round_to or statement.at_most:
         return False
     condition = name_of(statement)
-    missed = find(rf"^(?:{_MISSED})?$", condition)
+    missed = search_pattern(rf"^(?:{_MISSED})?$", condition)
     if statement.share:
         below = _way_of_formula(statement, points)
         return below is not None and _take_miss(terms, below, statement.text, missed)
     if not statement.points:
         return bool(missed) and _take_miss(terms, "nothing", condition, missed)
-    if terms.met or statement.points != points or not find(_MET, condition):
+    if terms.met or statement.points != points or not search_pattern(_MET, condition):
         return False
     terms.met = condition
     return not has_figure(re.sub("100 ?%", "", terms.met))
@@ -143,14 +149,23 @@ def _take(terms: TargetTerms, statement: Statement, points: Fraction) -> bool:
 def _way_of_formula(formula: Clause, points: Fraction) -> str | None:
     """Return `proportion` for the result divided by the plan, and `ratio` for the reverse."""
     share = formula.share
-    if share is None or len(share.parts) > 1 or formula.points != points or share.target != ALL:
+    if (
+        share is None
+        or len(share.parts) > 1
+        or formula.points != points
+        or share.target != FULL_PERCENT
+    ):
         return None
     dividend = share.parts[0][0]
     if not share.whole:
-        return "proportion" if find(PERCENT_OF_PLAN, dividend) else None
-    if find(_THE_PLAN, share.whole):
+        return "proportion" if search_pattern(PERCENT_OF_PLAN, dividend) else None
+    if search_pattern(_THE_PLAN, share.whole):
         return "proportion"
-    return "ratio" if find(_THE_PLAN, dividend) and find(_THE_RESULT, share.whole) else None
+    return (
+        "ratio"
+        if search_pattern(_THE_PLAN, dividend) and search_pattern(_THE_RESULT, share.whole)
+        else None
+    )
 
 
 def _take_miss(terms: TargetTerms, below: str, words: str, missed: re.Match[str] | None) -> bool:
@@ -163,14 +178,14 @@ def _take_miss(terms: TargetTerms, below: str, words: str, missed: re.Match[str]
 
 
 def _take_adjustment(terms: TargetTerms, clause: Clause) -> bool:
-    if not find("%|phần trăm", clause.condition):
+    if not search_pattern("%|phần trăm", clause.condition):
         terms.others.append(clause)
         return not clause.lead
-    is_step = find(_STEP, clause.condition) and clause.condition.count("%") == 1
+    is_step = search_pattern(_STEP, clause.condition) and clause.condition.count("%") == 1
     if terms.bonus or clause.sign != "bonus" or not is_step:
         return False
     terms.bonus = clause
-    terms.may_be_ceiling |= find("giảm|thấp hơn", clause.condition) is not None
+    terms.may_be_ceiling |= search_pattern("giảm|thấp hơn", clause.condition) is not None
     return bool(step_of(clause))
 
 

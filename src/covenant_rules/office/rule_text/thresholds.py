@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text.statements import Threshold
-from covenant_rules.office.rule_text.vocabulary import NUMBER, ORDINAL, find, read_number
+from covenant_rules.office.rule_text.vocabulary import NUMBER, ORDINAL, read_number, search_pattern
 
 # Numbers that name something: dates, documents, articles, grades.
 _NAMES = (
@@ -59,13 +59,13 @@ def chain_in_words(text: str) -> str:
 
 def has_figure(text: str) -> bool:
     """Say whether *text* holds a quantity."""
-    return find(NUMBER, without_names(text)) is not None
+    return search_pattern(NUMBER, without_names(text)) is not None
 
 
 def comparison_in(text: str) -> re.Match[str] | None:
     """Return the first place where *text* compares a figure, or counts only from a later case on."""
     plain = without_names(text)
-    return find(_ANY_COMPARISON, plain) or find(ORDINAL, text)
+    return search_pattern(_ANY_COMPARISON, plain) or search_pattern(ORDINAL, text)
 
 
 def per_cents_in(text: str) -> set[Fraction | None]:
@@ -81,13 +81,13 @@ def read_threshold(condition: str) -> Threshold | None:
     """
     text = without_names(chain_in_words(condition))
     matches = list(re.finditer(_THRESHOLD, text, re.IGNORECASE))
-    if len(matches) != 1 or find(r"\d/\d|(?<![\d%])(?<![\d%] )[-−]\d", text):
+    if len(matches) != 1 or search_pattern(r"\d/\d|(?<![\d%])(?<![\d%] )[-−]\d", text):
         return None
     (match,) = matches
     after = text[match.end() :]
     is_percent = bool(match["percent"] or match["percent_after"])
-    band = _band(match, find(_ONWARDS, after), is_percent=is_percent)
-    if band is None or find("[<>≤≥]", text[: match.start()] + after):
+    band = _band(match, search_pattern(_ONWARDS, after), is_percent=is_percent)
+    if band is None or search_pattern("[<>≤≥]", text[: match.start()] + after):
         return None
     after = re.sub(_ONWARDS, "", after, flags=re.IGNORECASE)
     noun = re.match(r" ?([^\W\d]\w*)", after)

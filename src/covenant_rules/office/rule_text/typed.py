@@ -10,12 +10,12 @@ from typing import Any
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import unmistakable_text
+from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.model.terms import NO_MAXIMUM
-from covenant_rules.office.rule_text.composer import compose
+from covenant_rules.office.rule_text.composer import compose_lines
 from covenant_rules.office.rule_text.limited import compose_limited
-from covenant_rules.office.rule_text.parser import parse
-from covenant_rules.office.rule_text.reading_forms import quotable
+from covenant_rules.office.rule_text.parser import parse_rule_text
+from covenant_rules.office.rule_text.reading_forms import quotable_title
 from covenant_rules.office.rule_text.retyping import read_back
 from covenant_rules.office.rule_text.statements import (
     Clause,
@@ -26,11 +26,11 @@ from covenant_rules.office.rule_text.statements import (
     Sign,
     Statement,
 )
-from covenant_rules.office.rule_text.unused import unused_plan, unused_words
+from covenant_rules.office.rule_text.unused import unused_plan, unused_word_notes
 from covenant_rules.office.rule_text.vocabulary import read_number
 from covenant_rules.office.rule_text.writer import Writer
 from covenant_rules.rules.percent_bonus import percents_in_points
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 from covenant_rules.text.language import say
 from covenant_rules.text.names import UnitKey, key_text
@@ -89,8 +89,8 @@ def apply_wording(
     >>> float(cr.score(cr.load(covenant, reports=reports))["a"].total)
     2.5
     """
-    expect(covenant, Mapping, "covenant")
-    expect(text, str, "text")
+    require_type(covenant, Mapping, "covenant")
+    require_type(text, str, "text")
     criterion = key_text(criterion)
     changed = deepcopy(dict(covenant))
     for body in scored_criteria(changed.get("contents")):
@@ -173,7 +173,7 @@ def replace_rule(
     warnings = [
         diagnostic(RULE_ASSUMES, span, criterion=writer.id, reason=reason) for reason in reasons
     ]
-    asked = measures_named(criterion, covenant["measures"])
+    asked = measures_used_by(criterion, covenant["measures"])
     # Stored workbooks hold such words, so they keep their meaning and only get a warning.
     if phrase := unused_plan(writer, text, asked):
         reason = Note(Origin(), "unused_plan", (phrase,)).reason
@@ -243,7 +243,7 @@ def _add_keys(criterion: Document, writer: Writer) -> None:
 def is_untitled_ready(criterion: Document) -> bool:
     """Say whether a criterion has its title from a sector, so that it would lose it with its rule."""
     name = criterion.get("use")
-    return bool(name) and quotable(criterion.get("title") or name) == name
+    return bool(name) and quotable_title(criterion.get("title") or name) == name
 
 
 def _amended(wording: object, text: str, kept: list[Document]) -> str:
@@ -256,7 +256,7 @@ def _amended(wording: object, text: str, kept: list[Document]) -> str:
 def is_only_guessed(criterion: Document, text: str) -> bool:
     """Say whether the grammar reads *text*, but leaves a comparison or a word of choice unused."""
     try:
-        return bool(unused_words(_read(criterion, text, set(), []), text))
+        return bool(unused_word_notes(_read(criterion, text, set(), []), text))
     except NotUnderstoodError:
         return False
 
@@ -276,19 +276,19 @@ def _read(criterion: Document, text: str, taken: set[str], replaced: list[Docume
     writer = _new_writer(criterion, taken)
     sign, most = _printed_maximum(replaced) if not writer.points else (None, None)
     standard = writer.points if most in (None, NO_MAXIMUM) else most
-    statements = parse(text, standard or Fraction()) if len(text) <= MAX_TEXT else []
+    statements = parse_rule_text(text, standard or Fraction()) if len(text) <= MAX_TEXT else []
     if sign and most == NO_MAXIMUM:
         _compose_unlimited(writer, statements, sign)
     elif sign and most:
         compose_limited(writer, statements, sign, most)
     else:
-        compose(writer, statements)
+        compose_lines(writer, statements)
     for note in writer.notes:
         if note.key in _REFUSED_NOTES:
             raise NotUnderstoodError(note.origin, note.key, *note.values)
     if not writer.lines or not any(isinstance(one, Clause | Judgement) for one in statements):
         raise NotUnderstoodError(Origin(), "clause", text)
-    writer.notes += unused_words(writer, text)
+    writer.notes += unused_word_notes(writer, text)
     return writer
 
 
@@ -313,7 +313,7 @@ def _compose_unlimited(writer: Writer, statements: list[Statement], sign: Sign) 
             evolve(one, sign=one.sign or sign) if isinstance(one, Clause) else one
             for one in statements
         ]
-        compose(writer, signed)
+        compose_lines(writer, signed)
 
 
 def _printed_maximum(lines: list[Document]) -> tuple[Sign | None, Fraction | None]:
@@ -338,7 +338,7 @@ def _as_text(value: object) -> Any:
         return {key: _as_text(inner) for key, inner in value.items() if inner is not None}
     if isinstance(value, list):
         return [_as_text(inner) for inner in value]
-    return unmistakable_text(value) if isinstance(value, Fraction) else str(value)
+    return unambiguous_text(value) if isinstance(value, Fraction) else str(value)
 
 
 def _strings(value: object) -> Iterator[str]:
@@ -355,7 +355,7 @@ def _strings(value: object) -> Iterator[str]:
         yield str(value).partition("@")[0]
 
 
-def measures_named(criterion: Document, measures: Mapping[str, Any]) -> dict[str, Any]:
+def measures_used_by(criterion: Document, measures: Mapping[str, Any]) -> dict[str, Any]:
     """Return those of *measures* that the lines of a criterion name."""
     named = _strings({key: criterion.get(key) for key in SCORING_KEYS})
     return {name: measures[name] for name in named if name in measures}

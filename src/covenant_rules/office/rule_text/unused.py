@@ -15,11 +15,11 @@ from itertools import pairwise
 from covenant_rules.model.terms import REGISTERED
 from covenant_rules.office.rule_text import vocabulary as words
 from covenant_rules.office.rule_text.clauses import without_steps
-from covenant_rules.office.rule_text.plans import plan_left_out
+from covenant_rules.office.rule_text.plans import unused_plan_phrase
 from covenant_rules.office.rule_text.sentences import blank, figures_about_points
 from covenant_rules.office.rule_text.statements import Clause, Note, Origin
 from covenant_rules.office.rule_text.thresholds import comparison_in, per_cents_in
-from covenant_rules.office.rule_text.vocabulary import find
+from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Body, Writer, WrittenLine
 
 _EFFECTS = ("award", "bonus", "penalty")
@@ -31,15 +31,15 @@ _BRACKETED = rf"[^\W\d] \({words.NUMBER}\)(?=[,;.]|$)"  # `tốt (10), khá (7)`
 _SENTENCE = r"(?:[^.;\n]|\.(?=\d))+"
 
 
-def unused_words(writer: Writer, text: str) -> list[Note]:
+def unused_word_notes(writer: Writer, text: str) -> list[Note]:
     """Return a note for each part of *text* that the lines of *writer* should use, and do not.
 
-    >>> from covenant_rules.office.rule_text.composer import compose
-    >>> from covenant_rules.office.rule_text.parser import parse
+    >>> from covenant_rules.office.rule_text.composer import compose_lines
+    >>> from covenant_rules.office.rule_text.parser import parse_rule_text
     >>> text = "Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm (chỉ trừ mức cao nhất)"
     >>> writer = Writer("1", "Sự cố", Fraction(10), ())
-    >>> compose(writer, parse(text, writer.points))
-    >>> [note.key for note in unused_words(writer, text)]
+    >>> compose_lines(writer, parse_rule_text(text, writer.points))
+    >>> [note.key for note in unused_word_notes(writer, text)]
     ['unused_choice']
     """
     figures = [
@@ -65,7 +65,7 @@ def unused_plan(writer: Writer, text: str, measures: Mapping[str, Body]) -> str 
             continue  # loading names the mistake
         titles = rates if measure.get("unit") == "percent" else others
         titles += [str(measure.get("title")), str(measure.get("names"))]
-    return plan_left_out(text, rates, others)
+    return unused_plan_phrase(text, rates, others)
 
 
 def has_registered_target(writer: Writer) -> bool:
@@ -114,7 +114,7 @@ def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) ->
 
 def _may_be_level(clause: Clause) -> bool:
     """Say whether the verb that takes or adds the points may be the end of a level's name."""
-    return bool(clause.sign and find(words.SPLIT_VERB, clause.text))
+    return bool(clause.sign and search_pattern(words.SPLIT_VERB, clause.text))
 
 
 def _condition_of(clause: Clause) -> str:
@@ -143,12 +143,12 @@ def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
     """Yield a note for each sentence that says which amounts count, where the lines say otherwise."""
     lines = [line for line in writer.lines if line.clauses]
     for sentence in re.findall(_SENTENCE, text):
-        chooses = find(words.CHOICE, sentence)
-        match = chooses or find(words.ADDING_UP, sentence)
+        chooses = search_pattern(words.CHOICE, sentence)
+        match = chooses or search_pattern(words.ADDING_UP, sentence)
         if match is None:
             continue
         # `chỉ trừ …` speaks of the penalties, and `chỉ chọn …` of any levels.
-        takes = find(r"\btrừ\b", match[0])
+        takes = search_pattern(r"\btrừ\b", match[0])
         meant = [line for line in lines if not takes or line.clauses[0].sign == "penalty"]
         choices = [line for line in meant if _is_choice(line)]
         adds_up = len(meant) > 1 or any("core.per_case" in _rules_of(line) for line in meant)
@@ -172,7 +172,7 @@ def _unasked_requirements(writer: Writer, text: str) -> Iterator[Note]:
     if not any("core.full" in _rules_of(line) for line in writer.lines):
         return
     for sentence in re.findall(_SENTENCE, text):
-        if find(words.EXPLANATION, sentence.strip(" -+")) and comparison_in(sentence):
+        if search_pattern(words.EXPLANATION, sentence.strip(" -+")) and comparison_in(sentence):
             yield Note(Origin(), "unused_figure", (sentence.strip(" -+"),))
 
 
@@ -180,7 +180,7 @@ def _is_choice(line: WrittenLine) -> bool:
     return "best_of" in line.body or bool(_rules_of(line) & _CHOOSING)
 
 
-def unused_points(
+def unused_point_notes(
     writer: Writer, text: str, origin: Origin, known: set[Fraction]
 ) -> Iterator[Note]:
     """Yield a note for each sentence with a number of points that is neither *known* nor in a line."""

@@ -190,7 +190,7 @@ RANK = (
 ORDINAL = r"\b(?:lần|ngày|vụ|buổi) thứ \w|\blần (?:\d|đầu)|\btrở đi\b"
 
 
-def find(expression: str, text: str) -> re.Match[str] | None:
+def search_pattern(expression: str, text: str) -> re.Match[str] | None:
     """Return the first place where *expression* stands in *text*, in small or capital letters."""
     return re.search(expression, text, re.IGNORECASE)
 

@@ -12,11 +12,15 @@ from attrs import define, field, frozen
 from covenant_rules.formula.quantity import Quantity
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.office.rule_text.naming import name_of
-from covenant_rules.office.rule_text.questions import is_only_an_amount, may_pass_all, without_unit
-from covenant_rules.office.rule_text.scales import ALL, EXCEEDED
+from covenant_rules.office.rule_text.questions import (
+    is_only_an_amount,
+    may_exceed_100_percent,
+    without_unit,
+)
+from covenant_rules.office.rule_text.scales import FULL_PERCENT, MAX_PERCENT_OF_PLAN
 from covenant_rules.office.rule_text.statements import Clause, Note, Origin
 from covenant_rules.office.rule_text.thresholds import chain_in_words
-from covenant_rules.office.rule_text.vocabulary import EACH, REST, find
+from covenant_rules.office.rule_text.vocabulary import EACH, REST, search_pattern
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import exact_text, say
 from covenant_rules.text.names import name_key
@@ -52,7 +56,7 @@ class WrittenLine:
         members: Sequence[Body] = self.body.get("best_of") or self.body.get("sum") or [self.body]
         return members
 
-    def asking(self, measure: str) -> list[Body]:
+    def members_scoring(self, measure: str) -> list[Body]:
         """Return those members that score the answer to one question."""
         return [member for member in self.members if measure in member.get("from", {}).values()]
 
@@ -118,13 +122,13 @@ class Writer:
         for name, measure in self.measures.items():
             if name in self.taken:
                 continue  # a question of the old rule stays as it is stored
-            owners = [line for line in self.lines if line.asking(name)]
+            owners = [line for line in self.lines if line.members_scoring(name)]
             clauses = [clause for line in owners for clause in line.clauses]
-            if measure["unit"] == "percent" and measure["high"] == ALL:
-                members = [member for line in owners for member in line.asking(name)]
+            if measure["unit"] == "percent" and measure["high"] == FULL_PERCENT:
+                members = [member for line in owners for member in line.members_scoring(name)]
                 words = " ".join([self.title, measure["title"], *(one.text for one in clauses)])
-                if members and may_pass_all(members, words):
-                    self.measures[name] = {**measure, "high": EXCEEDED}
+                if members and may_exceed_100_percent(members, words):
+                    self.measures[name] = {**measure, "high": MAX_PERCENT_OF_PLAN}
             question = {**measure, "title": name_key(measure["title"]), "high": None}
             if question in asked and clauses and measure["unit"] != "points":
                 self.note(clauses[0].origin, "same_question", measure["title"])
@@ -153,7 +157,9 @@ class Writer:
         """Return a line for clauses of which a person chooses the one that holds."""
         names = level_names(clauses)
         levels = {name: clause.points for name, clause in zip(names, clauses, strict=True)}
-        if all(levels.values()) and not any(find(REST, clause.condition) for clause in clauses):
+        if all(levels.values()) and not any(
+            search_pattern(REST, clause.condition) for clause in clauses
+        ):
             levels[say("drafting.none_of_them", "vi")] = Fraction()
         levels = dict(sorted(levels.items(), key=lambda level: level[1]))
         measure = self.declare(wanted, title, {"unit": "level", "names": list(levels)})
@@ -171,7 +177,7 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
         for signs, words in _SIGNS_IN_WORDS:
             name = re.sub(signs, words, name)
         name = " ".join(name.split())
-        if not find(r"[^\W\d]", name):
+        if not search_pattern(r"[^\W\d]", name):
             name = say("drafting.level", "vi", name)
         if name_key(name) in names:
             name = f"{name} ({number})"
@@ -211,8 +217,8 @@ def case_title(clause: Clause, lead: str = "") -> str:
     if case[1:2].islower():
         case = case[0].lower() + case[1:]
     whole = f"{lead}: {case}" if lead else case
-    if each := find(_EACH_FIRST, whole):
+    if each := search_pattern(_EACH_FIRST, whole):
         return f"Số {whole[each.end() :].replace(': ', ' ', 1)}"
-    if find(EACH, case):
+    if search_pattern(EACH, case):
         return whole[0].upper() + whole[1:]
     return f"{lead}: số lần {case}" if lead else f"Số lần {case}"

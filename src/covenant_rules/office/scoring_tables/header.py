@@ -10,7 +10,7 @@ from itertools import islice
 
 from covenant_rules.office.scoring_tables.numbering import parse_label
 from covenant_rules.office.scoring_tables.printed import match_points
-from covenant_rules.text.language import unmarked
+from covenant_rules.text.language import fold_for_search
 
 Cells = Mapping[int, str]  # by column; blank cells are absent
 
@@ -63,8 +63,8 @@ def hint_of(header: str) -> Hint:
     """Return what the words of one header cell suggest."""
     if len(header) > MAX_HEADER_TEXT:
         return Hint.NONE
-    words = " ".join(re.findall(r"\w+", unmarked(header)))
-    before_remark = " ".join(re.findall(r"\w+", unmarked(header.partition("(")[0])))
+    words = " ".join(re.findall(r"\w+", fold_for_search(header)))
+    before_remark = " ".join(re.findall(r"\w+", fold_for_search(header.partition("(")[0])))
     for text in (before_remark, words):
         for pattern, hint in _HINTS:
             if re.search(rf"\b(?:{pattern})\b", text):

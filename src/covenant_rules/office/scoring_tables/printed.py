@@ -36,7 +36,7 @@ _TOTAL = re.compile(
 )
 
 
-def seen_text(value: object) -> str:
+def visible_text(value: object) -> str:
     """Return a cell's lines with single spaces, without the marks of footnotes."""
     lines = _NOTE_MARK.sub(" ", cell_text(value)).split("\n")
     return "\n".join(filter(None, (" ".join(line.split()) for line in lines)))
@@ -65,7 +65,7 @@ def names_total(title: str) -> bool:
     return len(title) <= MAX_SHORT_TEXT and _TOTAL.fullmatch(title) is not None
 
 
-def section_named(total: str) -> str | None:
+def section_of_total_row(total: str) -> str | None:
     """Return the number of the one section whose sum a row prints, as in `Cộng mục II`."""
     numbers = re.findall(
         r"\b(?:[IVX]+|[A-EĐ]|\d+(?:\.\d+)*)\b(?! (?:tiêu|nội|mục|phần|điểm))", total

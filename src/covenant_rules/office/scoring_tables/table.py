@@ -24,7 +24,7 @@ from covenant_rules.office.scoring_tables.header import (
     hint_of,
     numbers_columns,
 )
-from covenant_rules.office.scoring_tables.printed import match_points, seen_text
+from covenant_rules.office.scoring_tables.printed import match_points, visible_text
 
 NO_CHOICE = TableColumns()
 Headers = Mapping[int, tuple[str, ...]]
@@ -117,7 +117,7 @@ def _scoring_table(
     rows: dict[int, Cells] = {}
     for number, values in grid.values.items():
         texts = (
-            (column, seen_text(value))
+            (column, visible_text(value))
             for column, value in enumerate(values, 1)
             if value is not None
         )
@@ -178,7 +178,9 @@ def _continues(
 def _headers(grid: Grid, header: Sequence[int]) -> Headers:
     headers = {}
     for column in range(1, grid.width + 1):
-        texts = (" ".join(seen_text(grid.merged_text(row, column)[:500]).split()) for row in header)
+        texts = (
+            " ".join(visible_text(grid.merged_text(row, column)[:500]).split()) for row in header
+        )
         headers[column] = tuple(dict.fromkeys(filter(None, texts)))
         if len(headers[column]) > 1 and headers[column][-1][0] in "([-–…":  # `(điểm)`, or a dash
             headers[column] = headers[column][:-1]

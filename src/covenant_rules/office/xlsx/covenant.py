@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.targets import targets_of
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
-from covenant_rules.compiler.policy.structuring import KINDS
+from covenant_rules.compiler.policy.structuring import CONDITION_KINDS
 from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.compiled_definition import read_covenant
 from covenant_rules.files.tabular.values import may_be_thousands
@@ -26,13 +26,13 @@ from covenant_rules.office.covenant_xlsx.amount_decimals import AMOUNT_DECIMALS
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
     CORRECTS,
     cell_text,
-    choices,
+    choice_words,
     correction_in_words,
     facts_in_lines,
-    meant,
-    renamed,
-    spread,
-    told,
+    flatten_award_parts,
+    ids_to_words,
+    rename_values,
+    words_to_ids,
 )
 from covenant_rules.office.covenant_xlsx.earlier_awards import EARLIER, earlier_in_lines
 from covenant_rules.office.covenant_xlsx.links import COLUMNS, LINKS, link_rows
@@ -40,7 +40,7 @@ from covenant_rules.office.covenant_xlsx.membership import MEMBER_OF, move_group
 from covenant_rules.office.covenant_xlsx.reader import (
     AWARDS,
     DAYS,
-    ELECTED,
+    ELECTION_KEYS,
     KEY,
     KIND,
     MERGED,
@@ -55,7 +55,7 @@ from covenant_rules.office.covenant_xlsx.targets import TargetColumn, take_targe
 from covenant_rules.office.xlsx.review import take_review_rows, write_review
 from covenant_rules.office.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
 from covenant_rules.rules.ready import all_settings, day_text, indicator_of
-from covenant_rules.rules.standing import is_dated, last_day
+from covenant_rules.rules.standing import is_expiring_or_superseded, last_day_in_force
 from covenant_rules.text.diagnostics import ReportError, SpecError, diagnostic, errors_among
 from covenant_rules.text.language import Language, Text, id_of, say, word, words
 from covenant_rules.wording.targets import describe_target
@@ -210,7 +210,7 @@ def _title(title: str | Mapping[str, str], language: Language) -> str:
 def _compiled(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
     """Return the covenant that *body* defines, or None if it has errors."""
     try:
-        document = parse_yaml(written(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
+        document = parse_yaml(to_yaml_text(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
         problems = Problems(document.places)
         compiled = read_covenant(document, registry, problems)
     except SpecError:
@@ -267,11 +267,11 @@ def _call_by_titles(rules: Sequence[dict[str, Any]], other_titles: Sequence[str]
         for rule, title in zip(rules, titles, strict=True)
         if rule["id"] == id_of(title)
         and counts[title] == 1
-        and meant(title, "when", awards=True) == title
+        and words_to_ids(title, "when", awards=True) == title
     }
     for rule in rules:
         if "when" in rule:
-            rule["when"] = renamed(rule["when"], lambda name: names.get(name, name))
+            rule["when"] = rename_values(rule["when"], lambda name: names.get(name, name))
 
 
 def _unit(unit: dict[str, Any]) -> dict[str, Any]:
@@ -290,7 +290,7 @@ def _policy(policy: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
         for one in policy.pop(section, None) or ():
             quota = {
                 key.removeprefix("quota."): one.pop(said)
-                for key, said in ELECTED.items()
+                for key, said in ELECTION_KEYS.items()
                 if section == "elections"
             }
             quota |= one.pop("quota", {})
@@ -380,7 +380,9 @@ class _Book(Book):
         super().__init__(title)
         self.has_periods = has_periods
         self.registry, self.language = registry, language
-        current_first = sorted(registry.ready_criteria, key=lambda one: is_dated(one, registry))
+        current_first = sorted(
+            registry.ready_criteria, key=lambda one: is_expiring_or_superseded(one, registry)
+        )
         self.ready = {f"{layout.READY} {one.id}": one for one in current_first}
         self.indicators = [name for name, one in self.ready.items() if indicator_of(one)]
 
@@ -399,7 +401,7 @@ class _Book(Book):
         if known is None:
             return rule
         title = known.title
-        until = last_day(self.ready[rule], self.registry) if rule in self.ready else None
+        until = last_day_in_force(self.ready[rule], self.registry) if rule in self.ready else None
         if until is not None:
             title = word("commands.until").filled(title, day_text(until))
         return f"{title.in_(self.language)} — {rule}"
@@ -431,7 +433,9 @@ class _Book(Book):
         sheet = self.sheet(say(f"worksheets.{name}", self.language))
         targets = targets or {}
         widths = [TARGET_WIDTH if key in targets else WIDTHS.get(key, 11) for key in keys]
-        heads = [targets.get(key) or layout.heading(name, key).in_(self.language) for key in keys]
+        heads = [
+            targets.get(key) or layout.column_heading(name, key).in_(self.language) for key in keys
+        ]
         last = len(rows) + SPARE
         for column, (key, head, width) in enumerate(zip(keys, heads, widths, strict=True)):
             sheet.set_column(column, column, width, self.style("plain", _format(key)))
@@ -450,7 +454,7 @@ class _Book(Book):
             texts = [
                 self.text(
                     about if key == VALUE else key,
-                    (spread(body) or None) if key == MORE else taken[key],
+                    (flatten_award_parts(body) or None) if key == MORE else taken[key],
                     awards=AWARDS in (name, about.partition(".")[0]),
                 )
                 for key in keys
@@ -499,7 +503,7 @@ class _Book(Book):
         elif key == "rule":
             found = self.label(value)
         else:
-            found = told(value, key, self.language, awards=awards)
+            found = ids_to_words(value, key, self.language, awards=awards)
         if not isinstance(found, str) or key in STRUCTURED:
             found = cell_text(found, key)
         if len(found) > LONGEST_TEXT:
@@ -510,10 +514,12 @@ class _Book(Book):
         """Return the list from which the values of *key* are chosen; others may be typed."""
         rules = len(self.registry.rules) + len(self.ready)
         lists = {"rule": ("A", rules), KIND: ("D", len(layout.KINDS))}
-        said = choices(key.removeprefix(f"{AWARDS}.")).values() if key not in STRUCTURED else ()
+        said = (
+            choice_words(key.removeprefix(f"{AWARDS}.")).values() if key not in STRUCTURED else ()
+        )
         source: Any = [one.in_(self.language) for one in said]
         if key == CORRECTS:
-            source = [one.in_(self.language) for one in choices(key).values()]
+            source = [one.in_(self.language) for one in choice_words(key).values()]
         if key == SORT:
             source = [say(f"worksheets.sort_{one}", self.language) for one in RESULTS]
         if key == slots.INDICATOR and self.indicators:
@@ -531,9 +537,9 @@ class _Book(Book):
             return say(
                 f"worksheets.with.{'levels' if one.name == 'levels' else 'table'}", self.language
             )
-        return ", ".join(told([*one.choices], "with", self.language)) or one.quantity.name.in_(
-            self.language
-        )
+        return ", ".join(
+            ids_to_words([*one.choices], "with", self.language)
+        ) or one.quantity.name.in_(self.language)
 
     def rules(self) -> None:
         """Write the worksheet of all kinds of scoring, with what each asks for."""
@@ -547,7 +553,8 @@ class _Book(Book):
         for row, rule in enumerate(self.registry.rules.values(), 1):
             asked = [
                 "\n".join(
-                    f"{told(one.name, key, self.language)}: {self.asked(one)}" for one in part
+                    f"{ids_to_words(one.name, key, self.language)}: {self.asked(one)}"
+                    for one in part
                 )
                 for key, part in (("from", rule.evidence), ("with", rule.settings))
             ]
@@ -556,7 +563,7 @@ class _Book(Book):
             fit(sheet, row, (self.label(rule.id), *asked), widths)
         for row, (name, ready) in enumerate(self.ready.items(), 1 + len(self.registry.rules)):
             settings = "\n".join(
-                str(told(one, "with", self.language)) for one in all_settings(ready)
+                str(ids_to_words(one, "with", self.language)) for one in all_settings(ready)
             )
             texts = (self.label(name), ready.source.text.in_(self.language), settings)
             for column, text in enumerate(texts):
@@ -570,8 +577,8 @@ class _Book(Book):
         sheet.set_column(len(heads), len(heads), None, None, {"hidden": True})
         for row, name in enumerate(self.indicators, 1):
             sheet.write_string(row, len(heads), self.indicator_label(name))
-        for row, asked_for in enumerate(KINDS, 1):
-            said = choices(AWARDS)[asked_for], word(f"keys.condition_{asked_for}")
+        for row, asked_for in enumerate(CONDITION_KINDS, 1):
+            said = choice_words(AWARDS)[asked_for], word(f"keys.condition_{asked_for}")
             for column, one in enumerate(said, 4):
                 sheet.write_string(row, column, one.in_(self.language), self.style("text"))
         page(sheet, footer=say("worksheets.rules", self.language), head_row=0)

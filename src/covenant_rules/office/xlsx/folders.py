@@ -9,7 +9,7 @@ from fractions import Fraction
 from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.folders.results import COLUMNS, FolderRow, ScoredFolder
 from covenant_rules.office.xlsx.writer import LINE_HEIGHT, Book, as_number, fit, page, text
-from covenant_rules.text.diagnostics import ReportError, diagnostic, told
+from covenant_rules.text.diagnostics import ReportError, diagnostic, render_diagnostics
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import stage_name
 
@@ -17,7 +17,7 @@ MAX_ROWS = 1_048_575  # of a worksheet, below its headers
 NARROW_COLUMNS = ("bloc", "stage", "status", "total", "low", "high", "rank", "themed", "edition")
 
 
-def workbook(folders: Iterable[ScoredFolder], language: Language) -> bytes:
+def folders_workbook(folders: Iterable[ScoredFolder], language: Language) -> bytes:
     """Return the table, and on a second worksheet what a reader must know about its folders.
 
     Raises:
@@ -66,7 +66,7 @@ def _notes(scored: ScoredFolder, language: Language) -> Iterator[str]:
             yield notice.in_(language)
     if scored.illustrative:
         yield say("standings.illustrative", language)
-    yield from told(
+    yield from render_diagnostics(
         [problem for problem in scored.diagnostics if problem.affects_results], language
     )
 

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.account.mid_year import mid_year_notice, provisional
-from covenant_rules.account.rows import statement
+from covenant_rules.account.mid_year import mid_year_notice, title_at_stage
+from covenant_rules.account.rows import statement_rows
 from covenant_rules.account.sums import RowKind
-from covenant_rules.analysis.review import review_behind
+from covenant_rules.analysis.review import review_for_stage
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.compiled.printed_numbers import format_points
@@ -24,17 +24,17 @@ from covenant_rules.office.xlsx.writer import Book
 from covenant_rules.output.wording.awards import SIGNS
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.letterhead import body_of, letterhead
-from covenant_rules.output.wording.review import Speaker
-from covenant_rules.output.wording.standings import check_code, node_names, notes
+from covenant_rules.output.wording.review import ReviewWording
+from covenant_rules.output.wording.standings import check_code, node_names, standings_notes
 from covenant_rules.output.wording.tables import (
     MAX_ACCOUNTS,
     Cell,
     PointsTable,
-    best_first,
-    by_bloc,
     content_table,
     periods_table,
     ranking_table,
+    sort_best_first,
+    standings_by_bloc,
 )
 from covenant_rules.scoring.periods import terms_of
 from covenant_rules.text.language import Language, say
@@ -54,12 +54,14 @@ STYLES: Mapping[str, str] = {
 }
 
 
-def workbook(standings: Standings, language: Language, office: Office = BLANK_OFFICE) -> bytes:
+def standings_workbook(
+    standings: Standings, language: Language, office: Office = BLANK_OFFICE
+) -> bytes:
     """Return the results as an xlsx workbook: numbers as numbers, text never as a formula."""
     book = Book(standings.covenant.title.in_(language))
     is_staff = body_of(office, standings.covenant) is Body.STAFF
-    writer = _Writer(best_first(standings), language, book, is_staff)
-    for name, part in by_bloc(standings).items():
+    writer = _Writer(sort_best_first(standings), language, book, is_staff)
+    for name, part in standings_by_bloc(standings).items():
         heading = letterhead(office, body_of(office, standings.covenant, name), language, name)
         writer.standings_sheet(name, part, heading)
     for content in standings.covenant.contents:
@@ -115,7 +117,7 @@ class _Writer:
         name = f"{self('standings')} {bloc}".strip()
         table = self._unit_rows(name, (self("heading"), self._title()), standings, points, heading)
         notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
-        for note in filter(None, (*points.legend(), *notes(standings), notice)):
+        for note in filter(None, (*points.legend(), *standings_notes(standings), notice)):
             table.note(note.in_(self.language))
         self._finish(table)
 
@@ -213,8 +215,8 @@ class _Writer:
 
     def stages_sheet(self) -> None:
         """Write every unit's points at every stage, and what changed."""
-        found = review_behind(self.standings.bloc, self.standings.stage)
-        speaker = Speaker(found)
+        found = review_for_stage(self.standings.bloc, self.standings.stage)
+        speaker = ReviewWording(found)
         names = [name.in_(self.language) for name in speaker.names]
         deltas = [self("delta", b, a) for a, b in pairwise(names)]
         title = self.standings.covenant.title.in_(self.language)
@@ -240,7 +242,9 @@ class _Writer:
         """Write every decision about classes and awards, with its reasons."""
         grounds = Grounds(conclusions)
         elected = {award.id for award in conclusions.policy.awards if award.elected}
-        title = provisional(self.standings.covenant.title, self.standings.stage).in_(self.language)
+        title = title_at_stage(self.standings.covenant.title, self.standings.stage).in_(
+            self.language
+        )
         table = self._table(
             self("awards"), (self("awards_heading"), title),
             (self("award"), 40), (self("who"), 42), (self("state"), 18), (self("why"), 66),
@@ -273,7 +277,7 @@ class _Writer:
             (self("item"), 9), (self("criterion"), 44), (self("standard"), 11), (self("points"), 14),
             (self("sentence"), 84),
         )  # fmt: skip
-        for row in statement(ledger, self.language):
+        for row in statement_rows(ledger, self.language):
             standard = None if row.standard is None else Interval.point(row.standard)
             style = "band" if row.depth == 0 else STYLES.get(row.kind)
             cells: list[Value] = [

@@ -7,7 +7,7 @@ from itertools import zip_longest
 from math import ceil
 from textwrap import wrap
 
-from covenant_rules.compiled.printed_numbers import as_decimal, format_points
+from covenant_rules.compiled.printed_numbers import format_points, to_finite_decimal
 from covenant_rules.formula.interval import Interval
 from covenant_rules.office.xlsx.writer import LINE_HEIGHT, MAX_HEIGHT, Book, fit, page, text
 from covenant_rules.output.wording.tables import Cell
@@ -96,7 +96,7 @@ class Table:
             elif points.exact is None:
                 value = value.mark + format_points(points, self.language)
             else:
-                number = as_decimal(points.exact)
+                number = to_finite_decimal(points.exact)
                 decimals = max(self.decimals, decimal_places(number) or 0)
                 mark = f'"{value.mark}"' if value.mark else ""
                 number_format = f"{mark}0.{'0' * decimals}".rstrip(".")

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from covenant_rules.formula.interval import Interval
-from covenant_rules.output.data.standings import plain
+from covenant_rules.output.data.standings import to_plain_data
 from covenant_rules.text.language import word
 
 if TYPE_CHECKING:
     from covenant_rules.analysis.gains import Gains
-    from covenant_rules.analysis.goals import Seeking, Way
+    from covenant_rules.analysis.goals import GoalSearchResult, Way
     from covenant_rules.analysis.impact import Impact, Move
     from covenant_rules.analysis.reasons import Reasons
     from covenant_rules.analysis.review import Review, UnitReview
@@ -23,31 +23,34 @@ def gains_data(found: Gains) -> dict[str, Any]:
     names = {"exact": "gains", "printed": "gains_rounded", "is_smallest": "smallest"}
     by = {"by": "exact"}  # gains are held against the total before rounding
     return {
-        "total": plain(found.printed),
-        "gains": [plain(gain, "quantity", **names) | by for gain in found.gains],
-        "stopped": [plain(stopped, "quantity") | by for stopped in found.stopped],
+        "total": to_plain_data(found.printed),
+        "gains": [to_plain_data(gain, "quantity", **names) | by for gain in found.gains],
+        "stopped": [to_plain_data(stopped, "quantity") | by for stopped in found.stopped],
         "unproved": {measure: str(why) for measure, (_, why) in found.unproved.items()},
     }
 
 
-def goal_data(found: Seeking) -> dict[str, Any]:
+def goal_data(found: GoalSearchResult) -> dict[str, Any]:
     """Return how a goal is reached."""
     return {
-        **plain(found.goal, class_id="class"),
-        **plain(found, "unit", "goal"),
+        **to_plain_data(found.goal, class_id="class"),
+        **to_plain_data(found, "unit", "goal"),
         "ways": [_way(way) for way in found.ways],
         "combined": None if found.combined is None else _way(found.combined),
     }
 
 
 def _way(way: Way) -> dict[str, Any]:
-    return {**plain(way), "changes": [plain(change, "quantity") for change in way.changes]}
+    return {
+        **to_plain_data(way),
+        "changes": [to_plain_data(change, "quantity") for change in way.changes],
+    }
 
 
 def reasons_data(found: Reasons) -> dict[str, Any]:
     """Return the reason codes: every node, and the order of those that cost points."""
     return {
-        "nodes": plain(found.all),
+        "nodes": to_plain_data(found.all),
         "against_standard": [reason.node for reason in found.against_standard],
         "against_best": [reason.node for reason in found.against_best],
     }
@@ -57,13 +60,17 @@ def review_data(found: Review, unit: str | None = None) -> dict[str, Any]:
     """Return the stages side by side; with *unit*, of that unit alone."""
     inflation = []
     for one in found.inflation:
-        units = {u: plain(above) for u, above in one.units.items() if unit in (None, u)}
-        means = {"mean": plain(one.mean), "largest": plain(one.largest), "most": list(one.most)}
-        inflation.append(plain(one, "units") | means | {"units": units})
+        units = {u: to_plain_data(above) for u, above in one.units.items() if unit in (None, u)}
+        means = {
+            "mean": to_plain_data(one.mean),
+            "largest": to_plain_data(one.largest),
+            "most": list(one.most),
+        }
+        inflation.append(to_plain_data(one, "units") | means | {"units": units})
     return {
         "covenant": found.covenant.id,
         "edition": found.covenant.edition,
-        "views": [plain(view, "bloc") for view in found.views],
+        "views": [to_plain_data(view, "bloc") for view in found.views],
         "illustrative": any(view.bloc.illustrative for view in found.views),
         "units": [_reviewed(one) for one in found.units if unit in (None, one.unit)],
         "inflation": inflation,
@@ -74,17 +81,20 @@ def _reviewed(unit: UnitReview) -> dict[str, Any]:
     rows = []
     for row in unit.rows:
         reasons = [[change.entry for change in step] for step in unit.reasons(row)]
-        rows.append(plain(row) | {"deltas": plain(row.deltas), "reasons": reasons})
+        rows.append(to_plain_data(row) | {"deltas": to_plain_data(row.deltas), "reasons": reasons})
     changes = [
-        [plain(one) | {"kind": one.kind, "moved": plain(unit.moved(one, step))} for one in found]
+        [
+            to_plain_data(one) | {"kind": one.kind, "moved": to_plain_data(unit.moved(one, step))}
+            for one in found
+        ]
         for step, found in enumerate(unit.steps)
     ]
-    return {**plain(unit, "rows", "steps"), "rows": rows, "changes": changes}
+    return {**to_plain_data(unit, "rows", "steps"), "rows": rows, "changes": changes}
 
 
 def impact_data(found: Impact) -> dict[str, Any]:
     """Return what changed between two editions, and whom each change moved."""
-    from covenant_rules.analysis.impact import outcomes  # noqa: PLC0415  (other answers need no awards)
+    from covenant_rules.analysis.impact import award_changes  # noqa: PLC0415  (other answers need no awards)
 
     editions = {"old": found.old, "new": found.new}
     ends = {name: {r.card.unit: r for r in end} for name, end in editions.items()}
@@ -101,25 +111,25 @@ def impact_data(found: Impact) -> dict[str, Any]:
         "stage": found.new.stage,
         "changes": [
             {
-                "details": [plain(one, "values", about="kind") for one in step.change],
-                "moves": {u: _move(m) for u, m in step.moves.items() if not m.is_nothing},
+                "details": [to_plain_data(one, "values", about="kind") for one in step.change],
+                "moves": {u: _move(m) for u, m in step.moves.items() if not m.is_unchanged},
             }
             for step in found.steps
         ],
         "units": {
-            unit: {"title": plain(title), "change": _move(found.moves[unit])}
+            unit: {"title": to_plain_data(title), "change": _move(found.moves[unit])}
             | {edition: result(edition, unit) for edition in editions}
             for unit, title in found.units.items()
         },
         "outcomes": {
             unit: {
-                "class": {"old": plain(one.old_class), "new": plain(one.new_class)},
-                "gained": plain(one.gained),
-                "lost": plain(one.lost),
+                "class": {"old": to_plain_data(one.old_class), "new": to_plain_data(one.new_class)},
+                "gained": to_plain_data(one.gained),
+                "lost": to_plain_data(one.lost),
             }
-            for unit, one in outcomes(found).items()
+            for unit, one in award_changes(found).items()
         },
-        "order": plain(word("changes.order")),
+        "order": to_plain_data(word("changes.order")),
     }
 
 
@@ -134,7 +144,7 @@ def _move(move: Move) -> dict[str, Any]:
 
 def _ends(interval: Interval) -> Any:
     """Return the number, or the two ends while it is not known."""
-    found = plain(interval)
+    found = to_plain_data(interval)
     return found if isinstance(found, str) else list(found.values())
 
 
@@ -153,7 +163,7 @@ def scenarios_data(found: Scenarios) -> dict[str, Any]:
         "covenant": found.bloc.covenant.id,
         "stage": found.stage,
         "count": len(found),
-        "draws": plain(found.draws),
+        "draws": to_plain_data(found.draws),
         "assume": [{"what": one.title, "range": str(one.range)} for one in found.assumptions],
         "units": units,
     }

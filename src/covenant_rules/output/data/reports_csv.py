@@ -8,15 +8,15 @@ from fractions import Fraction
 from io import StringIO
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.files.reports.form_layout import NO, YES, answers
+from covenant_rules.files.reports.form_layout import NO, YES, answers_by_key
 from covenant_rules.files.tabular.cells import BLOC, MEASURE, NOTE, STAGE, UNIT, VALUE
-from covenant_rules.files.tabular.csv_reader import DIGITS
+from covenant_rules.files.tabular.csv_reader import DIGITS_PATTERN
 from covenant_rules.formula.quantity import (
     PLAIN_DECIMALS,
     Quantity,
     Unit,
     day_text,
-    unmistakable_text,
+    unambiguous_text,
 )
 from covenant_rules.text.language import exact_text
 
@@ -26,27 +26,27 @@ def reports_csv(bloc: Bloc) -> str:
     stream = StringIO()
     notes = (note for report in bloc.reports for note in report.notes.values())
     # Beside a comma a note of digits only would be taken for the decimals of the value.
-    delimiter = ";" if any(re.match(DIGITS, note) for note in notes) else ","
+    delimiter = ";" if any(re.match(DIGITS_PATTERN, note) for note in notes) else ","
     writer = csv.writer(stream, delimiter=delimiter, lineterminator="\n")
     has_blocs = any(report.bloc for report in bloc.reports)
     writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE, *([BLOC] if has_blocs else [])])
     for report in bloc.reports:
-        said = answers(report, bloc) or {next(iter(bloc.covenant.measures), ""): (None, "")}
+        said = answers_by_key(report, bloc) or {next(iter(bloc.covenant.measures), ""): (None, "")}
         for key, (value, note) in said.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             quantity = None if measure is None else measure.quantity
-            text = spelt(value, quantity)
+            text = report_value_text(value, quantity)
             row = [report.unit, report.stage, key, text, note]
             writer.writerow([*row, report.bloc] if has_blocs else row)
     return stream.getvalue()
 
 
-def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
+def report_value_text(value: Fraction | str | None, quantity: Quantity | None) -> str:
     """Return a value as a report writes it; points of a node have no quantity."""
     if not isinstance(value, Fraction):
         return value or ""
     if quantity is None:
-        return unmistakable_text(value)
+        return unambiguous_text(value)
     match quantity.unit:
         case Unit.DATE:
             return day_text(value)
@@ -55,5 +55,5 @@ def spelt(value: Fraction | str | None, quantity: Quantity | None) -> str:
         case Unit.YES_NO:
             return YES if value else NO
     if quantity.decimals is None or 10**PLAIN_DECIMALS % value.denominator:
-        return unmistakable_text(value)
+        return unambiguous_text(value)
     return exact_text(value)

@@ -16,10 +16,10 @@ from attrs import fields, has
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.formula.interval import Interval
-from covenant_rules.scoring.scorecard import KNOWN, Earned, Scorecard
+from covenant_rules.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL, Earned, Scorecard
 from covenant_rules.scoring.subtotals import subtotals
 from covenant_rules.text.language import Language, Text, exact_text
-from covenant_rules.text.progress import tracked
+from covenant_rules.text.progress import track_progress
 
 if TYPE_CHECKING:
     from covenant_rules.awards.reasons import Verdict
@@ -35,7 +35,7 @@ def json_document(document: object) -> str:
     return json.dumps(document, ensure_ascii=False, indent=2) + "\n"
 
 
-def plain(value: object, *without: str, **named: str) -> Any:
+def to_plain_data(value: object, *without: str, **named: str) -> Any:
     """Return a frozen value as plain data.
 
     Of its own fields those *without* are left out, and those *named* have another name.
@@ -46,23 +46,23 @@ def plain(value: object, *without: str, **named: str) -> Any:
         case Text():
             return {"vi": value.vi, "en": value.en}
         case Interval():
-            ends = {"low": plain(value.low), "high": plain(value.high)}
+            ends = {"low": to_plain_data(value.low), "high": to_plain_data(value.high)}
             return ends if value.exact is None else exact_text(value.exact)
         case Mapping():
-            return {str(key): plain(one) for key, one in value.items()}
+            return {str(key): to_plain_data(one) for key, one in value.items()}
         case str():
             return str(value)
         case Sequence():
-            return [plain(one) for one in value]
+            return [to_plain_data(one) for one in value]
     kind: Any = type(value)
     if not has(kind):
         return value
     own = (one.name for one in fields(kind) if one.name not in without)
-    return {named.get(name, name): plain(getattr(value, name)) for name in own}
+    return {named.get(name, name): to_plain_data(getattr(value, name)) for name in own}
 
 
 def _ends(interval: Interval) -> dict[str, Any]:
-    return {"low": plain(interval.low), "high": plain(interval.high)}
+    return {"low": to_plain_data(interval.low), "high": to_plain_data(interval.high)}
 
 
 def json_text(standings: Standings, _language: Language = "vi") -> str:
@@ -84,27 +84,31 @@ def standings_data(standings: Standings) -> dict[str, Any]:
         "units": [
             _unit(result.card, result.position)
             | {"class": classes.get(result.card.unit), "awards": awards[result.card.unit]}
-            for result in tracked(standings, "results")
+            for result in track_progress(standings, "results")
         ],
-        "receipt": plain(standings.receipt),
+        "receipt": to_plain_data(standings.receipt),
     }
 
 
 def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
     return {
         "unit": card.unit,
-        "title": plain(card.title),
+        "title": to_plain_data(card.title),
         "status": str(card.status),
-        "total": plain(card.total.exact) if card.status in KNOWN else None,
+        "total": to_plain_data(card.total.exact)
+        if card.status in STATUSES_WITH_KNOWN_TOTAL
+        else None,
         **_ends(card.total),
         "rank": position.rank,
         "rank_best": position.best,
         "rank_worst": position.worst,
         "tied_with": list(_tied_with(position)),
         "broken_by": position.broken_by,
-        "bonus": plain(card.bonus.exact),
-        "penalty": plain(card.penalty.exact),
-        "contents": {node: plain(score.points.exact) for node, score in card.contents.items()},
+        "bonus": to_plain_data(card.bonus.exact),
+        "penalty": to_plain_data(card.penalty.exact),
+        "contents": {
+            node: to_plain_data(score.points.exact) for node, score in card.contents.items()
+        },
         "content_ranges": {
             node: _ends(score.points)
             for node, score in card.contents.items()
@@ -114,7 +118,7 @@ def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
         **_subtotals(card),
         **({"bloc": card.bloc} if card.bloc else {}),
         **({"periods": _periods(card)} if card.filled.periods else {}),
-        **{name: plain(getattr(card, name)) for name in _LISTED},
+        **{name: to_plain_data(getattr(card, name)) for name in _LISTED},
     }
 
 
@@ -127,7 +131,7 @@ def _tied_with(position: Position) -> tuple[str, ...]:
 
 def _periods(card: Scorecard) -> dict[str, Any]:
     return {
-        name: None if total is None else {"total": plain(total.exact), **_ends(total)}
+        name: None if total is None else {"total": to_plain_data(total.exact), **_ends(total)}
         for name, total in card.periods.items()
     }
 
@@ -135,7 +139,7 @@ def _periods(card: Scorecard) -> dict[str, Any]:
 def _subtotals(card: Scorecard) -> dict[str, Any]:
     """Return the key `subtotals`, which only a covenant with nested criteria has."""
     sums = {
-        heading: {"points": plain(points.exact), **_ends(points)}
+        heading: {"points": to_plain_data(points.exact), **_ends(points)}
         for heading, points in subtotals(card).items()
     }
     return {"subtotals": sums} if sums else {}
@@ -143,9 +147,9 @@ def _subtotals(card: Scorecard) -> dict[str, Any]:
 
 def _criterion(score: Earned) -> dict[str, Any]:
     return {
-        "points": plain(score.points.exact),
-        "bonus": plain(score.bonus.exact),
-        "penalty": plain(score.penalty.exact),
+        "points": to_plain_data(score.points.exact),
+        "bonus": to_plain_data(score.bonus.exact),
+        "penalty": to_plain_data(score.penalty.exact),
         "status": str(score.status),
         **(_ends(score.points) if score.points.exact is None else {}),
         **({"stated": True} if score.stated else {}),
@@ -173,7 +177,7 @@ def conclusions_data(found: Conclusions) -> dict[str, Any]:
         "illustrative": standings.bloc.illustrative or policy.year.illustrative,
         "decisions": [_verdict(one) for one in found.verdicts if one.state is not State.REFUSED],
         "classes": dict(found.classes),
-        "conflicts": plain(found.conflicts),
+        "conflicts": to_plain_data(found.conflicts),
         "shares": [
             {
                 "share": one.rule.id,
@@ -187,29 +191,33 @@ def conclusions_data(found: Conclusions) -> dict[str, Any]:
         ],
         "policy": policy.digest,
         "engines": list(found.engines),
-        "alone": None if found.alone is None else plain(Text.each(found.alone.message)),
+        "alone": None if found.alone is None else to_plain_data(Text.each(found.alone.message)),
     }
 
 
 def _verdict(one: Verdict) -> dict[str, Any]:
     return {
-        **plain(one, "reasons", name="award", who="unit"),
+        **to_plain_data(one, "reasons", name="award", who="unit"),
         "reasons": [
             {
-                "asks": plain(reason.says),
+                "asks": to_plain_data(reason.says),
                 "state": str(reason.state),
                 "facts": [
-                    {"kind": fact.what, "says": plain(fact.says), "source": fact.source or None}
+                    {
+                        "kind": fact.what,
+                        "says": to_plain_data(fact.says),
+                        "source": fact.source or None,
+                    }
                     for fact in reason.facts
                 ],
-                "change": plain(reason.change),
+                "change": to_plain_data(reason.change),
             }
             for reason in one.reasons
         ],
     }
 
 
-def awards_recorded(found: Conclusions) -> dict[str, Any]:
+def awards_record_data(found: Conclusions) -> dict[str, Any]:
     """Return what a decision record holds: who gets what, and what is open.
 
     Reasons are told anew by whoever recomputes the record, so that it outlives a better explanation.

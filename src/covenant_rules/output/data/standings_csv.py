@@ -7,20 +7,20 @@ from io import StringIO
 from typing import TYPE_CHECKING
 
 from covenant_rules.files.tabular.cells import BLOC
-from covenant_rules.scoring.scorecard import KNOWN
-from covenant_rules.text.language import LIVE, Language, exact_text
+from covenant_rules.scoring.scorecard import STATUSES_WITH_KNOWN_TOTAL
+from covenant_rules.text.language import SPREADSHEET_TRIGGERS, Language, exact_text
 
 if TYPE_CHECKING:
     from covenant_rules.scoring.standing import Standings
 
 
-def safe(text: str) -> str:
+def escape_for_spreadsheet(text: str) -> str:
     """Return *text* so that a spreadsheet takes it as text, whatever it begins with.
 
-    >>> safe("=1+1")
+    >>> escape_for_spreadsheet("=1+1")
     "'=1+1"
     """
-    return f"'{text}" if text.startswith(tuple(LIVE)) else text
+    return f"'{text}" if text.startswith(tuple(SPREADSHEET_TRIGGERS)) else text
 
 
 def csv_text(standings: Standings, _language: Language = "vi") -> str:
@@ -35,14 +35,26 @@ def csv_text(standings: Standings, _language: Language = "vi") -> str:
         card = result.card
         total = card.total
         points = [card.bonus, card.penalty, *(card.contents[name].points for name in contents)]
-        numbers = [total.exact if card.status in KNOWN else None, total.low, total.high]
+        numbers = [
+            total.exact if card.status in STATUSES_WITH_KNOWN_TOTAL else None,
+            total.low,
+            total.high,
+        ]
         numbers += [interval.exact for interval in points]
         writer.writerow(  # csv writes None as nothing
             [
-                *(safe(card.unit), safe(card.title.vi), card.status, result.position.rank),
+                *(
+                    escape_for_spreadsheet(card.unit),
+                    escape_for_spreadsheet(card.title.vi),
+                    card.status,
+                    result.position.rank,
+                ),
                 *(None if number is None else exact_text(number) for number in numbers),
-                *(safe(" ".join(card.stated)), safe(" ".join(card.vetoes))),
-                *([safe(card.bloc or "")] if blocs else []),
+                *(
+                    escape_for_spreadsheet(" ".join(card.stated)),
+                    escape_for_spreadsheet(" ".join(card.vetoes)),
+                ),
+                *([escape_for_spreadsheet(card.bloc or "")] if blocs else []),
             ]
         )
     return stream.getvalue()

@@ -5,11 +5,11 @@ from __future__ import annotations
 from html import escape
 from typing import TYPE_CHECKING
 
-from covenant_rules.account.html_table import AccountRow, table
-from covenant_rules.account.mid_year import provisional
+from covenant_rules.account.html_table import AccountRow, render_html_table
+from covenant_rules.account.mid_year import title_at_stage
 from covenant_rules.account.sums import RowKind
-from covenant_rules.output.wording.awards import lines
-from covenant_rules.output.wording.tables import INCLUDED, best_first, ranking_table
+from covenant_rules.output.wording.awards import conclusion_lines
+from covenant_rules.output.wording.tables import INCLUDED, ranking_table, sort_best_first
 from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 def standings_table(standings: Standings, language: Language) -> str:
     """Return the total of each unit, followed by the parts that add up to it."""
-    standings = best_first(standings)
+    standings = sort_best_first(standings)
     points = ranking_table(standings)
     total = [series for series in points.series if series.kind == RowKind.TOTAL]
     parts = [series for series in points.series if series.kind not in (RowKind.TOTAL, INCLUDED)]
@@ -29,12 +29,12 @@ def standings_table(standings: Standings, language: Language) -> str:
     names = [f"{result.position.shown} · {result.title.in_(language)}" for result in standings]
     columns = [points.texts(series, language) for series in shown]
     rows = [AccountRow(cells, heading=True) for cells in zip(names, *columns, strict=True)]
-    title = provisional(standings.covenant.title, standings.stage)
-    html = table("standings", title.in_(language), rows, language, head)
+    title = title_at_stage(standings.covenant.title, standings.stage)
+    html = render_html_table("standings", title.in_(language), rows, language, head)
     return html + "".join(f"<p>{escape(note.in_(language))}</p>\n" for note in points.legend())
 
 
 def conclusions_block(conclusions: Conclusions, language: Language) -> str:
     """Return all awards and classes as preformatted text."""
-    text = escape("\n".join(lines(conclusions, language)))
+    text = escape("\n".join(conclusion_lines(conclusions, language)))
     return f'<pre class="conclusions" lang="{language}">{text}</pre>'

@@ -17,10 +17,10 @@ from attrs import evolve, frozen
 
 from covenant_rules.account.ledger import Accounts, Ledger
 from covenant_rules.account.mid_year import mid_year_notice
-from covenant_rules.account.rows import StatementRow, requirements_in, statement
-from covenant_rules.analysis.gains import gains
+from covenant_rules.account.rows import StatementRow, requirements_in, statement_rows
+from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.analysis.reasons import Peers
-from covenant_rules.analysis.review import Review, review_behind
+from covenant_rules.analysis.review import Review, review_for_stage
 from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.reasons import Verdict
@@ -43,15 +43,20 @@ from covenant_rules.output.wording.half_year import (
     printed_receivers,
     units_and_people,
 )
-from covenant_rules.output.wording.missing import missing
-from covenant_rules.output.wording.review import Speaker
-from covenant_rules.output.wording.standings import node_names, notes
-from covenant_rules.output.wording.tables import MAX_ACCOUNTS, best_first, by_bloc, ranking_table
+from covenant_rules.output.wording.missing import missing_items
+from covenant_rules.output.wording.review import ReviewWording
+from covenant_rules.output.wording.standings import node_names, standings_notes
+from covenant_rules.output.wording.tables import (
+    MAX_ACCOUNTS,
+    ranking_table,
+    sort_best_first,
+    standings_by_bloc,
+)
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import Language, Text, word
 
 if TYPE_CHECKING:
-    from covenant_rules.analysis.goals import Seeking
+    from covenant_rules.analysis.goals import GoalSearchResult
     from covenant_rules.compiled.bloc import Bloc
     from covenant_rules.compiled.covenant import Content, Covenant
     from covenant_rules.scoring.standing import Result, Standings
@@ -70,23 +75,25 @@ class Scope:
 
     unit: str | None = None
     node: str | None = None
-    sought: Sequence[Seeking] = ()  # goals of the unit, with the ways to them
+    sought: Sequence[GoalSearchResult] = ()  # goals of the unit, with the ways to them
 
 
 WHOLE = Scope()
 
 
-def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> bytes:
+def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) -> bytes:
     """Return the results as an HTML page; *language* is shown first, the other is one choice away.
 
     A large bloc has its standings here, and the account of each unit on a page of its own.
     """
     bloc, policy = standings.bloc, standings.bloc.awards
     found = None if policy is None or not policy.decisions else conclude(standings)
-    speaker = Speaker(review_behind(bloc, standings.stage)) if len(bloc.stages) > 1 else None
+    speaker = (
+        ReviewWording(review_for_stage(bloc, standings.stage)) if len(bloc.stages) > 1 else None
+    )
     with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
     reviews = {review.unit: review for review in speaker.found.units} if speaker else {}
-    blocs = by_bloc(standings)
+    blocs = standings_by_bloc(standings)
     unranked = {name: part for name, part in blocs.items() if is_progress_review(part)}
     reviewed = {who for part in unranked.values() for who in units_and_people(part)}
     verdicts = _printed_verdicts(found, reviewed) if found else []
@@ -105,7 +112,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
             "card": card,
             "position": None if card.unit in reviewed else result.position,
             "remarks": list(remarks(card, standings.covenant)),
-            "missing": list(missing(card, reports)),
+            "missing": list(missing_items(card, reports)),
             "advice": [*told, *(goal_section(goal, bloc, card) for goal in scope.sought)],
             "changes": list(speaker.notes(reviews[card.unit]))
             if speaker and card.unit in reviews
@@ -132,7 +139,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         alone=None if scope.unit is None else standings[scope.unit].card,
         units=(
             unit(one)
-            for one in best_first(standings)
+            for one in sort_best_first(standings)
             if with_accounts and scope.unit in (None, one.card.unit)
         ),
         accounts_apart=None
@@ -143,7 +150,7 @@ def page(standings: Standings, language: Language, scope: Scope = WHOLE) -> byte
         progress=[bloc_progress(name, part) for name, part in shown.items() if name in unranked],
         notes=[
             note
-            for note in (*legend, *notes(ranked, with_advice=True))
+            for note in (*legend, *standings_notes(ranked, with_advice=True))
             if note != word("standings.illustrative")
         ],
         # Advice on drafting is for `check`; readers need only know what may have changed a result.
@@ -191,8 +198,8 @@ def _award_rows(
 def _account_rows(ledger: Ledger, named: str | None) -> list[tuple[StatementRow, StatementRow]]:
     """Return each row of an account in Vietnamese and English, the total first."""
     requirements = requirements_in(ledger, named)
-    vietnamese = statement(ledger, "vi", named, requirements=requirements)
-    english = statement(ledger, "en", named, requirements=requirements)
+    vietnamese = statement_rows(ledger, "vi", named, requirements=requirements)
+    english = statement_rows(ledger, "en", named, requirements=requirements)
     return sorted(zip(vietnamese, english, strict=True), key=lambda pair: pair[0].kind != "total")
 
 
@@ -271,7 +278,7 @@ def advice(bloc: Bloc | None, peers: Peers, card: Scorecard) -> list[Section]:
     if bloc is None:
         apart = word("page.gains_apart").filled(card.unit)
         return [*told, Section(word("advice.gains"), (apart,))]
-    found = gains(bloc, card)
+    found = compute_gains(bloc, card)
     if found.gains:
         told.append(gains_section(found, card))
     return told

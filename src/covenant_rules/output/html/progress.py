@@ -8,7 +8,7 @@ from itertools import zip_longest
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Content
-from covenant_rules.compiled.titles import numbered
+from covenant_rules.compiled.titles import numbered_title
 from covenant_rules.output.wording.half_year import quoted_titles, unreported
 from covenant_rules.output.wording.last_year import linked_year_before
 from covenant_rules.output.wording.overview import Overview
@@ -56,13 +56,13 @@ def _criteria(
     for declared in content.criteria:
         if declared.id in blank:
             continue
-        criterion = vietnamese.as_common(content, declared)
+        criterion = vietnamese.as_common_criterion(content, declared)
         vi = vietnamese.of_criterion(content, criterion)
         en = english.of_criterion(content, criterion)
         # Units with the same words share a line, so one language may have fewer lines.
         lines = zip_longest([*vi.sums, *vi.results], [*en.sums, *en.results], fillvalue="")
         yield CriterionProgress(
-            numbered(criterion.id, criterion.title),
+            numbered_title(criterion.id, criterion.title),
             Text(vi.summary, en.summary),
             [Text(*line) for line in lines],
         )

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from covenant_rules.analysis.impact import Attribution, AwardsChange, Impact, Move, outcomes
+from covenant_rules.analysis.impact import Attribution, AwardsChange, Impact, Move, award_changes
 from covenant_rules.output.terminal.printing import print_lines, print_table
 from covenant_rules.output.wording.changes import ChangeWording
-from covenant_rules.output.wording.standings import interval_text, signed
+from covenant_rules.output.wording.standings import interval_text, signed_difference_text
 from covenant_rules.text.language import Language, Text, word
 from covenant_rules.text.stages import stage_name
 
@@ -42,7 +42,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
             print_lines(console, language, text, indent=5)
     heads = [_say(name) for name in ("unit", "old", "new", "moved", "ranks")]
     print_table(console, language, heads, _rows(impact), numbers=4)
-    for unit, outcome in outcomes(impact).items():
+    for unit, outcome in award_changes(impact).items():
         told = Text.joined("; ", _outcome(outcome))
         print_lines(console, language, Text.same("{}: {}").filled(impact.units[unit], told))
     if impact.steps:
@@ -51,7 +51,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
 
 def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
     """Yield whom a change moved, and by how much."""
-    moved = {unit: move for unit, move in step.moves.items() if not move.is_nothing}
+    moved = {unit: move for unit, move in step.moves.items() if not move.is_unchanged}
     if not moved:
         yield _say("nobody")
     for unit, move in moved.items():
@@ -69,7 +69,7 @@ def _rounding(impact: Impact) -> Rounding:
 
 def _points(move: Move, impact: Impact) -> Text:
     rounding = _rounding(impact)
-    ends = (signed(end, rounding) for end in dict.fromkeys((move.low, move.high)))
+    ends = (signed_difference_text(end, rounding) for end in dict.fromkeys((move.low, move.high)))
     return Text.joined("–", ends)
 
 

@@ -19,13 +19,13 @@ from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.account.sums import RowKind
 from covenant_rules.compiled.titles import content_number
 from covenant_rules.output.terminal.printing import BROKEN
-from covenant_rules.output.wording.standings import notes
+from covenant_rules.output.wording.standings import standings_notes
 from covenant_rules.output.wording.tables import (
     PointsTable,
     Series,
-    by_bloc,
     periods_table,
     ranking_table,
+    standings_by_bloc,
 )
 from covenant_rules.text.language import Language, Text, number_text, say
 from covenant_rules.text.stages import stage_name
@@ -78,7 +78,7 @@ class StandingsTable:
             yield Line(notice.in_(language))
         is_large = len(self.standings) > MAX_LAID_OUT
         legend: list[Text] = []
-        for name, standings in by_bloc(self.standings).items():
+        for name, standings in standings_by_bloc(self.standings).items():
             if name:
                 yield Line(self._head("bloc", name), style="bold")
             points = ranking_table(standings)
@@ -92,7 +92,7 @@ class StandingsTable:
         for content in covenant.contents:
             standard = number_text(content.points, language)
             yield Line(f"{self._content(content.id)}: {content.title.in_(language)} ({standard})")
-        for note in (*dict.fromkeys(legend), *notes(self.standings, with_advice=True)):
+        for note in (*dict.fromkeys(legend), *standings_notes(self.standings, with_advice=True)):
             line = Line(note.in_(language))
             yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from covenant_rules.account.mid_year import provisional
-from covenant_rules.compiled.printed_numbers import percentages
+from covenant_rules.account.mid_year import title_at_stage
+from covenant_rules.compiled.printed_numbers import rounded_percentages
 from covenant_rules.output.terminal.printing import print_lines, print_table
 from covenant_rules.output.wording.changes import ChangeWording
 from covenant_rules.text.language import Language, Text, number_text, word
@@ -27,7 +27,9 @@ def print_scenarios(console: Console, found: Scenarios, language: Language) -> N
     """Print in what share of the scenarios each unit has each rank, and each class by its points."""
     drawn = _say("whatif_every") if found.draws is None else _say("whatif_drawn", found.draws.seed)
     scenarios = Text.same("{}, {}").filled(_say("whatif_scenarios", len(found)), drawn)
-    print_lines(console, language, provisional(found.bloc.covenant.title, found.stage), scenarios)
+    print_lines(
+        console, language, title_at_stage(found.bloc.covenant.title, found.stage), scenarios
+    )
     wording = ChangeWording((found.bloc,))
     for assumption in found.assumptions:
         print_lines(console, language, Text.same("- {}").filled(wording.assumption(assumption)))
@@ -56,7 +58,7 @@ def _shares(shares: Iterable[tuple[Text | str | None, Fraction]]) -> Text:
     """Return how often each thing was, in per cent; what has no name was not decided."""
     names, exact = zip(*shares, strict=True)
     texts = []
-    for name, percent in zip(names, percentages(exact), strict=True):
+    for name, percent in zip(names, rounded_percentages(exact), strict=True):
         number = Text(vi=number_text(percent, "vi", 1), en=number_text(percent, "en", 1))
         share = word("sentences.percent").filled(number)
         texts.append(Text.same("{}: {}").filled(name or _say("whatif_open"), share))

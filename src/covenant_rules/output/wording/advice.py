@@ -12,20 +12,20 @@ from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import (
-    as_decimal,
     format_figure,
     format_number,
     format_points,
+    to_finite_decimal,
 )
-from covenant_rules.compiled.titles import printed_number, with_period
-from covenant_rules.formula.quantity import IN_WORDS, POINTS, Quantity, Unit
-from covenant_rules.output.wording.missing import missing
+from covenant_rules.compiled.titles import printed_number, title_with_period
+from covenant_rules.formula.quantity import POINTS, UNITS_IN_WORDS, Quantity, Unit
+from covenant_rules.output.wording.missing import missing_items
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.language import Language, Text, decimal_places, word
 
 if TYPE_CHECKING:
     from covenant_rules.analysis.gains import Gain, Gains
-    from covenant_rules.analysis.goals import Seeking, Way
+    from covenant_rules.analysis.goals import GoalSearchResult, Way
     from covenant_rules.analysis.reasons import Reason, Reasons
     from covenant_rules.compiled.bloc import Bloc
 
@@ -40,7 +40,7 @@ class Section:
     lines: tuple[Text, ...]
 
 
-def render(sections: Iterable[Section], style: str, language: Language) -> str:
+def render_sections(sections: Iterable[Section], style: str, language: Language) -> str:
     """Return sections as `text` or `markdown`."""
     head, item = ("## {}\n\n", "- {}\n") if style == "markdown" else ("{}\n", "    {}\n")
     return "".join(
@@ -75,12 +75,12 @@ def _nearness(gain: Gain) -> tuple[Fraction | int, Fraction | float]:
     A gain under one point has no whole points, and counts as it is.
     """
     points = floor(gain.exact) or gain.exact
-    if gain.quantity.unit in IN_WORDS or gain.before == 0:
+    if gain.quantity.unit in UNITS_IN_WORDS or gain.before == 0:
         return -points, inf
     return -points, abs((gain.after - gain.before) / gain.before)
 
 
-def goal_section(found: Seeking, bloc: Bloc, card: Scorecard) -> Section:
+def goal_section(found: GoalSearchResult, bloc: Bloc, card: Scorecard) -> Section:
     """Return how the unit of *card* reaches a goal."""
     ways = found.ways or ((found.combined,) if found.combined else ())
     if found.held_back:
@@ -149,7 +149,7 @@ def _say(key: str, *values: object) -> Text:
 
 
 def _points(value: Fraction) -> Text:
-    return Text.each(partial(format_figure, as_decimal(value), POINTS))
+    return Text.each(partial(format_figure, to_finite_decimal(value), POINTS))
 
 
 def _number(value: Fraction) -> Text:
@@ -157,12 +157,12 @@ def _number(value: Fraction) -> Text:
 
 
 def _pending(card: Scorecard) -> Text:
-    return _say("pending", Text.joined("; ", (gap.title for gap in missing(card, {}))))
+    return _say("pending", Text.joined("; ", (gap.title for gap in missing_items(card, {}))))
 
 
 def _named(covenant: Covenant, measure: str, title: Text) -> Text:
     """Return the title of a measure, with its period."""
-    return with_period(covenant, title, measure.partition("@")[2])
+    return title_with_period(covenant, title, measure.partition("@")[2])
 
 
 def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
@@ -186,7 +186,7 @@ def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
     ends = [Text.each(partial(format_figure, end, quantity)) for end in (before, after)]
     if quantity.unit is Unit.DATE:
         return _say("move_day", *ends)
-    if quantity.unit in IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:
         return _say("move_other", *ends)
     if quantity.unit is Unit.PERCENT:
         gap = Quantity(Unit.PERCENTAGE_POINT)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.account.mid_year import mid_year_notice, provisional
+from covenant_rules.account.mid_year import mid_year_notice, title_at_stage
 from covenant_rules.awards.evaluate import State
 from covenant_rules.awards.words import share_text
 from covenant_rules.output.wording.grounds import Grounds, names_of
@@ -58,7 +58,7 @@ def share_remark(share: ShareFound) -> Text:
     return word("awards.share").filled(share.rule.title, share.part, share.whole, needed, state)
 
 
-def lines(found: Conclusions, language: Language) -> list[str]:
+def conclusion_lines(found: Conclusions, language: Language) -> list[str]:
     """Return all conclusions as lines of text: awards, elections, classes, and remarks."""
     return list(_lines(found, language))
 
@@ -73,7 +73,7 @@ def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
             proposals.extend(_award(grounds, rule, passed_over[rule.id], language))
     if not proposals:
         return []
-    heading = provisional(word("awards.heading"), conclusions.standings.stage)
+    heading = title_at_stage(word("awards.heading"), conclusions.standings.stage)
     return [f"{heading.in_(language)}:", *proposals]
 
 
@@ -173,7 +173,7 @@ class Explanations:
         paragraphs = (_why_lines(self.grounds, verdict, language) for verdict in verdicts)
         return "\n\n".join("\n".join(paragraph) for paragraph in paragraphs)
 
-    def on_paper(self, unit: str, language: Language, *, is_personal: bool) -> list[str]:
+    def sentences_for_paper(self, unit: str, language: Language, *, is_personal: bool) -> list[str]:
         """Return the sentences of a unit's signed account, or of a person's form, without their full stops."""
         reasons = self._of_form if is_personal else self._of_account
         # On one line each, or a note could pass for a sentence of its own.

@@ -12,15 +12,15 @@ from attrs import field, frozen
 from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Effect
-from covenant_rules.compiled.switches import at_period
-from covenant_rules.compiled.titles import bare_title, names_a_parameter, with_period
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.compiled.titles import bare_title, names_a_parameter, title_with_period
 from covenant_rules.formula.quantity import Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.output.wording.last_year import LastYear, is_of_plan
 from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
 from covenant_rules.output.wording.typed_targets import measure_of
 from covenant_rules.text.language import Text
-from covenant_rules.wording.figure_names import bloc_name
+from covenant_rules.wording.figure_names import bloc_figure_name
 from covenant_rules.wording.indicators import Basis
 
 
@@ -191,8 +191,8 @@ class UnitFigures:
             return
         assert isinstance(measure, Symbol)
         figure = self._figure(measure)
-        reference, pace = indicator.paced
-        if bloc_name(reference, "vi") or indicator.is_index:
+        reference, pace = indicator.reference_and_due_share
+        if bloc_figure_name(reference, "vi") or indicator.is_index:
             return  # the sum of each unit's copy of a mean, or of a fixed base, is nobody's plan
         is_amount = self._pooling(reference) is not None or not may_be_rank(self._measure(measure))
         if indicator.basis is None or indicator.basis is Basis.BEFORE:
@@ -208,10 +208,10 @@ class UnitFigures:
     def _figure(self, symbol: Symbol) -> Figure:
         covenant = self.last_year.standings.covenant
         measure = self._measure(symbol)
-        name = at_period(measure.id, self.period)
+        name = id_at_period(measure.id, self.period)
         title = Text.each(lambda language: lower_first(bare_title(measure.title.in_(language))))
         period = next((one.title for one in covenant.periods if one.id == self.period), None)
-        folded_title = with_period(covenant, title, self.period or "").vi.casefold()
+        folded_title = title_with_period(covenant, title, self.period or "").vi.casefold()
         has_parameter = names_a_parameter(covenant, measure.id)
         return Figure(name, symbol.quantity.unit, folded_title, title, period, has_parameter)
 

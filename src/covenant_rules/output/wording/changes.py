@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from covenant_rules.analysis.editions import value_text
-from covenant_rules.compiled.bloc import Bloc, every_measure, fill
+from covenant_rules.compiled.bloc import Bloc, all_measures_of, fill
 from covenant_rules.compiled.covenant import Covenant, Source
 from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.titles import item_title, measure_title
@@ -147,7 +147,7 @@ class ChangeWording:
 
     def _measure_name(self, name: str) -> Text:
         for bloc in reversed(self.blocs):
-            if name in every_measure(bloc.covenant):
+            if name in all_measures_of(bloc.covenant):
                 return Text.same("“{}”").filled(measure_title(bloc.covenant, name))
         return Text.same(name)
 

@@ -10,14 +10,14 @@ from collections.abc import Container, Sequence
 
 from covenant_rules.awards.conclude import Conclusions
 from covenant_rules.compiled.covenant import Criterion
-from covenant_rules.compiled.titles import numbered
+from covenant_rules.compiled.titles import numbered_title
 from covenant_rules.model.policy import AwardRule, ClassRule
 from covenant_rules.output.wording.awards import receivers
 from covenant_rules.output.wording.read_reports import has_reported
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Text
 from covenant_rules.text.stages import is_half_year
 
@@ -39,7 +39,7 @@ def is_progress_review(standings: Standings) -> bool:
     >>> cr.is_progress_review(cr.score(bloc, stage="half_year"))
     True
     """
-    expect(standings, Standings, "standings")
+    require_type(standings, Standings, "standings")
     return bool(year_end_criteria(standings))
 
 
@@ -81,7 +81,7 @@ def unreported(standings: Standings) -> list[Text]:
 
 def quoted_titles(criteria: Sequence[Criterion]) -> Text:
     """Return the numbers and titles of *criteria* as a list inside a sentence."""
-    titles = (numbered(criterion.id, criterion.title) for criterion in criteria)
+    titles = (numbered_title(criterion.id, criterion.title) for criterion in criteria)
     return Text.joined("; ", (Text(f"“{title.vi}”", f"“{title.en}”") for title in titles))
 
 

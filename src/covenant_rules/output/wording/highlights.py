@@ -11,8 +11,12 @@ from attrs import frozen
 from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
-from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
-from covenant_rules.compiled.setting_units import AMOUNTS
+from covenant_rules.compiled.printed_numbers import (
+    format_figure,
+    format_number,
+    round_without_crossing,
+)
+from covenant_rules.compiled.setting_units import AMOUNT_UNITS
 from covenant_rules.compiled.titles import bare_title, names_a_parameter
 from covenant_rules.formula.quantity import POINTS, Unit
 from covenant_rules.formula.units_of_measure import states_denomination
@@ -177,8 +181,8 @@ class Highlights:
         return "" if points is None else format_figure(points, POINTS, self.overview.language)
 
     def _done(self, goal: Outcome) -> str:
-        _, pace = goal.indicator.paced
-        done = rounded_beside(100 * pace * (1 + _excess(goal)), 100 * pace)
+        _, pace = goal.indicator.reference_and_due_share
+        done = round_without_crossing(100 * pace * (1 + _excess(goal)), 100 * pace)
         return self._say(f"of_{goal.indicator.basis}", format_number(done, self.overview.language))
 
     def _result(self, card: Scorecard, outcome: Outcome) -> str:
@@ -186,7 +190,7 @@ class Highlights:
         language = self.overview.language
         quantity = outcome.indicator.quantity
         text = format_figure(printed_result(outcome), quantity, language)
-        if quantity.unit not in AMOUNTS or outcome.indicator.result not in outcome.figures:
+        if quantity.unit not in AMOUNT_UNITS or outcome.indicator.result not in outcome.figures:
             return text
         if any(names_a_parameter(card.filled, figure.name) for figure in outcome.figures):
             return text
@@ -258,7 +262,7 @@ class Highlights:
 
 def _is_planned_amount(goal: Outcome) -> bool:
     """Say whether a result means little without its plan, as the revenue of a large district does."""
-    is_amount = goal.indicator.quantity.unit in AMOUNTS
+    is_amount = goal.indicator.quantity.unit in AMOUNT_UNITS
     return is_amount and goal.indicator.direction > 0 and (goal.reference or 0) > 0
 
 

@@ -13,10 +13,10 @@ from covenant_rules.account.outcomes import Outcome
 from covenant_rules.account.phrases import format_change
 from covenant_rules.compiled.baselines import BASELINE_SUFFIX, baselines_of, same_months_figures
 from covenant_rules.compiled.pairing import pair_measures
-from covenant_rules.compiled.printed_numbers import as_decimal, rounded_beside
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.printed_numbers import round_without_crossing, to_finite_decimal
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.files.links.meaning import conversion_factor, has_unclear_unit
-from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Unit
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.formula.units_of_measure import split_unit
 from covenant_rules.output.wording.pooling import Pooling, may_be_rank, pooling_of
@@ -134,7 +134,7 @@ class LastYear:
         if has_unclear_unit(declared.title.vi, measure):
             return None
         evidence = evidence_of(previous.bloc, previous.stage).of(former.unit)
-        value = evidence.figures.get(at_period(name, period))
+        value = evidence.figures.get(id_at_period(name, period))
         return None if value is None else value * conversion_factor(declared.title.vi, measure)
 
     def since(self, baseline: Node | None = None) -> str:
@@ -182,7 +182,7 @@ class LastYear:
         if share is not None and (is_of_plan(indicator) or share[0].quantity.unit is Unit.MONEY):
             amounts.append(share[0])
         for figure in outcome.figures:
-            if figure in amounts and figure.quantity.unit not in (*IN_WORDS, Unit.POINTS):
+            if figure in amounts and figure.quantity.unit not in (*UNITS_IN_WORDS, Unit.POINTS):
                 baseline = None if self._given(unit, figure) is None else self._baseline(figure)
                 yield _against(outcome, figure, baseline, self.figure(unit, figure, period))
 
@@ -216,8 +216,8 @@ class LastYear:
             since = self.since(indicator.reference)
             return format_rate_change(change.result, change.reference, language, since)
         return format_change(
-            as_decimal(change.result),
-            as_decimal(change.reference),
+            to_finite_decimal(change.result),
+            to_finite_decimal(change.reference),
             indicator.quantity,
             language,
             is_index=indicator.is_index,
@@ -234,10 +234,12 @@ def is_of_plan(indicator: Indicator) -> bool:
 def format_rate_change(now: Fraction, before: Fraction, language: Language, since: str) -> str:
     """Return the change between two rates as they are printed; rounding never hides or turns it."""
     limits = [Fraction(0), HUNDRED.value]
-    if now != before and rounded_beside(now, *limits) == rounded_beside(before, *limits):
+    if now != before and round_without_crossing(now, *limits) == round_without_crossing(
+        before, *limits
+    ):
         limits.append((now + before) / 2)
-    printed = rounded_beside(now, *limits)
-    printed_before = rounded_beside(before, *limits)
+    printed = round_without_crossing(now, *limits)
+    printed_before = round_without_crossing(before, *limits)
     return format_change(printed, printed_before, PERCENT, language, since=since)
 
 

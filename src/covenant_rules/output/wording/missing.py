@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 
 from attrs import frozen
 
-from covenant_rules.compiled.bloc import FACTS, Report
-from covenant_rules.compiled.switches import Role, role_of
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Report
+from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiled.titles import line_titles, measure_title
 from covenant_rules.scoring.evidence import measures_of
 from covenant_rules.scoring.scorecard import Scorecard
@@ -23,12 +23,12 @@ class Missing:
     why: Text
 
 
-def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
+def missing_items(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
     """Yield what is missing of the unit of *card*, in the order of the covenant."""
     covenant = card.filled
     rejected = reports[card.unit].invalid if card.unit in reports else {}
     for name in card.missing:
-        role, key = role_of(name)
+        role, key = split_variable_name(name)
         if role is Role.TARGET:
             where = [c.id for c in covenant.criteria if key[0] in {line.id for line in c.lines}]
             title, why = (
@@ -44,7 +44,7 @@ def missing(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]
         else:
             title, why = (
                 measure_title(covenant, name),
-                word(f"page.{'undated' if name in FACTS else 'absent'}"),
+                word(f"page.{'undated' if name in BUILT_IN_MEASURES else 'absent'}"),
             )
             if name in rejected:
                 why = word("page.rejected").filled(rejected[name])

@@ -13,8 +13,12 @@ from attrs import evolve, frozen
 from covenant_rules.account.outcomes import Outcome, outcomes_of
 from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
-from covenant_rules.compiled.printed_numbers import format_points, printed_points, rounded_beside
-from covenant_rules.compiled.setting_units import AMOUNTS
+from covenant_rules.compiled.printed_numbers import (
+    format_points,
+    printed_points,
+    round_without_crossing,
+)
+from covenant_rules.compiled.setting_units import AMOUNT_UNITS
 from covenant_rules.compiled.titles import (
     bare_title,
     bracketed_addition,
@@ -173,7 +177,7 @@ class Overview:
         has_figures = bool(self.standings.covenant.periods) or not _is_mark(criterion)
         return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
 
-    def as_common(self, content: Content, criterion: Criterion) -> Criterion:
+    def as_common_criterion(self, content: Content, criterion: Criterion) -> Criterion:
         """Return a slot that all units fill with the same indicator as an ordinary criterion, else *criterion*."""
         if criterion.slot is None:
             return criterion
@@ -278,7 +282,7 @@ class Overview:
             if isinstance(node, Content):
                 marks += _marks(node)
             if any((points.exact >= mark) != (printed.exact >= mark) for mark in marks):
-                return Interval.point(rounded_beside(points.exact, *marks))
+                return Interval.point(round_without_crossing(points.exact, *marks))
         return printed
 
     def points_text(self, card: Scorecard, criterion: Criterion) -> str:
@@ -292,7 +296,7 @@ class Overview:
         """Return *text* with the standard of a unit that is exempt in part."""
         if portion == 1 or not node.points:
             return text
-        standard = rounded_beside(node.points * portion)
+        standard = round_without_crossing(node.points * portion)
         return self._say("own_standard", text, format_points(standard, self.language))
 
     def _points_of_units(
@@ -328,7 +332,7 @@ class Overview:
             period: signed
             for period in participation.derived
             for signed in card.filled.criteria
-            if signed.id == criterion.id and participation.derives(signed, period)
+            if signed.id == criterion.id and participation.is_scored_from_evidence(signed, period)
         }
 
     def outcomes(self, card: Scorecard, criterion: Criterion) -> list[Outcome]:
@@ -564,8 +568,8 @@ def goals_of(outcomes: Sequence[Outcome]) -> list[Outcome]:
 def is_yearly_ceiling(goal: Outcome) -> bool:
     """Say whether a goal limits an amount, which grows through the year as a rate does not."""
     indicator = goal.indicator
-    _, pace = indicator.paced
-    return indicator.direction < 0 and indicator.quantity.unit in AMOUNTS and pace == 1
+    _, pace = indicator.reference_and_due_share
+    return indicator.direction < 0 and indicator.quantity.unit in AMOUNT_UNITS and pace == 1
 
 
 def is_over_ceiling(outcomes: Sequence[Outcome]) -> bool:

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from attrs import frozen
 
-from covenant_rules.account.mid_year import provisional
+from covenant_rules.account.mid_year import title_at_stage
 from covenant_rules.awards.evaluate import State
 from covenant_rules.output.wording.grounds import Grounds
 from covenant_rules.output.wording.passed_over import PassedOver
@@ -44,7 +44,9 @@ class OwnReasons:
                 if state is State.GIVEN:
                     titles["elected_as"].append(rule.title)
             elif state is State.GIVEN:
-                titles["proposed_for"].append(provisional(rule.title, conclusions.standings.stage))
+                titles["proposed_for"].append(
+                    title_at_stage(rule.title, conclusions.standings.stage)
+                )
             elif state is State.OPEN:
                 titles["undecided_for"].append(rule.title)
         for key in ("proposed_for", "elected_as", "undecided_for"):

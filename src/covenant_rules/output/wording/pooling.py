@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from enum import IntEnum, auto
 
-from covenant_rules.formula.quantity import IN_WORDS, Measure, Unit
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Measure, Unit
 from covenant_rules.formula.units_of_measure import last_brackets
 
-_NO_AMOUNTS = (Unit.PERCENT, Unit.PERCENTAGE_POINT, Unit.POINTS, *IN_WORDS)
+_NO_AMOUNTS = (Unit.PERCENT, Unit.PERCENTAGE_POINT, Unit.POINTS, *UNITS_IN_WORDS)
 
 
 class Pooling(IntEnum):

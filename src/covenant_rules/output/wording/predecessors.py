@@ -9,7 +9,7 @@ from attrs import field, frozen
 
 from covenant_rules.compiled.bloc import Registration
 from covenant_rules.compiled.roster import WHOLE_SHARE
-from covenant_rules.files.links.succession import agreeing, pair
+from covenant_rules.files.links.succession import ids_with_agreeing_titles, pair_by_id_and_title
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.language import Text
@@ -48,7 +48,7 @@ def former_ids(standings: Standings, previous: Standings) -> dict[str, str]:
         if extract.edition == previous.covenant.edition and extract.units == titles_before:
             return {unit: names[0] for unit, names in counterparts.items() if len(names) == 1}
     titles = {unit.unit: unit.title for unit in standings.bloc.registrations}
-    return dict(pair(titles, titles_before).pairs)
+    return dict(pair_by_id_and_title(titles, titles_before).pairs)
 
 
 def predecessors_of(blocs: Sequence[TwoYears]) -> list[Predecessors]:
@@ -127,7 +127,7 @@ class _Mergers:
         title = successor.registration.former_names.get(former, Text.same(former))
         candidates = set(self._by_name[name_key(title.vi)])
         for member in self._by_id[former]:
-            if agreeing({former: title}, {former: member.registration.title}):
+            if ids_with_agreeing_titles({former: title}, {former: member.registration.title}):
                 candidates.add(member)
         at_home = {member for member in candidates if member.bloc == successor.bloc}
         found = at_home or candidates - self._continued

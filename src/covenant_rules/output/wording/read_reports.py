@@ -6,12 +6,16 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
 from covenant_rules.analysis.farthest_results import Gap, farthest_results
-from covenant_rules.compiled.printed_numbers import format_figure, format_number, rounded_beside
-from covenant_rules.compiled.switches import Role, role_of
-from covenant_rules.compiled.titles import upper_first, with_period
+from covenant_rules.compiled.printed_numbers import (
+    format_figure,
+    format_number,
+    round_without_crossing,
+)
+from covenant_rules.compiled.switches import Role, split_variable_name
+from covenant_rules.compiled.titles import title_with_period, upper_first
 from covenant_rules.scoring.evidence import UnitEvidence, evidence_of
 from covenant_rules.scoring.standing import Result, Standings
-from covenant_rules.text.arguments import expect
+from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import Language, say
 from covenant_rules.text.stages import FINAL, stage_name
 from covenant_rules.wording.targets import describe_target
@@ -33,7 +37,7 @@ def describe_reports(standings: Standings, *, language: Language = "vi") -> str:
     Farthest from their targets:
     - a: New jobs: 15,400, target 1,600
     """
-    expect(standings, Standings, "standings")
+    require_type(standings, Standings, "standings")
     return "\n".join(_lines(standings, language))
 
 
@@ -72,7 +76,7 @@ def _lacking(
     names = [
         result.title.in_(language)
         for result in results
-        if any(role_of(name)[0] in roles for name in result.card.missing)
+        if any(split_variable_name(name)[0] in roles for name in result.card.missing)
     ]
     if len(names) > MAX_UNITS_NAMED:
         names[MAX_UNITS_NAMED:] = [say("targets.more", language, len(names) - MAX_UNITS_NAMED)]
@@ -82,9 +86,11 @@ def _lacking(
 
 def _gap_text(gap: Gap, language: Language) -> str:
     covenant = gap.evidence.shared
-    figure = with_period(covenant, describe_target(gap.target, covenant).figure, gap.period or "")
+    figure = title_with_period(
+        covenant, describe_target(gap.target, covenant).figure, gap.period or ""
+    )
     number = Fraction(*gap.number)
-    result = rounded_beside(Fraction(*gap.result), number, Fraction(0))
+    result = round_without_crossing(Fraction(*gap.result), number, Fraction(0))
     return say(
         "targets.beside_ceiling" if gap.target.direction < 0 else "targets.beside_target",
         language,

@@ -18,7 +18,7 @@ from covenant_rules.analysis.review import (
     Points,
     Review,
     UnitReview,
-    review_of,
+    build_review,
 )
 from covenant_rules.compiled.bloc import fill
 from covenant_rules.compiled.covenant import Covenant
@@ -33,29 +33,34 @@ from covenant_rules.compiled.titles import (
 )
 from covenant_rules.formula.interval import Interval
 from covenant_rules.model.terms import Rounding
-from covenant_rules.output.wording.standings import interval_text, node_names, signed
+from covenant_rules.output.wording.standings import (
+    interval_text,
+    node_names,
+    signed_difference_text,
+)
 from covenant_rules.text.language import Text, word
 from covenant_rules.text.stages import stage_name
 
 STEP = "step"  # the kind of a row between parts and their sum
 
 
-def _say(key: str, *values: object) -> Text:
+def review_text(key: str, *values: object) -> Text:
+    """Return the sentence *key* of `review.toml`, filled with *values*."""
     return word(f"review.{key}").filled(*values)
 
 
-class Speaker:
+class ReviewWording:
     """Says what one review has to say; *names* are those of its views."""
 
     def __init__(self, found: Review) -> None:
         self.rounding = found.covenant.rounding
         # Differences are taken between printed points, so that a reader gets the same.
-        self.found = review_of(
+        self.found = build_review(
             found.views, tuple(_printed(unit, self.rounding) for unit in found.units)
         )
         self.registrations = {signed.unit: signed for signed in found.views[0].bloc.registrations}
         self.names = [
-            _say(view.name) if view.name in (EARLIER, LATER) else stage_name(view.name)
+            review_text(view.name) if view.name in (EARLIER, LATER) else stage_name(view.name)
             for view in found.views
         ]
 
@@ -87,9 +92,9 @@ class Speaker:
         covenant = self._covenant(unit)
         for name, status, vetoes in zip(self.names, unit.statuses, unit.vetoes, strict=True):
             if status is None:
-                yield _say("no_report", name)
+                yield review_text("no_report", name)
             if vetoes:
-                yield _say("veto", line_titles(covenant, vetoes), name)
+                yield review_text("veto", line_titles(covenant, vetoes), name)
         for step in range(len(unit.steps)):
             if None in unit.statuses[step : step + 2]:
                 continue
@@ -99,14 +104,14 @@ class Speaker:
                 told += [(text, None) for text in first]
                 by = unit.moved(group[0], step, *group[1:])
                 if first and by is not None:
-                    told.append((_say("together", last, len(group), self.delta(by)), None))
+                    told.append((review_text("together", last, len(group), self.delta(by)), None))
                 else:
                     told.append((last, by))
             for row in unit.rows:
                 unexplained = row.kind == CRITERION and not unit.reasons(row)[step]
-                if unexplained and moved(row.deltas[step]):
+                if unexplained and may_have_changed(row.deltas[step]):
                     told.append(
-                        (_say("through", node_names(covenant, [row.node])), row.deltas[step])
+                        (review_text("through", node_names(covenant, [row.node])), row.deltas[step])
                     )
             for text, by in told:
                 points = "" if by is None else Text.same(" ({})").filled(self.delta(by))
@@ -118,9 +123,9 @@ class Speaker:
         if not separator:
             what = measure_title(covenant, mark)
         elif mark == "invalid":
-            what = _say(mark, measure_title(covenant, name))
+            what = review_text(mark, measure_title(covenant, name))
         else:
-            what = _say(mark, item_title([covenant], name))
+            what = review_text(mark, item_title([covenant], name))
         criteria = [criterion.id for criterion in covenant.criteria if criterion.id in change.nodes]
         where = Text.same("")
         if criteria and (not separator or mark == "invalid"):
@@ -131,7 +136,7 @@ class Speaker:
 
     def _value(self, covenant: Covenant, change: EntryChange, value: Fraction | str | None) -> Text:
         if not isinstance(value, Fraction):
-            return Text.same(value) if value else _say("none")
+            return Text.same(value) if value else review_text("none")
         declared = covenant.measures.get(change.entry.partition("@")[0])
         if declared is None:
             return Text.each(lambda at: format_points(value, at))
@@ -146,14 +151,14 @@ class Speaker:
     def cells(self, row: NodeReview) -> Iterator[tuple[Text, Text | None]]:
         """Yield the points of a row in every view, and by how much they moved."""
         for points, delta in zip(row.points, (None, *row.deltas), strict=True):
-            yield self.points(points), self.delta(delta) if moved(delta) else None
+            yield self.points(points), self.delta(delta) if may_have_changed(delta) else None
 
     def delta(self, points: Points) -> Text:
         """Return a difference with its sign, or both ends of one that is not decided."""
         if points is None:
             return Text.same("—")
-        ends = [signed(end, self.rounding) for end in (points.low, points.high)]
-        return ends[0] if points.exact is not None else _say("to", *ends)
+        ends = [signed_difference_text(end, self.rounding) for end in (points.low, points.high)]
+        return ends[0] if points.exact is not None else review_text("to", *ends)
 
 
 def _printed(unit: UnitReview, rounding: Rounding) -> UnitReview:
@@ -179,6 +184,6 @@ def _steps(
         yield depth, NodeReview(STEP, "", word("papers.adjusted"), tuple(steps))
 
 
-def moved(delta: Points) -> bool:
+def may_have_changed(delta: Points) -> bool:
     """Say whether a difference is there and not surely nothing."""
     return delta is not None and delta != Interval.of(0, 0)

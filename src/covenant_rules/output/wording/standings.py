@@ -8,7 +8,7 @@ from fractions import Fraction
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from covenant_rules.account.awaited import awaited
+from covenant_rules.account.awaited import awaited_data_notes
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import content_number, line_titles, printed_number
 from covenant_rules.formula.interval import Interval
@@ -37,7 +37,7 @@ def node_names(covenant: Covenant, nodes: Iterable[str]) -> Text:
     return Text.joined(", ", named)
 
 
-def signed(value: Fraction | None, rounding: Rounding) -> Text:
+def signed_difference_text(value: Fraction | None, rounding: Rounding) -> Text:
     """Return a difference with its sign and a true minus; `…` where there is no end to it."""
     if value is None:
         return Text.same("…")
@@ -57,7 +57,7 @@ def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
     return interval_text(card.total, rounding, language)
 
 
-def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
+def standings_notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
     """Yield what has to be said under the standings: stated points, shared ranks, what is missing.
 
     Advice on the files belongs on a screen, not on a paper that is signed.
@@ -87,21 +87,23 @@ def notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
 
         yield from broken_ties(standings)
     if with_advice:
-        yield from awaited(standings.bloc, (result.card for result in standings))
+        yield from awaited_data_notes(standings.bloc, (result.card for result in standings))
     if standings.bloc.illustrative:
         yield word("standings.illustrative")
 
 
 def _missing_figures(standings: Standings) -> Iterator[Text]:
     """Yield what is missing, once for all units that lack the same; many figures are only counted."""
-    from covenant_rules.output.wording.missing import missing  # noqa: PLC0415  (commands start sooner)
+    from covenant_rules.output.wording.missing import missing_items  # noqa: PLC0415  (commands start sooner)
 
     units = defaultdict[Text, list[Text]](list)
     for result in standings:
         if result.status is Status.PENDING:
             gaps = word("standings.figures").filled(len(result.card.missing))
             if 0 < len(result.card.missing) <= MAX_MISSING_NAMED:
-                titles = (Text.same("“{}”").filled(gap.title) for gap in missing(result.card, {}))
+                titles = (
+                    Text.same("“{}”").filled(gap.title) for gap in missing_items(result.card, {})
+                )
                 gaps = Text.joined(", ", titles)
             units[gaps].append(result.title)
     for gaps, names in units.items():

@@ -12,10 +12,10 @@ from covenant_rules.compiled.printed_numbers import (
     format_figure,
     format_number,
     format_share,
-    rounded_beside,
+    round_without_crossing,
 )
 from covenant_rules.compiled.titles import upper_first
-from covenant_rules.formula.quantity import BARE, Quantity, Unit
+from covenant_rules.formula.quantity import UNPRINTED_UNITS, Quantity, Unit
 from covenant_rules.formula.units_of_measure import last_brackets, split_unit, states_denomination
 from covenant_rules.output.wording.bloc_sums import Against, Figure, Sum
 from covenant_rules.output.wording.last_year import format_rate_change
@@ -32,7 +32,7 @@ def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) 
     >>> title_and_unit("Cases (criminal)", Unit.COUNT, "Số vụ (hình sự)", "en")
     ('Cases (criminal)', '')
     """
-    if kind not in (*BARE, Unit.COUNT):  # its numbers are printed with their unit anyway
+    if kind not in (*UNPRINTED_UNITS, Unit.COUNT):  # its numbers are printed with their unit anyway
         return split_unit(title)[0], ""
     bare, unit = split_unit(title)
     if unit:
@@ -115,7 +115,9 @@ class SumWords:
             return added
         count = len(total.addends)
         others = {Fraction(0), total.value, total.reference} - {added}
-        return rounded_beside(added / count, *((added + other) / (2 * count) for other in others))
+        return round_without_crossing(
+            added / count, *((added + other) / (2 * count) for other in others)
+        )
 
     def amount(self, added: Fraction, figure: Figure | None = None) -> str:
         """Return a sum over these units, or its mean, with the unit of measure."""

@@ -13,12 +13,12 @@ from covenant_rules.account.sums import (
     ROUNDING,
     STEP_ORDER,
     RowKind,
-    applies,
-    balance,
+    applies_to_unit,
+    balancing_steps,
+    changes_by_step,
     exact_sum,
     printed_subtotal,
     step_title,
-    steps_of,
 )
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
@@ -118,7 +118,7 @@ class PointsTable:
             yield word("sentences.ranges")
 
 
-def best_first(standings: Standings) -> Standings:
+def sort_best_first(standings: Standings) -> Standings:
     """Return *standings* in the order of printed tables, which holds while ranks are open, too.
 
     The standings themselves list such units as they registered, and records store that order.
@@ -137,9 +137,9 @@ def _printed_place(result: Result) -> tuple[str, bool, int, Fraction]:
     return bloc, False, sure_rank, -(result.card.total.low or Fraction(0))
 
 
-def by_bloc(standings: Standings) -> dict[str, Standings]:
+def standings_by_bloc(standings: Standings) -> dict[str, Standings]:
     """Return the standings of each bloc by its name, best first; one bloc alone needs no name."""
-    standings = best_first(standings)
+    standings = sort_best_first(standings)
     blocs = {
         name or "": evolve(standings, results=tuple(results))
         for name, results in groupby(standings, lambda result: result.card.bloc)
@@ -242,7 +242,7 @@ def _details(
     card = ledger.card
     parts = [card.criteria[criterion.id].points for criterion in content.criteria]
     steps = {entry.kind: entry.points for entry in chapter.entries}
-    return card, balance(parts, steps, earned.points, card.filled.rounding)
+    return card, balancing_steps(parts, steps, earned.points, card.filled.rounding)
 
 
 def _node_series(
@@ -255,7 +255,7 @@ def _cell(card: Scorecard, node: str) -> Cell:
     if not card.is_classified:
         return Cell()
     earned = card.score(node)
-    is_applying = applies(card, node)
+    is_applying = applies_to_unit(card, node)
     if not is_applying and earned.points.exact == 0:
         return Cell(applies=False)
     return Cell(printed_points(earned.points, card.filled.rounding), earned.stated, is_applying)
@@ -275,8 +275,8 @@ def _changes(standings: Standings, card: Scorecard, content: Content | None) -> 
         return {}
     steps = {}
     if subtotal != unrounded.exact:
-        steps = steps_of(evidence_of(standings.bloc, standings.stage).of(card.unit), content)
-    return balance(parts, steps, total, card.filled.rounding)
+        steps = changes_by_step(evidence_of(standings.bloc, standings.stage).of(card.unit), content)
+    return balancing_steps(parts, steps, total, card.filled.rounding)
 
 
 def _step_series(

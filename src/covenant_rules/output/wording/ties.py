@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping
 from fractions import Fraction
 from itertools import pairwise
 
-from covenant_rules.compiled.bloc import every_measure
+from covenant_rules.compiled.bloc import all_measures_of
 from covenant_rules.compiled.covenant import Covenant
-from covenant_rules.compiled.printed_numbers import format_figure, rounded_beside
+from covenant_rules.compiled.printed_numbers import format_figure, round_without_crossing
 from covenant_rules.formula.quantity import ANY, Quantity
-from covenant_rules.model.caps import OF_MEASURES
+from covenant_rules.model.caps import MEASURE_TIE_BREAKERS
 from covenant_rules.scoring.ranking import compared_total
 from covenant_rules.scoring.standing import Result, Standings
 from covenant_rules.text.language import Text, word
@@ -51,7 +51,11 @@ def breaker_title(name: str, covenant: Covenant) -> Text:
     what, _, of = name.partition(" ")
     if not of:
         return word(f"standings.by_{what}")
-    named = every_measure(covenant).get(of) if what in OF_MEASURES else covenant.nodes.get(of)
+    named = (
+        all_measures_of(covenant).get(of)
+        if what in MEASURE_TIE_BREAKERS
+        else covenant.nodes.get(of)
+    )
     return word(f"standings.by_{what}_of").filled(of if named is None else named.title)
 
 
@@ -65,7 +69,7 @@ def _cause(ahead: Result, behind: Result, covenant: Covenant) -> Text:
         between = sign * (better.exact + worse.exact) / 2
         quantity = ANY if breaker.source is None else breaker.source.quantity
         figures = (
-            _figure(rounded_beside(sign * value, between), quantity)
+            _figure(round_without_crossing(sign * value, between), quantity)
             for value in (worse.exact, better.exact)
         )
         return word("standings.against").filled(breaker_title(breaker.name, covenant), *figures)

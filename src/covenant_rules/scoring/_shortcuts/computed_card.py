@@ -7,9 +7,9 @@ from typing import ClassVar
 
 from attrs import define
 
-from covenant_rules.formula.open_ranges import point
+from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.formula.rationals import Pair
-from covenant_rules.scoring.lazy_card import plainly_earned
+from covenant_rules.scoring.lazy_card import exact_earned
 from covenant_rules.scoring.scorecard import Scorecard, Status
 from covenant_rules.text.by_id import FrozenById
 
@@ -33,11 +33,11 @@ class _ComputedDetails:
     def field(self, name: str) -> object:
         numbers = self.numbers
         if name == "unrounded":
-            return point(numbers[1])
+            return point_interval(numbers[1])
         if name != "contents" or not all(numbers):
             return getattr(self.ordinary, name)
         earned = map(
-            plainly_earned, numbers[2::3], numbers[3::3], numbers[4::3], self.applies.values()
+            exact_earned, numbers[2::3], numbers[3::3], numbers[4::3], self.applies.values()
         )
         return FrozenById(zip(self.applies, earned))  # noqa: B905  (the keyword is slow)
 
@@ -61,5 +61,5 @@ def computed_card(
     put = object.__setattr__.__get__(card)
     put("_details", _ComputedDetails(numbers, applies, score))
     put("status", status)
-    put("total", point(numbers[0]))
+    put("total", point_interval(numbers[0]))
     return card

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from covenant_rules.compiled.bloc import shared_slots
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.formula.open_ranges import point
+from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node
 from covenant_rules.scoring.compiled import Compiled, Totals, compile_covenant
@@ -87,7 +87,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     totals_code = code_up_to(evidence.shared, compiled, last_section)
     numbers = totals_code.numbers(evidence)
     if numbers is not None:
-        values = map(point, numbers[sections["totals"]])
+        values = map(point_interval, numbers[sections["totals"]])
         return compiled.totals(values, terms=numbers[sections["terms"]])
 
     card_code = _code_of(compiled.points)
@@ -95,7 +95,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     if numbers is None:
         totals = otherwise(evidence)
     else:
-        values = map(point, numbers[sections["totals"]])
+        values = map(point_interval, numbers[sections["totals"]])
         totals = compiled.totals(values, Evaluation(compiled.points, evidence, numbers))
 
     assert totals.evaluation is not None
@@ -108,7 +108,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
     return totals
 
 
-def evaluate_often(formulas: Formulas, evidence: UnitEvidence) -> Evaluation:
+def evaluate_with_generated_code(formulas: Formulas, evidence: UnitEvidence) -> Evaluation:
     """Return `formulas.evaluate(evidence)`, for formulas that every unit of a large bloc may need."""
     code = _code_of(formulas)
     numbers = code.numbers(evidence)
@@ -142,10 +142,10 @@ def _units_with_figures(evidence: UnitEvidence) -> int:
 
 
 def _compile(roots: Sequence[Node], example: UnitEvidence) -> StraightLine | None:
-    from covenant_rules.formula.program import BeyondError  # noqa: PLC0415  (small blocs never need these)
+    from covenant_rules.formula.program import UnsupportedFormulaError  # noqa: PLC0415  (small blocs never need these)
     from covenant_rules.scoring._shortcuts.straight_line import StraightLine  # noqa: PLC0415
 
     try:
         return StraightLine(roots, example)
-    except BeyondError:
+    except UnsupportedFormulaError:
         return None

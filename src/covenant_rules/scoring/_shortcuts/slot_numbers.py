@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from covenant_rules.compiled.bloc import before_filling, filled_slots, shared_slots
+from covenant_rules.compiled.bloc import covenant_with_empty_slots, filled_slots, shared_slots
 from covenant_rules.compiled.covenant import Covenant, Criterion, Effect
 from covenant_rules.compiled.roster import roster_of
-from covenant_rules.formula.open_ranges import point
+from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.formula.rationals import ZERO, Pair
 from covenant_rules.formula.tree import Node, Symbol
 from covenant_rules.model.terms import ALWAYS, Stage, Unknown
@@ -28,7 +28,7 @@ MANY_ALIKE = 8  # so many units with the same indicators are quicker with a form
 def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     """Return the unit's totals from the bloc's formula; None where the unit needs its own formula."""
     covenant = evidence.shared
-    common = before_filling(covenant)
+    common = covenant_with_empty_slots(covenant)
     if common is covenant or covenant.periods or evidence.participation.stated or is_replay():
         return None
     # The full points of an exempt slot are those of its lines, where these are rounded.
@@ -45,7 +45,7 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     results = [numbers[place] for place in places]
     if None in results:
         return None
-    return compiled.totals(map(point, results))
+    return compiled.totals(map(point_interval, results))
 
 
 def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:
@@ -70,7 +70,7 @@ def _slot_formulas(covenant: Covenant) -> tuple[Sequence[str | None], Formulas] 
     """Return the name of the variable for each number of the filled slots, and the formulas of these numbers."""
     names: list[str | None] = []
     roots: list[Node] = []
-    variables = _variables(before_filling(covenant))
+    variables = _variables(covenant_with_empty_slots(covenant))
     for slot in filled_slots(covenant):
         if slot.id not in variables or not _is_three_numbers(slot):
             return None

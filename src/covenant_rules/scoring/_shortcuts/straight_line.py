@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
 
-from covenant_rules.compiled.bloc import FACTS, Targets
-from covenant_rules.compiled.switches import Role, at_period, role_of
-from covenant_rules.formula.program import BeyondError
+from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Targets
+from covenant_rules.compiled.switches import Role, id_at_period, split_variable_name
+from covenant_rules.formula.program import UnsupportedFormulaError
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.straight_line import compile_formulas
 from covenant_rules.formula.tree import NO, YES, Node, Symbol, arrange, put_in, symbols
@@ -30,8 +30,8 @@ class StraightLine:
         self._awaited: set[str] = set()  # without one of these a line would be absent
         self._can_be_waived = False
         for symbol in symbols(*roots):
-            role, key = role_of(symbol.name)
-            if role is None and symbol.name.partition("@")[0] not in FACTS:
+            role, key = split_variable_name(symbol.name)
+            if role is None and symbol.name.partition("@")[0] not in BUILT_IN_MEASURES:
                 measures.append(symbol)
             elif role is Role.TARGET:
                 targets.append(symbol)
@@ -45,21 +45,21 @@ class StraightLine:
                 others.append(symbol)
         self._measures = [symbol.name for symbol in measures]
         self._awaited.difference_update(self._measures)
-        self._targets = [role_of(symbol.name)[1] for symbol in targets]
-        self._others = [role_of(symbol.name) for symbol in others]
+        self._targets = [split_variable_name(symbol.name)[1] for symbol in targets]
+        self._others = [split_variable_name(symbol.name) for symbol in others]
         self._function = compile_formulas(roots, [*measures, *targets, *others], constants)
 
     def numbers(self, evidence: UnitEvidence) -> list[Pair] | None:
         """Return the value of each formula, or None if the unit lacks a figure or target, or has a waiver."""
         if self._can_be_waived and evidence.report.waivers:
             return None
-        if not all(map(evidence.of_measure, self._awaited)):
+        if not all(map(evidence.measure_value, self._awaited)):
             return None
         values = self._inputs(evidence.figures, evidence.targets)
         if values is None:
             return None
         for role, key in self._others:
-            known = evidence.of_symbol(role, key)
+            known = evidence.symbol_value(role, key)
             if known is None or known.exact is None:
                 return None
             values.append(known.exact)
@@ -87,16 +87,16 @@ def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list
     switches = {}
     for node in nodes:
         if isinstance(node, Symbol):
-            role, key = role_of(node.name)
+            role, key = split_variable_name(node.name)
             if role in (Role.APPLIES, Role.IN_FORCE):
-                switches[node.name] = YES if example.of_symbol(role, key) == ON else NO
+                switches[node.name] = YES if example.symbol_value(role, key) == ON else NO
     if not switches:
         return list(roots)
     done: dict[Node, Node] = {}
     try:
         put_in(nodes, switches, done)
     except ZeroDivisionError as error:
-        raise BeyondError from error
+        raise UnsupportedFormulaError from error
     return [done[root] for root in roots]
 
 
@@ -104,5 +104,5 @@ def _figures_of_line(mark: str, example: UnitEvidence) -> list[str]:
     """Return the names of the figures that the line `LINE@PERIOD` takes; none if that period does not count."""
     line, _, period = mark.partition("@")
     measures = example.participation.lines[line].measures
-    names = [at_period(measure, period or None) for measure in measures]
+    names = [id_at_period(measure, period or None) for measure in measures]
     return [name for name in names if not name.endswith(example.idle)]

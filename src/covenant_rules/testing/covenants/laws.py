@@ -11,10 +11,10 @@ from operator import add
 
 from hypothesis import strategies as st
 
-from covenant_rules.account.ledger import explain
-from covenant_rules.account.rows import statement
+from covenant_rules.account.ledger import build_ledger
+from covenant_rules.account.rows import statement_rows
 from covenant_rules.account.sums import RowKind
-from covenant_rules.analysis.proofs.claims import SIGNS, better_of, is_refutable
+from covenant_rules.analysis.proofs.claims import SIGNS, claimed_direction, is_refutable
 from covenant_rules.analysis.proofs.improvements import claims_by_figure
 from covenant_rules.analysis.proofs.reports import measures_of
 from covenant_rules.analysis.proofs.space import step_to_try
@@ -120,7 +120,7 @@ def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
     """Yield the parts in which the better of two values of one figure earns less."""
     subject = lower.subject
     for criterion, claims in claims_by_figure(subject.reports).get(name, {}).items():
-        better = better_of(claims) if is_refutable(claims) else None
+        better = claimed_direction(claims) if is_refutable(claims) else None
         with_lower, with_higher = (
             trial.card.total if criterion is None else trial.card.score(criterion).points
             for trial in (lower, higher)
@@ -164,11 +164,11 @@ def accounts_add_up(trial: Trial) -> Faults:
     card = trial.card
     if card.total.exact is None or not card.is_classified:
         return
-    ledger = explain(trial.bloc, card)
+    ledger = build_ledger(trial.bloc, card)
     entered = reduce(add, (entry.points for entry in ledger.entries), Interval.of(0, 0))
     if not card.total.within(entered):
         yield f"the entries add up to {_shown(entered)}, and the total is {_shown(card.total)}"
-    *rows, total = statement(ledger, "en")
+    *rows, total = statement_rows(ledger, "en")
     outer = [row.points for row in rows if row.depth == 0 and row.points is not None]
     printed = reduce(add, outer, Interval.of(0, 0))
     if (

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 
 from covenant_rules.analysis.proofs.results import Answer, Witness
-from covenant_rules.analysis.proofs.space import plainness
+from covenant_rules.analysis.proofs.space import simplicity_key
 from covenant_rules.analysis.proofs.wording import answer_text
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
@@ -60,7 +60,7 @@ def _smallest(trial: Trial, allowed: Interval) -> Trial:
     ]
     tries = 0
     for name, value in changes:
-        if plainness(value) >= plainness(trial.figures[name]):
+        if simplicity_key(value) >= simplicity_key(trial.figures[name]):
             continue
         tries += 1
         if tries > MOST_TRIES:

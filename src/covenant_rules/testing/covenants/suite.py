@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 
 from covenant_rules import model
 from covenant_rules.analysis.proofs.opening import TABLE_OUT_OF_ORDER
-from covenant_rules.analysis.proofs.proof import limits_of, loaded
+from covenant_rules.analysis.proofs.proof import limits_as_interval, load_as_bloc
 from covenant_rules.analysis.proofs.prover import Prover
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
 from covenant_rules.analysis.proofs.solver import Solver
-from covenant_rules.analysis.proofs.wording import answer_text, findings
+from covenant_rules.analysis.proofs.wording import answer_text, unproved_answers
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import Exact
@@ -31,7 +31,7 @@ from covenant_rules.testing.covenants.trials import (
     subjects_of,
     trials,
 )
-from covenant_rules.text.diagnostics import extra_advice
+from covenant_rules.text.diagnostics import install_extra_advice
 
 INVARIANTS = (
     "totals_within_limits",
@@ -69,12 +69,12 @@ def invariants(
     """
     import pytest  # noqa: PLC0415  (the rest of this package runs without pytest)
 
-    allowed = limits_of(total)
+    allowed = limits_as_interval(total)
 
     # Loaded inside the test, so that a wrong covenant fails it and does not stop pytest's collection.
     @cache
     def suite() -> _Suite:
-        return _Suite(loaded(covenant, registry), allowed, examples)
+        return _Suite(load_as_bloc(covenant, registry), allowed, examples)
 
     @pytest.mark.parametrize("invariant", INVARIANTS)
     def test(invariant: str) -> None:
@@ -157,7 +157,9 @@ class _Suite:
 
     def _fail_if_refuted(self, answers: Sequence[Answer], subjects: list[Subject]) -> None:
         __tracebackhide__ = True
-        refuted = [answer for answer in findings(answers) if answer.verdict is Verdict.REFUTED]
+        refuted = [
+            answer for answer in unproved_answers(answers) if answer.verdict is Verdict.REFUTED
+        ]
         if refuted:
             bloc = self.prover.bloc
             first = refutation_message(refuted[0], bloc, subjects, self.allowed)
@@ -167,9 +169,9 @@ class _Suite:
     def _warn(self, answers: Sequence[Answer]) -> None:
         """Warn of what is neither proved nor a failure."""
         if not self.has_solver:
-            advice = extra_advice("prove").in_("en")
+            advice = install_extra_advice("prove").in_("en")
             warnings.warn(f"{NO_SOLVER}; {advice}", stacklevel=3)
-        for answer in findings(answers):
+        for answer in unproved_answers(answers):
             if self.has_solver or answer.verdict is Verdict.REFUTED:
                 warnings.warn(answer_text(answer, self.prover.bloc).en, stacklevel=3)
 

@@ -22,7 +22,7 @@ from covenant_rules.compiled.links import Links
 from covenant_rules.compiled.switches import Role
 from covenant_rules.evaluation import with_figures
 from covenant_rules.formula.quantity import Quantity
-from covenant_rules.output.data.reports_csv import spelt
+from covenant_rules.output.data.reports_csv import report_value_text
 from covenant_rules.scoring.evidence import evidence_of
 from covenant_rules.scoring.score import score_unit
 from covenant_rules.scoring.scorecard import Scorecard
@@ -106,7 +106,9 @@ class Subject:
 
     def written(self, figures: Figures) -> dict[str, str]:
         """Return *figures* as a report writes them."""
-        return {name: spelt(value, self.quantities[name]) for name, value in figures.items()}
+        return {
+            name: report_value_text(value, self.quantities[name]) for name, value in figures.items()
+        }
 
     def tried(self, figures: Figures) -> Trial:
         """Return the trial of exactly these figures.

@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from attrs import evolve
 
-from covenant_rules.formula.quantity import IN_WORDS, SWITCH, Quantity, Unit
+from covenant_rules.formula.quantity import SWITCH, UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.formula.reading import Shape
 from covenant_rules.testing import samples
 from covenant_rules.testing.years.drawing import Drawing
@@ -43,7 +43,9 @@ def add_figures(drawing: Drawing, year: BlocYear) -> None:
 def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
     """Return *year* with a measure that is part of a new one, which every report keeps to."""
     parts = [
-        name for name in _reported(drawing, year) if drawing.quantities[name].unit not in IN_WORDS
+        name
+        for name in _reported(drawing, year)
+        if drawing.quantities[name].unit not in UNITS_IN_WORDS
     ]
     if not parts:
         return year
@@ -58,7 +60,7 @@ def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
             continue
         whole = row | {"measure": row["measure"].replace(name, "total")}
         if "merge" not in measures[name] and drawing.tape.chance(2):
-            whole["value"] = samples.written(quantity.high or Fraction(0), quantity)
+            whole["value"] = samples.exact_value_text(quantity.high or Fraction(0), quantity)
         rows.append(whole)
     return evolve(year, rows=rows)
 
@@ -77,8 +79,8 @@ def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
     copied = [row for row in year.rows if row["measure"].partition("@")[0] == model]
     rows = year.rows + [row | {"measure": row["measure"].replace(model, "spare")} for row in copied]
     name = "spare"
-    limit = samples.written(tape.value(quantity), quantity)
-    if quantity.unit not in IN_WORDS and tape.chance(2):
+    limit = samples.exact_value_text(tape.value(quantity), quantity)
+    if quantity.unit not in UNITS_IN_WORDS and tape.chance(2):
         name = "place"
         limit = "2"
         in_the_bloc = {"bloc": "rank_lowest_first", "of": "spare"}
@@ -104,7 +106,7 @@ def _draw_inner_figure(drawing: Drawing, name: str) -> tuple[Document, Quantity]
     """Return an answer or some points computed from the measure *name*, and the values that they take."""
     quantity = drawing.quantities[name]
     figure: Document = {"title": "Số trung gian"}
-    if quantity.unit in IN_WORDS or drawing.tape.chance(2):
+    if quantity.unit in UNITS_IN_WORDS or drawing.tape.chance(2):
         better = drawing.tape.of(("higher", "lower"))
         figure["unit"] = "yes_no"
         figure["rule"] = "core.target_met"
@@ -121,11 +123,13 @@ def _draw_inner_figure(drawing: Drawing, name: str) -> tuple[Document, Quantity]
 def _draw_table(drawing: Drawing, columns: dict[str, Quantity], like: str) -> Document:
     """Return a figure that a decision table over *columns* gives, with the values of the measure *like*."""
     quantity = drawing.quantities[like]
-    table = samples.table(drawing.tape, columns, (0, 0), Shape.DECISION)
+    table = samples.draw_table(drawing.tape, columns, (0, 0), Shape.DECISION)
     rows = []
     for row in write_table(table, Shape.DECISION, columns):
         value = drawing.tape.value(quantity)
-        written = samples.written(value, quantity) if quantity.unit in IN_WORDS else value
+        written = (
+            samples.exact_value_text(value, quantity) if quantity.unit in UNITS_IN_WORDS else value
+        )
         if "when" in row:
             rows.append({"when": row["when"], "value": written})
         else:

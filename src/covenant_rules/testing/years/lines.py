@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import partial
 from typing import Any
 
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit, like
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit, intersect_quantities
 from covenant_rules.formula.reading import Parameter, ParameterKind, Shape
 from covenant_rules.formula.table import EVERYTHING, Table
 from covenant_rules.rules.indicators import CHOICES
@@ -109,8 +109,8 @@ def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
 
 def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | Fraction:
     """Return a setting or a target within *quantity*; *least* stands in for a missing lower limit."""
-    if quantity.unit in IN_WORDS:
-        return samples.written(drawing.tape.value(quantity), quantity)
+    if quantity.unit in UNITS_IN_WORDS:
+        return samples.exact_value_text(drawing.tape.value(quantity), quantity)
     low = Fraction(least) if quantity.low is None else quantity.low
     high = low + 4 if quantity.high is None else quantity.high
     if quantity.grain is not None:
@@ -204,13 +204,13 @@ def _draw_setting(
         return tape.of(parameter.choices)
     if parameter.table is not None:
         columns = {name: evidence[name] for name in parameter.table.evidence or evidence}
-        table = samples.table(tape, columns, (least, 3), parameter.table.shape)
+        table = samples.draw_table(tape, columns, (least, 3), parameter.table.shape)
         return write_table(table, parameter.table.shape, columns)
     quantity = parameter.quantity
     if parameter.name == "step" and quantity.grain is None:
         return tape.of((1, Fraction(1, 2)))  # whole marks lie on either step
     if parameter.like is not None:
-        quantity = like(quantity, evidence[parameter.like]) or quantity
+        quantity = intersect_quantities(quantity, evidence[parameter.like]) or quantity
     if quantity.low is not None and quantity.high is not None and tape.chance(4):
         drawing.targets.setdefault(line, {})[parameter.name] = quantity
         return "registered"
@@ -222,7 +222,7 @@ def write_table(table: Table, shape: Shape, columns: Mapping[str, Quantity]) -> 
     rows: list[Document] = []
     for row in table.rows:
         bands = {
-            name: band.written(partial(samples.written, quantity=columns[name]))
+            name: band.written(partial(samples.exact_value_text, quantity=columns[name]))
             for name, band in zip(columns, row.bands, strict=True)
             if band != EVERYTHING
         }

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 
-from covenant_rules.compiled.switches import at_period
-from covenant_rules.formula.quantity import IN_WORDS
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.formula.quantity import UNITS_IN_WORDS
 from covenant_rules.model.conditions import WAYS_OVER_THE_YEAR
 from covenant_rules.testing.years.covenant import ROUNDING_MODES, nodes_of, standard_points
 from covenant_rules.testing.years.drawing import COVENANT_ID, REASON, Drawing
@@ -242,11 +242,11 @@ class PolicyWriter:
         measures = [
             name
             for name in self.covenant["measures"]
-            if name not in quantities or quantities[name].unit not in IN_WORDS
+            if name not in quantities or quantities[name].unit not in UNITS_IN_WORDS
         ]
         if measures:
             periods = [period["id"] for period in self.covenant.get("periods", ())]
-            measure = at_period(tape.of(measures), tape.of(periods or [None]))
+            measure = id_at_period(tape.of(measures), tape.of(periods or [None]))
             comparisons.append({"measure": {"of": measure, "is": self.limit(3)}})
             over_the_year = {"of": tape.of(measures), "over": tape.of(WAYS_OVER_THE_YEAR)}
             comparisons.append({"measure": {**over_the_year, "is": self.limit(3)}})

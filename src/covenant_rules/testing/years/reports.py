@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
-from covenant_rules.compiled.switches import at_period
+from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula.quantity import Quantity
-from covenant_rules.testing.samples import written
+from covenant_rules.testing.samples import exact_value_text
 from covenant_rules.testing.years.covenant import nodes_of
 from covenant_rules.testing.years.drawing import DIVIDED_UNIT, REASON, Drawing
 from covenant_rules.testing.years.year import Document, Row, report_row
@@ -37,7 +37,7 @@ def draw_reports(
         stated = {row["measure"].removeprefix("points:") for row in decisions}
         for period_id in worked:
             for measure in drawing.quantities:
-                if stated.isdisjoint({measure, at_period(measure, period_id)}):
+                if stated.isdisjoint({measure, id_at_period(measure, period_id)}):
                     rows += _draw_figure(drawing, unit, measure, period_id)
             if "tasks" in covenant:
                 tasks += _draw_tasks(drawing, name, period_id)
@@ -60,7 +60,7 @@ def _draw_decisions(
     tape = drawing.tape
     periods = [None, *worked] if drawing.uses("leave") else [None]
     for node in nodes_of(covenant):
-        name = at_period(node["id"], tape.of(periods))
+        name = id_at_period(node["id"], tape.of(periods))
         if "not_applicable" in node and tape.chance(3):
             yield report_row(unit, f"not_applicable:{name}", "yes", REASON)
         elif tape.chance(12):
@@ -70,7 +70,7 @@ def _draw_decisions(
         elif "graded" in node and tape.chance(8):
             yield report_row(unit, f"self_score:{node['id']}", node["points"])
     for line in drawing.subset(drawing.penalties, 5):
-        yield report_row(unit, f"waiver:{at_period(line, tape.of(periods))}", "Hội đồng", REASON)
+        yield report_row(unit, f"waiver:{id_at_period(line, tape.of(periods))}", "Hội đồng", REASON)
 
 
 def _is_plain_mark(node: Document) -> bool:
@@ -84,7 +84,7 @@ def _is_plain_mark(node: Document) -> bool:
 
 def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | None) -> list[Row]:
     quantity = drawing.quantities[measure]
-    key = at_period(measure, period)
+    key = id_at_period(measure, period)
     declaration = drawing.measures.get(measure, {})
     if declaration.get("juror") == unit["unit"]:
         return []
@@ -102,7 +102,9 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
             other = min((quantity.low or Fraction(0)) + 2, quantity.high or Fraction(0))
         if _can_merge(value + share * other, 1 + share, merge, quantity):
             values = dict(zip(unit["merged_from"], (value, other), strict=True))
-    return [report_row(name, key, written(figure, quantity)) for name, figure in values.items()]
+    return [
+        report_row(name, key, exact_value_text(figure, quantity)) for name, figure in values.items()
+    ]
 
 
 def _can_merge(total: Fraction, weight: Fraction, merge: str, quantity: Quantity) -> bool:

@@ -7,11 +7,11 @@ from math import ceil, floor
 
 from attrs import evolve, frozen
 
-from covenant_rules.compiled.bloc import BELOW_FLOOR, FACTS, UNFILLED
-from covenant_rules.formula.quantity import IN_WORDS, Quantity, Unit
+from covenant_rules.compiled.bloc import BELOW_FLOOR, BUILT_IN_MEASURES, UNFILLED
+from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 from covenant_rules.rules.rule import Rule
 from covenant_rules.scoring.evidence import MERGES
-from covenant_rules.testing.samples import LEVELS, YEAR, written
+from covenant_rules.testing.samples import LEVELS, YEAR, exact_value_text
 from covenant_rules.testing.years.drawing import Drawing
 from covenant_rules.testing.years.year import Document
 
@@ -79,12 +79,12 @@ def declare_measure(drawing: Drawing, quantity: Quantity) -> str:
     if quantity.unit is Unit.LEVEL:
         measure["names"] = list(quantity.names)
     elif quantity.unit is not Unit.YES_NO:
-        measure["low"] = written(quantity.low or Fraction(0), quantity)
-        measure["high"] = written(quantity.high or Fraction(0), quantity)
+        measure["low"] = exact_value_text(quantity.low or Fraction(0), quantity)
+        measure["high"] = exact_value_text(quantity.high or Fraction(0), quantity)
     if quantity.decimals:
         measure["decimals"] = quantity.decimals
     if drawing.uses("mergers", 2):
-        ways = ("maximum", "minimum") if quantity.unit in IN_WORDS else MERGES
+        ways = ("maximum", "minimum") if quantity.unit in UNITS_IN_WORDS else MERGES
         measure["merge"] = drawing.tape.of(ways)
     drawing.measures[name] = measure
     drawing.quantities[name] = quantity
@@ -175,7 +175,7 @@ def _draw_unbounded_aggregate(drawing: Drawing) -> Evidence:
 
 
 def _draw_fact(drawing: Drawing, wanted: Quantity) -> Evidence:
-    names = [name for name, fact in FACTS.items() if fact.quantity.unit is wanted.unit]
+    names = [name for name, fact in BUILT_IN_MEASURES.items() if fact.quantity.unit is wanted.unit]
     if not drawing.uses("forfeits"):  # these two count what a unit has not registered yet
         names = [name for name in names if name not in (UNFILLED, BELOW_FLOOR)]
     if not names:

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from covenant_rules.rules.registry import Registry
 from covenant_rules.rules.sector import Sector
-from covenant_rules.testing.samples import Tape, drawn
+from covenant_rules.testing.samples import Tape, tape_strategy
 from covenant_rules.testing.years.covenant import draw_covenant
 from covenant_rules.testing.years.drawing import Drawing, Feature
 from covenant_rules.testing.years.figures import add_deciding_figure, add_figures, add_whole
@@ -62,7 +62,7 @@ def bloc_years(
     if units is not None and units < 1:
         raise ValueError(f"`units` is {units}; a bloc has at least one")
     registry = Registry.of(*sectors)
-    return drawn(
+    return tape_strategy(
         partial(
             draw_year,
             registry=registry,

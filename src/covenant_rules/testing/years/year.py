@@ -12,8 +12,8 @@ from typing import Any
 from attrs import field, frozen
 
 from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.switches import at_period
-from covenant_rules.compiler.documents.in_memory import written
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.files import loader, year_files
 from covenant_rules.model.values import scalar_text
 from covenant_rules.rules.registry import Registry
@@ -91,7 +91,7 @@ class BlocYear:
             source.write(folder / name)
         for name, document in documents.items():
             if document is not None:
-                (folder / name).write_text(written(document), encoding="utf-8")
+                (folder / name).write_text(to_yaml_text(document), encoding="utf-8")
         write_rows(folder / "reports" / "figures.csv", self.rows)
         write_rows(folder / "reports" / "tasks.csv", self.tasks)
         return folder
@@ -127,7 +127,7 @@ def _sum_tasks(tasks: Sequence[Row], fault: Fraction) -> list[Row]:
             "timely": done - fault * int(task["late"]),
         }
         for name, count in counts.items():
-            measure = at_period(f"{TASK_LIST}.{name}", task.get("period"))
+            measure = id_at_period(f"{TASK_LIST}.{name}", task.get("period"))
             key = (task["unit"], measure, task.get("stage"))
             sums[key] += Fraction(task["coefficient"]) * max(count, Fraction(0))
     rows = []
