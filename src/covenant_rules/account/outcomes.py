@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from enum import Enum, auto
 from fractions import Fraction
 
 from attrs import evolve, frozen
@@ -15,6 +16,17 @@ from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.memo import once_per_value
 from covenant_rules.wording.indicators import Basis, Indicator
 from covenant_rules.wording.line_clauses import line_clause_of
+
+
+class GoalVerdict(Enum):
+    """How a result stands against its goal."""
+
+    MISSED = auto()
+    JUST_MET = auto()
+    EXCEEDED = auto()
+
+
+MET_VERDICTS = (GoalVerdict.JUST_MET, GoalVerdict.EXCEEDED)
 
 
 @frozen
@@ -39,16 +51,16 @@ class Outcome:
         return self.indicator.basis not in (None, Basis.BEFORE) and self.indicator.direction != 0
 
     @property
-    def verdict(self) -> int | None:
-        """1 where the goal is exceeded, 0 where it is just met, -1 where it is missed, else None."""
+    def verdict(self) -> GoalVerdict | None:
+        """How the result stands against the goal; None without a goal, or while either is unknown."""
         if not self.has_goal or self.result is None or self.reference is None:
             return None
         margin = (self.result - self.reference) * self.indicator.direction
         if margin == 0:
-            return -1 if self.indicator.strict else 0
+            return GoalVerdict.MISSED if self.indicator.strict else GoalVerdict.JUST_MET
         if margin < 0:
-            return -1
-        return 1 if self.has_cases else 0
+            return GoalVerdict.MISSED
+        return GoalVerdict.EXCEEDED if self.has_cases else GoalVerdict.JUST_MET
 
 
 def outcomes_of(criterion: Criterion, evidence: UnitEvidence, period: str | None) -> list[Outcome]:

@@ -59,6 +59,16 @@ class Indicator:
     wholes: tuple[Node, ...] = ()
 
     @property
+    def more_is_better(self) -> bool:
+        """Whether the formula shows that a higher result is better."""
+        return self.direction > 0
+
+    @property
+    def less_is_better(self) -> bool:
+        """Whether the formula shows that a lower result is better, as under a ceiling."""
+        return self.direction < 0
+
+    @property
     def share(self) -> tuple[Symbol, Symbol] | None:
         """The part and the whole, where the result is one figure in per cent of another."""
         match self.result:

@@ -201,7 +201,7 @@ class UnitFigures:
                 yield Addend(
                     Subject(figure), self.unit, outcome.result, Fraction(0), before, pooling
                 )
-        elif outcome.reference is not None and (is_amount or indicator.direction > 0):
+        elif outcome.reference is not None and (is_amount or indicator.more_is_better):
             subject = Subject(figure, BY_DIRECTION[indicator.direction], pace=pace)
             yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 

@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from attrs import frozen
 
-from covenant_rules.account.outcomes import Outcome
+from covenant_rules.account.outcomes import MET_VERDICTS, GoalVerdict, Outcome
 from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Content, Criterion
 from covenant_rules.compiled.printed_numbers import (
@@ -120,7 +120,7 @@ class Highlights:
     ) -> _Progress:
         goals = goals_of(outcomes)
         if goals:
-            is_met = verdict_of(outcomes) in (0, 1)
+            is_met = verdict_of(outcomes) in MET_VERDICTS
             is_open = verdict_of(outcomes) is None
         else:  # a slot without a number is met at full points
             is_met = self.overview.reaches(card, criterion)
@@ -170,7 +170,7 @@ class Highlights:
         if any(other.reference != goal.reference for other in tied):
             return self._points(card, criterion)
         target = format_figure(goal.reference, goal.indicator.quantity, self.overview.language)
-        key = "against_own_target" if goal.indicator.direction > 0 else "against_own_ceiling"
+        key = "against_own_target" if goal.indicator.more_is_better else "against_own_ceiling"
         return self._say(key, result, target)
 
     def _phrases(self, card: Scorecard) -> Phrases:
@@ -218,18 +218,18 @@ class Highlights:
         if goal.verdict is None:
             return self._result(card, goal)
         indicator = goal.indicator
-        is_share = indicator.is_index and indicator.direction > 0
+        is_share = indicator.is_index and indicator.more_is_better
         if is_share or self._phrases(card).completion(goal):
             return self._done(goal)
         result = self._result(card, goal)
         if _is_planned_amount(goal):
             return f"{result} ({self._done(goal)})"
-        if goal.verdict == 0 and indicator.direction > 0:
+        if goal.verdict is GoalVerdict.JUST_MET and indicator.more_is_better:
             return result  # the target is that same number
         assert goal.reference is not None
         target = format_figure(goal.reference, indicator.quantity, self.overview.language)
         return self._say(
-            "with_target" if indicator.direction > 0 else "with_ceiling", result, target
+            "with_target" if indicator.more_is_better else "with_ceiling", result, target
         )
 
     def _results(
@@ -263,7 +263,7 @@ class Highlights:
 def _is_planned_amount(goal: Outcome) -> bool:
     """Say whether a result means little without its plan, as the revenue of a large district does."""
     is_amount = goal.indicator.quantity.unit in AMOUNT_UNITS
-    return is_amount and goal.indicator.direction > 0 and (goal.reference or 0) > 0
+    return is_amount and goal.indicator.more_is_better and (goal.reference or 0) > 0
 
 
 def _leads_by_target(goal: Outcome, other: Outcome | None) -> bool:

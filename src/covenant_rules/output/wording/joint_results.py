@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from attrs import evolve, frozen
 
-from covenant_rules.account.outcomes import Outcome
+from covenant_rules.account.outcomes import GoalVerdict, Outcome
 from covenant_rules.account.phrases import lower_first
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.titles import bare_title, upper_first
@@ -90,13 +90,13 @@ class _Entry:
         return [addend.subject for one in self.outcomes for addend in figures.of_outcome(one, {})]
 
     @property
-    def verdict(self) -> int | None:
+    def verdict(self) -> GoalVerdict | None:
         """That of `verdict_of`; a criterion without a target is met at its standard points."""
         if self.has_goal:
             return verdict_of(self.outcomes)
         if self.overview.reaches(self.card, self.criterion):
-            return 0
-        return -1 if self.overview.misses(self.card, self.criterion) else None
+            return GoalVerdict.JUST_MET
+        return GoalVerdict.MISSED if self.overview.misses(self.card, self.criterion) else None
 
 
 def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
@@ -248,7 +248,8 @@ def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
     if entries[0].has_goal:
         yield from overview.how_many_met([entry.outcomes for entry in entries])
     elif undecided < len(entries):
-        yield say("overview.at_any_standard", overview.language, verdicts.count(0), len(entries))
+        met = verdicts.count(GoalVerdict.JUST_MET)
+        yield say("overview.at_any_standard", overview.language, met, len(entries))
     if any(entry.verdict is None and not entry.is_named_as_late for entry in entries):
         yield say("overview.undecided", overview.language, undecided, len(entries))
 
@@ -256,5 +257,6 @@ def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
 def _own_verdict(entry: _Entry) -> Iterator[str]:
     """Yield whether a single body met its target, once the year is over."""
     if entry.has_goal and entry.verdict is not None and not entry.overview.is_interim:
-        key = "overview.body_missed" if entry.verdict < 0 else "overview.body_met"
+        is_missed = entry.verdict is GoalVerdict.MISSED
+        key = "overview.body_missed" if is_missed else "overview.body_met"
         yield say(key, entry.overview.language)

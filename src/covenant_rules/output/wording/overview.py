@@ -10,7 +10,7 @@ from itertools import groupby
 
 from attrs import evolve, frozen
 
-from covenant_rules.account.outcomes import Outcome, outcomes_of
+from covenant_rules.account.outcomes import MET_VERDICTS, GoalVerdict, Outcome, outcomes_of
 from covenant_rules.account.phrases import Phrases
 from covenant_rules.compiled.covenant import Content, Covenant, Criterion, Effect
 from covenant_rules.compiled.printed_numbers import (
@@ -217,7 +217,7 @@ class Overview:
             if self.is_under_ceiling_so_far(outcomes):
                 continue
             is_own = criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
-            if verdict_of(outcomes) in (0, 1) or (is_own and self.reaches(card, criterion)):
+            if verdict_of(outcomes) in MET_VERDICTS or (is_own and self.reaches(card, criterion)):
                 title = bare_title(criterion.title.in_(self.language))
                 result = self.result(card, criterion)
                 figure, _, rest = result.partition(": ")
@@ -228,7 +228,7 @@ class Overview:
 
     def is_under_ceiling_so_far(self, outcomes: Sequence[Outcome]) -> bool:
         """Say whether a target seems met only because half of the year's cases are still to come."""
-        if not self.is_interim or verdict_of(outcomes) not in (0, 1):
+        if not self.is_interim or verdict_of(outcomes) not in MET_VERDICTS:
             return False
         return any(map(is_yearly_ceiling, goals_of(outcomes)))
 
@@ -450,15 +450,15 @@ class Overview:
     def how_many_met(self, units: Sequence[Sequence[Outcome]]) -> Iterator[str]:
         """Yield how many *units*, each given by its outcomes, met a target; nothing if it is too early."""
         verdicts = [verdict_of(outcomes) for outcomes in units]
-        exceeded = verdicts.count(1)
-        met = exceeded + verdicts.count(0)
+        exceeded = verdicts.count(GoalVerdict.EXCEEDED)
+        met = exceeded + verdicts.count(GoalVerdict.JUST_MET)
         # Nobody is expected to meet the target of a year in six months.
         is_too_early = not met and self.is_interim and not any(map(is_over_ceiling, units))
         if verdicts.count(None) == len(units) or is_too_early:
             return
         goals = [goal.indicator for outcomes in units for goal in goals_of(outcomes)]
         # "Vượt" says both that a target was bettered and that a limit was broken, so no ceiling gets that word.
-        ceilings = [goal for goal in goals if goal.direction < 0]
+        ceilings = [goal for goal in goals if goal.less_is_better]
         are_limits = len(ceilings) == len(goals) and all(
             goal.basis is not Basis.BEFORE for goal in goals
         )
@@ -468,8 +468,8 @@ class Overview:
         elif are_limits:
             if met:
                 yield self._say("within", met, len(units))
-            if -1 in verdicts:
-                yield self._say("beyond", verdicts.count(-1), len(units))
+            if GoalVerdict.MISSED in verdicts:
+                yield self._say("beyond", verdicts.count(GoalVerdict.MISSED), len(units))
         elif not exceeded:
             yield self._say("met" if met else "none_met", met, len(units))
         elif ceilings:
@@ -569,12 +569,15 @@ def is_yearly_ceiling(goal: Outcome) -> bool:
     """Say whether a goal limits an amount, which grows through the year as a rate does not."""
     indicator = goal.indicator
     _, pace = indicator.reference_and_due_share
-    return indicator.direction < 0 and indicator.quantity.unit in AMOUNT_UNITS and pace == 1
+    return indicator.less_is_better and indicator.quantity.unit in AMOUNT_UNITS and pace == 1
 
 
 def is_over_ceiling(outcomes: Sequence[Outcome]) -> bool:
     """Say whether a target is lost, whatever the rest of the year brings."""
-    return any(is_yearly_ceiling(goal) and goal.verdict == -1 for goal in goals_of(outcomes))
+    return any(
+        is_yearly_ceiling(goal) and goal.verdict is GoalVerdict.MISSED
+        for goal in goals_of(outcomes)
+    )
 
 
 def _is_mark(criterion: Criterion) -> bool:
@@ -597,7 +600,8 @@ def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:
     return False
 
 
-def verdict_of(outcomes: Sequence[Outcome]) -> int | None:
-    """Return -1 if a goal is missed, None if one is open, 1 if all are met and one exceeded, else 0."""
+def verdict_of(outcomes: Sequence[Outcome]) -> GoalVerdict | None:
+    """Return one verdict on all goals: missed if one is, else None if one is open, else the best of them."""
     verdicts = {outcome.verdict for outcome in goals_of(outcomes)}
-    return next((verdict for verdict in (-1, None, 1, 0) if verdict in verdicts), None)
+    precedence = (GoalVerdict.MISSED, None, GoalVerdict.EXCEEDED, GoalVerdict.JUST_MET)
+    return next((verdict for verdict in precedence if verdict in verdicts), None)
