@@ -449,7 +449,7 @@ def test_a_part_above_its_whole_makes_no_middle_value():
 
 @pytest.mark.slow
 def test_a_fair_rule_that_is_too_hard_keeps_its_verdict(monkeypatch):
-    monkeypatch.setattr(Losses, "against", lambda *_: UNKNOWN)
+    monkeypatch.setattr(Losses, "find", lambda *_: UNKNOWN)
 
     def share(x: Figure, due: Figure, /, *, points: Points) -> Points:
         return points if x + due == 0 or x / (x + due) >= 0.9 else 0

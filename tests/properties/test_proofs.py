@@ -166,7 +166,7 @@ def test_losses_agree_with_brute_force(formula, condition, sign):
         for (lower, before), (higher, after) in product(scored, repeat=2)
     )
 
-    step = Losses(space, formula, {}, list).against(formula, "a", sign)
+    step = Losses(space, formula, {}, list).find(formula, "a", sign)
 
     if isinstance(step, Step):
         assert falls

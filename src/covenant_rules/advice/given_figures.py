@@ -1,6 +1,11 @@
-"""Figures that a unit is given and does not achieve: plans, targets, wholes and those of the period before.
+"""Finds the figures that a unit is given and does not achieve, so that advice leaves them alone.
 
-Changing one of them may well earn points, but is no advice.
+Lowering the plan may well earn points, but is no advice. A *result* is what the unit achieves. It is *given*:
+
+- a *benchmark*: a plan, a target, last period's figure, or a fact that says which threshold the unit must meet;
+- a *whole*, of which a result is a share, as files received are for files on time.
+
+A covenant may declare which measure is a part of which whole. The rest is inferred from names and formulas.
 """
 
 from __future__ import annotations
@@ -49,76 +54,88 @@ class Restrictions:
 
 
 def restrictions_of(lines: Sequence[Line], covenant: Covenant) -> Restrictions:
-    """Return the restrictions on advice about the measures of *lines*."""
-    standards = _standards(covenant)
+    """Return the restrictions on advice about the measures of *lines*.
+
+    Benchmarks are fixed, and so are wholes, unless another of the *lines* scores the whole as a result.
+    """
+    benchmarks = _benchmarks(covenant)
     wholes: set[str] = set()
     inner_wholes: set[str] = set()
-    days: set[str] = set()
-    results: dict[str, list[Node]] = defaultdict(list)
+    dates: set[str] = set()
+    points_by_result: dict[str, list[Node]] = defaultdict(list)
     for line in lines:
         pairs = list(_parts_and_wholes(line, covenant))
+        declared_parts = {part for part, _ in pairs}
+        declared_wholes = {whole for _, whole in pairs}
         # A whole that is itself a part, as those who passed are of those tested, is still an achievement.
-        inner = {whole for _, whole in pairs} & {part for part, _ in pairs}
-        outer = ({whole for _, whole in pairs} | _divisors(line, standards)) - inner
-        outer |= _unknown_sides(line, covenant, standards | outer)
-        wholes |= outer
+        inner = declared_wholes & declared_parts
+        given = (declared_wholes | _divisors(line, benchmarks)) - inner
+        given |= _possible_baselines(line, covenant, benchmarks | given)
+        wholes |= given
         inner_wholes |= inner
-        days |= _compared_days(line)
-        for measure in set(line.measures) - outer:
+        dates |= _compared_dates(line)
+        for result in set(line.measures) - given:
             if line.effect is Effect.PENALTY:
-                results[measure].append(tree.subtract(tree.ZERO, line.formula))
+                points_by_result[result].append(tree.subtract(tree.ZERO, line.formula))
             elif line.effect is not Effect.VETO:
-                results[measure].append(line.formula)
+                points_by_result[result].append(line.formula)
+    scored_wholes = wholes & points_by_result.keys()
     return Restrictions(
-        fixed=standards | (wholes - results.keys()),
+        fixed=benchmarks | (wholes - scored_wholes),
         never_lower=frozenset(inner_wholes),
-        never_higher=frozenset(days),
-        merits={measure: tree.add(*results[measure]) for measure in wholes & results.keys()},
+        never_higher=frozenset(dates),  # so that no deadline is put off
+        merits={whole: tree.add(*points_by_result[whole]) for whole in scored_wholes},
     )
 
 
 @once_per_value
-def _standards(covenant: Covenant) -> frozenset[str]:
-    """Return the measures that say what a unit is held against, in any line of the covenant."""
-    standards: set[str] = set()
+def _benchmarks(covenant: Covenant) -> frozenset[str]:
+    """Return the measures that are a benchmark in any line, or in a rule that computes a figure."""
+    benchmarks: set[str] = set()
     lines = list(covenant.lines)
     for line in (*lines, *computed_figure_lines(lines, covenant)):
-        settings = _measures(*(node for node in line.bound.values() if isinstance(node, Node)))
+        in_settings = _measures(*(node for node in line.bound.values() if isinstance(node, Node)))
+        in_sources = _measures(*(source.node for source in line.sources.values()))
         # A target such as "the result of the year, less 5 %" does not make the result a target.
-        standards |= settings - _measures(*(source.node for source in line.sources.values()))
-        standards.update(_named_as_given(line))
-        standards.update(_kinds_of_unit(line))
-    return frozenset(standards)
+        benchmarks |= in_settings - in_sources
+        benchmarks.update(_named_as_given(line))
+        benchmarks.update(_threshold_choosers(line))
+    return frozenset(benchmarks)
 
 
 def _named_as_given(line: Line) -> Iterator[str]:
-    """Yield the measures that the rule or the covenant calls a plan, a target or a figure of before."""
-    others = [source.node for name, source in line.sources.items() if not _is_given_name(name)]
+    """Yield the measures whose name, in the rule or in the covenant, calls them a plan, a target or the like."""
+    # By the rule's name for its input: what a line takes as `plan`, unless it is in a result too.
+    results = [source.node for name, source in line.sources.items() if not _is_given_name(name)]
     for name, source in line.sources.items():
-        if others and _is_given_name(name):
-            yield from _measures(source.node) - _measures(*others)
+        if results and _is_given_name(name):
+            yield from _measures(source.node) - _measures(*results)
+    # By the measure's own id: `revenue_plan`, if a result of the line has the same unit of measure.
     figures = [symbol for symbol in symbols(line.formula) if symbol.name in line.measures]
     result_units = {figure.quantity.unit for figure in figures if not _is_given_name(figure.name)}
-    for symbol in figures:
-        if _is_given_name(symbol.name) and symbol.quantity.unit in result_units - {Unit.YES_NO}:
-            yield symbol.name
+    for figure in figures:
+        if _is_given_name(figure.name) and figure.quantity.unit in result_units - {Unit.YES_NO}:
+            yield figure.name
 
 
 def _is_given_name(name: str) -> bool:
+    """Say whether the last word of *name* marks a benchmark, as in `revenue_plan` or `cases.before`."""
     return name.replace(".", "_").rpartition("_")[2] in GIVEN_NAMES
 
 
-def _kinds_of_unit(line: Line) -> Iterator[str]:
-    """Yield the answers that choose a threshold, such as "is a mountain commune"."""
+def _threshold_choosers(line: Line) -> Iterator[str]:
+    """Yield the yes/no figures and levels that choose a threshold, such as "is a mountain commune"."""
     for node in arrange([line.formula]):
         match node:
-            case Apply(op, (one, other, *_)) if op in (*_COMPARISONS, Op.SUBTRACT, Op.STEPS):
-                if _has_amounts(one) and not _has_amounts(other):
-                    yield from _measures(other)
-                elif _has_amounts(other) and not _has_amounts(one) and op in _COMPARISONS:
-                    yield from _measures(one)
-            case Apply(Op.WHEN, (choice, Apply(first) as then, Apply(second) as otherwise)):
-                is_choice_of_tests = first in CONDITIONS and second in CONDITIONS
+            # `rate >= (80 if is_mountain else 90)`; only a comparison may have the threshold on its left.
+            case Apply(op, (left, right, *_)) if op in (*_COMPARISONS, Op.SUBTRACT, Op.STEPS):
+                if _has_amounts(left) and not _has_amounts(right):
+                    yield from _measures(right)
+                elif _has_amounts(right) and not _has_amounts(left) and op in _COMPARISONS:
+                    yield from _measures(left)
+            # `rate >= 80 if is_mountain else rate >= 90`
+            case Apply(Op.WHEN, (choice, Apply() as then, Apply() as otherwise)):
+                is_choice_of_tests = then.op in CONDITIONS and otherwise.op in CONDITIONS
                 if (
                     is_choice_of_tests
                     and _has_amounts(then, otherwise)
@@ -128,45 +145,49 @@ def _kinds_of_unit(line: Line) -> Iterator[str]:
 
 
 def _has_amounts(*nodes: Node) -> bool:
+    """Say whether *nodes* read a number or a date, and not only yes/no figures and levels."""
     units = {symbol.quantity.unit for symbol in symbols(*nodes)}
     return Unit.DATE in units or not units.issubset(UNITS_IN_WORDS)
 
 
-def _divisors(line: Line, standards: frozenset[str]) -> set[str]:
+def _divisors(line: Line, benchmarks: frozenset[str]) -> set[str]:
     """Return the measures by which a line divides a result. `late` in `on_time / (on_time + late)` is none."""
     wholes: set[str] = set()
     for node in arrange([line.formula]):
         if isinstance(node, Apply) and node.op in _QUOTIENTS:
             divisors = _measures(node.args[1])
-            if _measures(node.args[0]) - divisors - standards:
+            if _measures(node.args[0]) - divisors - benchmarks:
                 wholes |= divisors
         elif isinstance(node, Apply) and node.op in _COMPARISONS:
             # `100 * done < 93 * due` is a per cent of `due`, written without a division.
             for part, whole in (node.args, node.args[::-1]):
                 is_per_cent = _is_hundredfold(part) and not _is_hundredfold(whole)
-                if is_per_cent and _measures(part) - _measures(whole) - standards:
+                if is_per_cent and _measures(part) - _measures(whole) - benchmarks:
                     wholes |= _measures(whole)
     return wholes
 
 
-def _unknown_sides(line: Line, covenant: Covenant, given: frozenset[str]) -> set[str]:
-    """Return the measures of each difference that has no *given* side: either may be the start of the year."""
-    unknown: set[str] = set()
+def _possible_baselines(line: Line, covenant: Covenant, given: frozenset[str]) -> set[str]:
+    """Return the measures in differences of which no side is known to be *given*.
+
+    In `a - b`, either figure may be the state at the start of the year, so advice must change neither.
+    """
+    baselines: set[str] = set()
     for node in arrange([line.formula]):
-        added, taken = _sides(node)
-        if added <= given or taken <= given:
+        added, subtracted = _sides_of_difference(node)
+        if added <= given or subtracted <= given:  # no difference, or its baseline is known
             continue
-        both = added | taken
+        both = added | subtracted
         parts = {pair.part for pair in covenant.parts if pair.whole in both}
         # In "received less resolved" the declared part is the achievement.
-        if parts.isdisjoint(added) or parts.isdisjoint(taken):
+        if parts.isdisjoint(added) or parts.isdisjoint(subtracted):
             both -= parts
-        unknown |= both
-    return unknown - _compared_days(line)
+        baselines |= both
+    return baselines - _compared_dates(line)
 
 
-def _sides(node: Node) -> tuple[set[str], set[str]]:
-    """Return the measures that a difference of figures adds, and those that it takes away."""
+def _sides_of_difference(node: Node) -> tuple[set[str], set[str]]:
+    """Return the measures that *node* adds and those that it subtracts: `{a}` and `{b}` for `a - b` or `a + -2 * b`."""
     match node:
         case Apply(Op.SUBTRACT, (Symbol() as first, Symbol() as second)):
             return _measures(first), _measures(second)
@@ -186,28 +207,30 @@ def _is_hundredfold(node: Node) -> bool:
 
 
 def _parts_and_wholes(line: Line, covenant: Covenant) -> Iterator[tuple[str, str]]:
-    """Yield the declared parts that a line holds against their wholes."""
+    """Yield each declared part with its whole, where *line* compares the two or divides one by the other."""
     pairs = [pair for pair in covenant.parts if {pair.part, pair.whole} <= set(line.measures)]
     if not pairs:
         return
     for node in arrange([line.formula]):
         if not isinstance(node, Apply) or node.op not in (*_COMPARISONS, *_QUOTIENTS):
             continue
-        first = _measures(node.args[0])
-        second = _measures(node.args[1])
+        left = _measures(node.args[0])
+        right = _measures(node.args[1])
         for pair in pairs:
-            sides = ((first, second), (second, first))
-            if any(pair.part in one and pair.whole in other - one for one, other in sides):
+            is_part_left = pair.part in left and pair.whole in right - left
+            is_part_right = pair.part in right and pair.whole in left - right
+            if is_part_left or is_part_right:
                 yield pair.part, pair.whole
 
 
-def _compared_days(line: Line) -> set[str]:
-    """Return the dates of a line that has several; the one that is better when later is the deadline."""
-    days = {symbol.name for symbol in symbols(line.formula) if symbol.quantity.unit is Unit.DATE}
-    return days if len(days) > 1 else set()
+def _compared_dates(line: Line) -> set[str]:
+    """Return the dates of a line that has several, such as a day of delivery and its deadline."""
+    dates = {symbol.name for symbol in symbols(line.formula) if symbol.quantity.unit is Unit.DATE}
+    return dates if len(dates) > 1 else set()
 
 
 def _measures(*nodes: Node) -> set[str]:
+    """Return the measures that *nodes* read; a symbol with a role, such as a registered target, is none."""
     return {
         symbol.name for symbol in symbols(*nodes) if split_variable_name(symbol.name)[0] is None
     }

@@ -1,4 +1,8 @@
-"""What a unit must report for more points in one criterion: the search for advice, within that criterion."""
+"""Finds what a unit must report to get more points in one criterion, for the advice in its account.
+
+A `Frame` holds the criterion's formulas, and a `Bench` their values for one unit, perhaps after some changes.
+A `Lever` searches the values of one measure. In a covenant with periods, a figure is named `measure@period`.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from operator import itemgetter
 
 from attrs import frozen
 
-from covenant_rules.advice.rescoring import Bench, Frame
+from covenant_rules.advice.rescoring import POINTS_ROOT, Bench, Frame
 from covenant_rules.advice.search import Lever, gain_together, levers_of
 from covenant_rules.compiled.covenant import Covenant, Criterion
 from covenant_rules.formula import tree
@@ -42,48 +46,52 @@ def period_points(criterion: Criterion, evidence: UnitEvidence) -> dict[str | No
 
 
 def requirement_of(criterion: Criterion, evidence: UnitEvidence) -> Requirement | None:
-    """Return what gives *criterion* its standard points, or else the most that was found; None for nothing definite.
+    """Return the figures that give *criterion* its standard points, or else the most that was found.
 
-    Of several periods it is about the worst.
+    One change is preferred to several. With several periods, the advice is about the worst.
+    It is None if no change was found that gains more here than it loses in other criteria.
     """
     search = _searches(evidence.covenant, frozenset(evidence.report.stated))[criterion.id]
     periods = search.short_periods(evidence)
     if not periods:
         return None
-    bench = Bench.of(search.frame(periods[0]), evidence)
+    worst_period = periods[0]
+    bench = Bench.of(search.frame(worst_period), evidence)
     levers = [lever for lever in levers_of(bench) if search.may_move(lever)]
-    moved = _best_change(bench, levers, criterion.points)
-    if moved is None and len(levers) > 1:
+    improved = _best_change(bench, levers, criterion.points)
+    if improved is None and len(levers) > 1:
         levers.sort(key=search.position_of)
-        moved = gain_together(bench, levers)
-    if moved is None or not _gains_overall(bench, moved):
+        improved = gain_together(bench, levers)
+    if improved is None or not _gains_overall(bench, improved):
         return None
-    values = {name: moved.changes[name] for name in bench.measures if name in moved.changes}
-    return Requirement(values, moved.points, periods[0])
+    values = {name: improved.changes[name] for name in bench.measures if name in improved.changes}
+    return Requirement(values, improved.points, worst_period)
 
 
 def _best_change(bench: Bench, levers: Sequence[Lever], standard: Fraction) -> Bench | None:
-    """Return the bench after the one change that comes nearest to the *standard*."""
-    changes = []
+    """Return the bench after the one change that comes nearest to the *standard* points; of equals, the smallest."""
+    candidates = []
     for lever in levers:
         lever.aim = standard
-        most = lever.most()
-        if most <= bench.points:
+        most_points = lever.most_points()
+        if most_points <= bench.points:
             continue
-        aim = min(most, standard)
-        value = lever.first(lambda roots: roots[0] >= aim)  # noqa: B023  (called at once)
+        aim = min(most_points, standard)
+        value = lever.first(lambda roots: roots[POINTS_ROOT] >= aim)  # noqa: B023  (called at once)
         if value is not None and not lever.is_at_far_end(value):
-            # Where a number and an answer would both do, the answer may be a fact about the unit.
-            is_answer = lever.quantity.unit is Unit.YES_NO
-            changes.append(((-aim, is_answer, abs(value - lever.value)), lever.measure, value))
-    if not changes:
+            # A number is preferred to a yes or no, which may be a fact about the unit.
+            is_yes_no = lever.quantity.unit is Unit.YES_NO
+            preference = (-aim, is_yes_no, abs(value - lever.value))
+            candidates.append((preference, lever.measure, value))
+    if not candidates:
         return None
-    _, measure, value = min(changes, key=itemgetter(0))
+    _, measure, value = min(candidates, key=itemgetter(0))
     return bench.moved(measure, value)
 
 
 def _gains_overall(bench: Bench, moved: Bench) -> bool:
     """Say whether the criterion gains more than others lose that rest on the same figures."""
+    # Right after its root, the frame computes the sum of the criterion's points and those of these others.
     place = bench.frame.calculation.results[len(bench.frame.roots)]
     before = bench.numbers[place]
     after = moved.numbers[place]
@@ -100,7 +108,7 @@ class _CriterionSearch:
         self._frames: dict[str | None, Frame] = {}
 
     def may_move(self, lever: Lever) -> bool:
-        """Say whether the account may name the figure of *lever*."""
+        """Say whether advice may change this figure: no judgement, nor one that is compared across a large bloc."""
         if lever.measure.partition("@")[0] in self._judged:
             return False
         units = lever.bench.evidence.bloc.registrations
@@ -117,11 +125,13 @@ class _CriterionSearch:
 
     def short_periods(self, evidence: UnitEvidence) -> list[str | None]:
         """Return the periods in which the unit's figures give less than the standard, the worst first."""
-        if self._measures <= self._judged:
+        if self._measures <= self._judged:  # only judgements, on which there is no advice
             return []
-        derives = evidence.participation.is_scored_from_evidence
-        periods = [period for period in self._periods if derives(self._criterion, period)]
-        if len(self._periods) == 1:
+        is_from_figures = (
+            evidence.participation.is_scored_from_evidence
+        )  # and neither exempt nor stated
+        periods = [period for period in self._periods if is_from_figures(self._criterion, period)]
+        if len(self._periods) == 1:  # nothing to choose from, so the points are not computed
             return periods
         points = self.period_points(evidence)
         short = [
@@ -138,7 +148,10 @@ class _CriterionSearch:
         return {period: Fraction(*number) for period, number in known if number}
 
     def frame(self, period: str | None) -> Frame:
-        """Return the frame of the criterion's points in *period*."""
+        """Return the frame whose root is the criterion's points in *period*.
+
+        It also computes their sum with the criteria that share a measure, to show what a change costs there.
+        """
         if period not in self._frames:
             nodes = self._periods[period].nodes
             points = nodes[self._criterion.id].points

@@ -1,4 +1,15 @@
-"""One unit's formulas, ready to be computed again with another value of a reported figure."""
+"""Scores one unit again with another value of a reported figure, and computes only what depends on that figure.
+
+The formulas are one `Calculation`, in which every node has a *place*: its index in a list of `Numbers`.
+A number there is a pair of numerator and denominator, or None while a figure is missing, which is a *gap*.
+
+- The *roots* are the formulas that advice is about. The first is the points.
+- A *check* is a limit or step that a report must keep, such as a part that may not exceed its whole.
+- A *turn* is where a formula bends or jumps, as where `rate` passes 90 in `min(rate, 90)`.
+- An *aggregate* is a number over the whole bloc, such as a mean. Its symbol is `bloc:KIND:MEASURE`.
+
+In a covenant with periods, a figure is named `measure@period`.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +61,8 @@ Numbers = list[Pair | None]
 # The place of a node, and the place or the number at which the formula turns or jumps when the node passes it.
 Turn = tuple[int, int | Pair]
 
+POINTS_ROOT = 0  # the index of the points among the roots
+
 _DECIDING = (Op.AT_LEAST, Op.MORE, Op.EQUAL, Op.TABLE)
 
 
@@ -97,11 +110,13 @@ class Frame:
         self.compiled = compiled
         self.covenant = compiled.covenant
         self.restrictions = restrictions_of(lines, self.covenant)
+        # What a rule takes as its `count` is advised in whole numbers.
         counted = (line.sources["count"].node for line in lines if "count" in line.sources)
         self.counts = {node.name for node in counted if isinstance(node, Symbol)}
-        self.measures = list(dict.fromkeys(self._measures_under(roots[0])))
+        self.measures = list(dict.fromkeys(self._measures_under(roots[POINTS_ROOT])))
         checks_by_measure = _checks_by_measure(self.covenant, compiled)
         self._checks = {name: checks_by_measure.get(name, ()) for name in self.measures}
+        # For a whole that other lines score as a result: their points, which must rise if advice changes it.
         self._merits = {}
         for name in self.measures:
             measure, _, period = name.partition("@")
@@ -109,6 +124,7 @@ class Frame:
                 self._merits[name] = formula_in_period(
                     self.restrictions.merits[measure], period or None
                 )
+        # One calculation holds all of these, the roots first. Each figure is in it, so that it has a place to be set.
         figures = [Symbol(name, self.quantity(name)) for name in self.measures]
         checked = [check.node for checks in self._checks.values() for check in checks]
         self.formulas = Formulas([*roots, *more, *checked, *self._merits.values(), *figures])
@@ -122,6 +138,7 @@ class Frame:
         return self.covenant.measures[name.partition("@")[0]].quantity
 
     def _measures_under(self, root: Node) -> Iterator[str]:
+        """Yield the reported figures that *root* reads, directly or through a computed figure or an aggregate."""
         for symbol in symbols(root):
             role, key = split_variable_name(symbol.name)
             if role in (None, Role.BLOC):
@@ -137,43 +154,57 @@ class Frame:
         return self._dependents[name]
 
     def _find_dependents(self, name: str) -> Dependents:
+        """Collect the steps, checks, turns and conditions that can change with the figure *name*."""
         quantity = self.quantity(name)
-        own = self.places[Symbol(name, quantity)]
+        figure_place = self.places[Symbol(name, quantity)]
         aggregates = self._aggregates.get(name, [])
-        moving = {own, *(place for place, _, _ in aggregates)}
-        waiting = list(moving)
-        while waiting:
-            users = self._users[waiting.pop()] - moving
-            moving |= users
-            waiting += users
-        places = sorted(moving & self._steps.keys())
+        moving = self._with_all_users({figure_place, *(place for place, _, _ in aggregates)})
+        step_places = sorted(moving & self._steps.keys())
         checks = [(self.places[check.node], check) for check in self._checks[name]]
-        turns = [turn for place in places for turn in self._turns_at(place, moving)]
-        for place, check in checks:
+
+        turns = [turn for place in step_places for turn in self._turns_at(place, moving)]
+        for place, check in checks:  # beyond the limit of a check, the report is refused
             turns += [(place, limit) for limit in (check.low, check.high) if limit]
-        steps = [check.quantity.step for place, check in checks if place == own]
+
         nodes = self.calculation.nodes
-        conditions = [place for place in places if getattr(nodes[place], "op", None) in _DECIDING]
-        if quantity.unit is Unit.YES_NO:
-            conditions.append(own)
+        conditions = [
+            place for place in step_places if getattr(nodes[place], "op", None) in _DECIDING
+        ]
+        if quantity.unit is Unit.YES_NO:  # such a figure is a condition itself
+            conditions.append(figure_place)
+
+        increments = [check.quantity.step for place, check in checks if place == figure_place]
+        steps = [self._steps[place] for place in step_places]
         return Dependents(
-            place=own,
-            calculation=evolve(self.calculation, steps=[self._steps[place] for place in places]),
+            place=figure_place,
+            calculation=evolve(self.calculation, steps=steps),
             aggregates=aggregates,
             checks=checks,
             turns=list(dict.fromkeys(turns)),
             conditions=conditions,
             quantity=quantity,
-            grain=_common_grain(quantity, steps),
+            grain=_common_grain(quantity, increments),
             merit=self.places[self._merits[name]] if name in self._merits else None,
         )
 
+    def _with_all_users(self, places: set[int]) -> set[int]:
+        """Return *places* with those of all nodes that are computed from them, however indirectly."""
+        reached = set(places)
+        waiting = list(places)
+        while waiting:
+            users = self._users[waiting.pop()] - reached
+            reached |= users
+            waiting += users
+        return reached
+
     @cached_property
     def _steps(self) -> Mapping[int, Any]:
+        """Each step of the calculation, by the place that it fills."""
         return {step[0]: step for step in self.calculation.steps}
 
     @cached_property
     def _users(self) -> Mapping[int, set[int]]:
+        """For each place, those of the operators that take it as an argument."""
         users = defaultdict(set)
         for place, arguments in self.calculation.arguments.items():
             for argument in arguments:
@@ -182,53 +213,74 @@ class Frame:
 
     @cached_property
     def _aggregates(self) -> Mapping[str, list[tuple[int, str, str]]]:
+        """For each reported figure, the place, kind and measure of the aggregates that rest on it."""
         aggregates = defaultdict(list)
         for place, name in self.calculation.symbols:
             role, key = split_variable_name(name)
             if role is Role.BLOC:
-                for measure in underlying_measures(key[1], self.covenant):
-                    aggregates[measure].append((place, key[0], key[1]))
+                kind, aggregated = key
+                for measure in underlying_measures(aggregated, self.covenant):
+                    aggregates[measure].append((place, kind, aggregated))
         return aggregates
 
     def _turns_at(self, place: int, moving: set[int]) -> Iterator[Turn]:
+        """Yield the turns of the operator at *place*, each as an argument and the argument or number that it passes.
+
+        *moving* are the places that change with the figure.
+        """
         node = self.calculation.nodes[place]
         assert isinstance(node, Apply)
         arguments = self.calculation.arguments[place]
-        if node.op in COMPARING:
+        if node.op in COMPARING:  # a comparison, minimum or maximum turns where two arguments meet
             yield from (pair for pair in combinations(arguments, 2) if moving.intersection(pair))
-        elif node.op is Op.STEPS:
-            yield arguments[0], arguments[1]
-        elif isinstance(node.data, Table):
+        elif node.op is Op.STEPS:  # steps begin to count where the value passes the threshold
+            value, threshold, _step = arguments
+            yield value, threshold
+        elif isinstance(node.data, Table):  # a table jumps at the ends of its bands
             for row in node.data.rows:
                 for argument, band in zip(arguments, row.bands, strict=True):
                     if argument in moving:
                         yield from ((argument, end.as_integer_ratio()) for end in band.limits)
-        tested = {Op.WHEN: arguments[:1], Op.RATIO: arguments[1:2]}.get(node.op, ())
-        if node.op in (Op.ALL, Op.ANY, Op.NOT):
-            tested = arguments
-        for argument in moving.intersection(tested):
+
+        # A divisor, or a number that is used as true or false, turns at zero. A condition has turns of its own.
+        tested_for_zero: Sequence[int] = ()
+        if node.op is Op.WHEN:
+            tested_for_zero = arguments[:1]
+        elif node.op is Op.RATIO:
+            tested_for_zero = arguments[1:2]
+        elif node.op in (Op.ALL, Op.ANY, Op.NOT):
+            tested_for_zero = arguments
+        for argument in moving.intersection(tested_for_zero):
             if getattr(self.calculation.nodes[argument], "op", None) not in CONDITIONS:
                 yield argument, rationals.ZERO
 
 
 @once_per_value
 def _checks_by_measure(_: Covenant, compiled: Compiled) -> Mapping[str, Sequence[ValueCheck]]:
-    """Return the checks that each measure has a part in. A veto is one: no advice may bring it about."""
+    """Return the checks that each measure has a part in; the first argument only owns the cache.
+
+    A veto counts as a check that its formula stays at 0, since no advice may bring a veto about.
+    """
     covenant = compiled.covenant
+    report_checks, _formulas = checks_of(covenant)
     vetoes = [
-        ValueCheck(Effect.VETO, line, node, NOT_POSITIVE, None, rationals.ZERO, None)
+        ValueCheck(Effect.VETO, line, node, NOT_POSITIVE, low=None, high=rationals.ZERO, step=None)
         for line, node in compiled.formula.vetoes.items()
     ]
     checks = defaultdict(list)
-    for check in (*checks_of(covenant)[0], *vetoes):
-        names = (split_variable_name(symbol.name)[1][-1] for symbol in symbols(check.node))
+    for check in (*report_checks, *vetoes):
+        roles = (split_variable_name(symbol.name) for symbol in symbols(check.node))
+        names = (key[-1] for _role, key in roles)  # `late` for both `late` and `bloc:mean:late`
         for measure in {behind for name in names for behind in underlying_measures(name, covenant)}:
             checks[measure].append(check)
     return checks
 
 
 def _common_grain(quantity: Quantity, steps: Sequence[Fraction | None]) -> Fraction | None:
-    """Return the distance between the values that keep the decimals of *quantity* and all steps."""
+    """Return the distance between the values that keep the decimals of *quantity* and all *steps*.
+
+    That is their least common multiple: 0.5 for one decimal and a step of 0.25. It is None if any value will do.
+    """
     grains = {step for step in (quantity.step, *steps) if step is not None}
     if quantity.decimals is not None:
         grains.add(Fraction(1, 10**quantity.decimals))
@@ -240,7 +292,12 @@ def _common_grain(quantity: Quantity, steps: Sequence[Fraction | None]) -> Fract
 
 @frozen(eq=False)
 class Bench:
-    """The *numbers* of a frame for one unit after some *changes* of its report, and those as *reported*."""
+    """One unit's values in a frame, on which changes of its report are tried.
+
+    Attributes:
+        reported: the numbers for the real report.
+        numbers: the numbers after the *changes*, which give some figures other values.
+    """
 
     frame: Frame
     evidence: UnitEvidence
@@ -256,9 +313,9 @@ class Bench:
             # Nobody need report a measure that has only one value, such as the base of an index.
             for place, _name in frame.calculation.symbols:
                 symbol = frame.calculation.nodes[place]
-                only = symbol.quantity.range.exact if isinstance(symbol, Symbol) else None
-                if numbers[place] is None and only is not None:
-                    numbers[place] = only.as_integer_ratio()
+                only_value = symbol.quantity.range.exact if isinstance(symbol, Symbol) else None
+                if numbers[place] is None and only_value is not None:
+                    numbers[place] = only_value.as_integer_ratio()
             frame.calculation.run(numbers, has_gaps=True)
         return cls(frame, evidence, numbers, numbers, {})
 
@@ -286,7 +343,7 @@ class Bench:
     @cached_property
     def points(self) -> Fraction:
         """The value of the first root, which must be known."""
-        number = self.numbers[self.frame.roots[0]]
+        number = self.numbers[self.frame.roots[POINTS_ROOT]]
         assert number is not None
         return Fraction(*number)
 
@@ -299,7 +356,7 @@ class Bench:
         )
 
     def refusals(self, dependents: Dependents, numbers: Numbers) -> set[int]:
-        """Return the places of the checks of one measure that *numbers* fail and the real report passed."""
+        """Return the places of the checks of one measure that *numbers* fail anew, or worse than the real report."""
         places = set()
         for place, check in dependents.checks:
             number = numbers[place]
@@ -327,7 +384,10 @@ class Bench:
         )
 
     def moves_others(self, name: str) -> bool:
-        """Say whether a measure changes the figures of other units, and not just the aggregates over them."""
+        """Say whether a measure changes the figures of other units, and not just the aggregates over them.
+
+        It does if the unit was merged into another, or if all units compute a compared figure from its aggregate.
+        """
         bloc = self.evidence.bloc
         is_predecessor = self.evidence.registration.unit in roster_of(bloc).successors
         return is_predecessor or name.partition("@")[0] in _compared_twice(bloc.covenant)
@@ -341,14 +401,16 @@ class Bench:
     def without(self, names: Iterable[str]) -> Numbers:
         """Return `numbers` with None for some measures, and for all that cannot be known without them."""
         numbers = list(self.numbers)
-        every = [self.frame.dependents(name) for name in names]
-        for dependents in every:
+        all_dependents = [self.frame.dependents(name) for name in names]
+        for dependents in all_dependents:
             numbers[dependents.place] = None
             for place, _, _ in dependents.aggregates:
                 numbers[place] = None
             for step in dependents.calculation.steps:
-                numbers[step[0]] = None
-        calculation = every[0].calculation if len(every) == 1 else self.frame.calculation
+                numbers[step[0]] = None  # a step begins with the place that it fills
+        # Computing again restores what is known even so, such as a choice of the other branch.
+        is_single = len(all_dependents) == 1
+        calculation = all_dependents[0].calculation if is_single else self.frame.calculation
         calculation.run(numbers, has_gaps=True)
         return numbers
 
@@ -362,7 +424,9 @@ class Bench:
             number = numbers[place]
             return ranges[place] if number is None else Interval.point(Fraction(*number))
 
-        for place, arguments in calculation.open_under(self.frame.roots[:1], numbers):
+        # Each unknown node gets a range, from the figures up to the points.
+        points_place = self.frame.roots[POINTS_ROOT]
+        for place, arguments in calculation.open_under([points_place], numbers):
             node = calculation.nodes[place]
             if isinstance(node, Symbol):
                 ranges[place] = node.quantity.range
@@ -370,27 +434,27 @@ class Bench:
                 ranges[place] = range_of_operator(
                     node, [range_at(argument) for argument in arguments]
                 )
-            else:  # a choice that is made
+            else:  # a choice whose condition is known has only its chosen branch left
                 ranges[place] = range_at(arguments[0])
-        most = range_at(self.frame.roots[0]).high
+        most = range_at(points_place).high
         return most is None or most > points
 
     def recompute(self, numbers: Numbers, name: str, value: Pair) -> None:
-        """Put another *value* of a measure into a copy of `numbers`, and all that follows from it."""
+        """Set a measure to *value* in *numbers*, a copy of the bench's, and update there all that follows from it."""
         dependents = self.frame.dependents(name)
         numbers[dependents.place] = value
         if dependents.aggregates:
-            own = copy(self.evidence)
-            own.figures = {**own.figures, **self.changes, name: Fraction(*value)}
-            for place, aggregate, measure in dependents.aggregates:
+            # The bloc's mean, a rank or the like is taken anew, with the other units as they reported.
+            changed = copy(self.evidence)
+            changed.figures = {**changed.figures, **self.changes, name: Fraction(*value)}
+            for place, kind, measure in dependents.aggregates:
                 if self.evidence.is_compared(measure):
-                    exact = aggregate_with(
-                        aggregate, value_of(measure, own), self._others(measure)
-                    ).exact
+                    own_value = value_of(measure, changed)
+                    exact = aggregate_with(kind, own_value, self._values_of_others(measure)).exact
                     numbers[place] = None if exact is None else exact.as_integer_ratio()
         # An aggregate may come to depend on a unit that has not reported.
         has_gaps = self._has_gaps or bool(dependents.aggregates)
-        if has_gaps:
+        if has_gaps:  # a step that stays unknown must not keep its old number
             for place, *_ in dependents.calculation.steps:
                 numbers[place] = None
         dependents.calculation.run(numbers, has_gaps=has_gaps)
@@ -399,7 +463,7 @@ class Bench:
     def _has_gaps(self) -> bool:
         return None in self.reported
 
-    def _others(self, measure: str) -> Iterator[Interval]:
+    def _values_of_others(self, measure: str) -> Iterator[Interval]:
         every = self.evidence.every
         registration = self.evidence.registration
         values = _compared_values(every.bloc, every.stage, every.bloc_of(registration), measure)
@@ -407,7 +471,7 @@ class Bench:
 
 
 def _is_worse(number: Pair, before: Pair, check: ValueCheck) -> bool:
-    """Say whether a value that was doubted already moves further from its limits."""
+    """Say whether *number* lies further outside the limits of *check* than *before*, which failed it too."""
     if check.high is not None and Fraction(*number) > Fraction(*check.high):
         return Fraction(*number) > Fraction(*before)
     return Fraction(*number) < Fraction(*before)
@@ -420,7 +484,11 @@ def _compared_values(
     """Return the value of each unit of the bloc *name* that counts in the aggregates of *measure*."""
     every = evidence_of(bloc, stage)
     units = {unit: every.of(unit) for unit in every.members.get(name, ())}
-    return {unit: value_of(measure, one) for unit, one in units.items() if one.is_compared(measure)}
+    return {
+        unit: value_of(measure, evidence)
+        for unit, evidence in units.items()
+        if evidence.is_compared(measure)
+    }
 
 
 def aggregated_measures(nodes: Iterable[Node]) -> set[str]:

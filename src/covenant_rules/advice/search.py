@@ -1,7 +1,14 @@
-"""The search behind all advice: the nearest value of a reported figure at which something holds.
+"""The search behind all advice: the nearest value of a reported figure that earns what is wanted.
 
-No formula is rearranged. Values are tried in the covenant's own formulas, first the ends of the figure's range and
-the edges at which a comparison turns, and then between those by bisection. So all that is found has been scored.
+No formula is rearranged. Values are tried in the covenant's own formulas, first at a few stops, and then between
+those by bisection. So all that is found has been scored.
+
+- A `Bench` holds one unit's computed values. Its *roots* are those that advice is about, the points first.
+- The *grain* is the distance between the values of a figure. A *position* counts grains: at 0.1, 92.5 is 925.
+- A *turn* is a pair of values in a formula, such as a rate and its target, which bends or jumps where they meet.
+- An *edge* is a position beside a turn. The *stops* are the edges, the ends of the range and the reported value.
+- A value is *advisable* unless it gains in the wrong way, for example by putting off a deadline.
+- An *undeclared* figure has no declared measure, and so takes 15 decimals. Advice for it moves in coarser *strides*.
 """
 
 from __future__ import annotations
@@ -13,7 +20,7 @@ from itertools import pairwise
 from math import ceil, floor, gcd
 from typing import NamedTuple
 
-from covenant_rules.advice.rescoring import Bench
+from covenant_rules.advice.rescoring import POINTS_ROOT, Bench
 from covenant_rules.formula.computed_numbers import RELIABLE_FLOAT_DIGITS
 from covenant_rules.formula.quantity import PLAIN_DECIMALS, UNITS_IN_WORDS, Unit
 from covenant_rules.formula.rationals import Pair
@@ -30,7 +37,14 @@ Holds = Callable[[Sequence[Fraction]], bool]
 
 
 class _Trial(NamedTuple):
-    """The roots at one value, or None where a report with it is refused; its turns and conditions."""
+    """What one value of a figure gives.
+
+    Attributes:
+        roots: their values; None where one is unknown, or a report with this value is refused.
+        distances: for each turn, the difference of its two sides; the sign changes where the turn is passed.
+        conditions: the values of the comparisons and tables that depend on the figure.
+        refusals: the places of the checks that the value fails.
+    """
 
     roots: tuple[Fraction, ...] | None
     is_advisable: bool
@@ -40,9 +54,10 @@ class _Trial(NamedTuple):
 
 
 class Lever:
-    """One measure of a bench. Its values are counted in grains from zero; such a count is a position.
+    """Searches the values of one measure of a bench.
 
     Attributes:
+        value: what the unit reported. It lies between the positions `_below` and `_above`, which are mostly equal.
         stride: the positions from one advised value to the next; more than 1 only for an undeclared figure.
         moves_one_way: whether the points are proved to move one way, so that no stretch can hide a gain.
         aim: the points beyond which no gain is wanted, if there are such.
@@ -60,17 +75,17 @@ class Lever:
         self._below = floor(self.value / self._grain)
         self._above = ceil(self.value / self._grain)
         limits = self.quantity.range
-        far = FAR * (abs(self._above) + 1)
+        far = FAR * (abs(self._above) + 1)  # stands in for an end that is open
         self._lowest = -far if limits.low is None else ceil(limits.low / self._grain)
         self._highest = far if limits.high is None else floor(limits.high / self._grain)
         restrictions = bench.frame.restrictions
-        bare = measure.partition("@")[0]
-        self._may_fall = bare not in restrictions.never_lower
-        self._may_rise = bare not in restrictions.never_higher
-        self.stride = int(self._advised_step(bare) / self._grain)
+        without_period = measure.partition("@")[0]
+        self._may_fall = without_period not in restrictions.never_lower
+        self._may_rise = without_period not in restrictions.never_higher
+        self.stride = int(self._advised_step(without_period) / self._grain)
         self.moves_one_way = False
         self.aim: Fraction | None = None
-        self._numbers = list(bench.numbers)
+        self._numbers = list(bench.numbers)  # every trial overwrites this copy
         self._trials: dict[int, _Trial] = {}
 
     def _advised_step(self, measure: str) -> Fraction:
@@ -81,14 +96,17 @@ class Lever:
             return Fraction(1)
         return FINEST
 
-    def after(self, value: Fraction) -> tuple[Fraction, ...]:
+    def roots_at(self, value: Fraction) -> tuple[Fraction, ...]:
         """Return the roots at a *value* that the search gave."""
         roots = self._trial(int(value / self._grain)).roots
         assert roots is not None
         return roots
 
     def first(self, holds: Holds, *, above: Fraction | None = None) -> Fraction | None:
-        """Return the nearest value found at which the roots are as *holds* wants, of those *above* a limit if given."""
+        """Return the advisable value nearest to the reported one whose roots pass the test *holds*, or None.
+
+        Both directions are searched. With *above*, only greater values count.
+        """
 
         def is_enough(position: int) -> bool:
             trial = self._trial(position)
@@ -96,32 +114,32 @@ class Lever:
                 return False
             return trial.is_advisable and trial.roots is not None and holds(trial.roots)
 
-        positions = [_first_along(way, self.stride, is_enough) for way in self._ways()]
+        positions = [_first_along(path, self.stride, is_enough) for path in self._paths()]
         values = [position * self._grain for position in positions if position is not None]
         return min(values, key=lambda value: abs(value - self.value), default=None)
 
-    def most(self, *, advisable: bool = True) -> Fraction:
-        """Return the most points found, the present ones included, at *advisable* values or at any."""
+    def most_points(self, *, only_advisable: bool = True) -> Fraction:
+        """Return the most points at any stop that a report may give, or the present points if those are more."""
         trials = map(self._trial, self._stops)
-        found = [
-            trial.roots[0]
+        points = [
+            trial.roots[POINTS_ROOT]
             for trial in trials
-            if trial.roots and (trial.is_advisable or not advisable)
+            if trial.roots and (trial.is_advisable or not only_advisable)
         ]
-        return max([self.bench.points, *found])
+        return max([self.bench.points, *points])
 
     def ends_that_lose_nothing(self) -> list[Fraction]:
         """Return the lowest and the highest value that a report may give without losing points."""
-        now = self.bench.points
+        present = self.bench.points
         trials = {stop: self._trial(stop).roots for stop in self._stops}
-        stops = [stop for stop, roots in trials.items() if roots and roots[0] >= now]
+        stops = [stop for stop, roots in trials.items() if roots and roots[POINTS_ROOT] >= present]
         ends = {stop * self._grain for stop in (*stops[:1], *stops[-1:])}
         return sorted(ends - {self.value})
 
     def is_at_far_end(self, value: Fraction) -> bool:
         """Say whether *value* is only the limit that keeps a figure finite, which no unit aims at."""
         if self.quantity.unit in UNITS_IN_WORDS and self.quantity.unit is not Unit.DATE:
-            return False
+            return False  # a yes, or the best level, is a real aim
         is_end = value / self._grain in (self._lowest, self._highest)
         return is_end and abs(value) > LARGEST_AIM
 
@@ -139,16 +157,18 @@ class Lever:
         return True
 
     def edges(self) -> list[Fraction]:
-        """Return the values, nearest first, at which a condition changes or a check is met; then the ends."""
+        """Return the values worth trying in a combination of changes.
+
+        First come, nearest first, those at which a condition changes or a failed check is met; then the ends.
+        """
         positions = []
-        for way in self._ways():
-            trials = [self._trial(stop) for stop in way]
-            positions += [
-                stop
-                for stop, (before, trial) in zip(way[1:], pairwise(trials), strict=True)
-                if trial.is_advisable
-                if trial.conditions != before.conditions or before.refusals - trial.refusals
-            ]
+        for path in self._paths():
+            trials = [self._trial(stop) for stop in path]
+            for stop, (previous, trial) in zip(path[1:], pairwise(trials), strict=True):
+                changes_condition = trial.conditions != previous.conditions
+                meets_failed_check = bool(previous.refusals - trial.refusals)
+                if trial.is_advisable and (changes_condition or meets_failed_check):
+                    positions.append(stop)
         positions.sort(key=lambda position: abs(position - self._below))
         # In a sum that must be small or large, no single term passes an edge.
         positions += [
@@ -159,7 +179,7 @@ class Lever:
         values = (position * self._grain for position in positions)
         return [value for value in values if value != self.value and not self.is_at_far_end(value)]
 
-    def _ways(self) -> tuple[list[int], list[int]]:
+    def _paths(self) -> tuple[list[int], list[int]]:
         """Return the stops upwards and downwards, each from the reported value."""
         upwards = [self._below, *(stop for stop in self._stops if stop > self._below)]
         downwards = [self._above, *(stop for stop in reversed(self._stops) if stop < self._above)]
@@ -169,7 +189,7 @@ class Lever:
     def _stops(self) -> list[int]:
         """The positions of the ends, of the reported value, and on both sides of each edge that matters."""
         stops = {self._lowest, self._highest, *self._within_limits(self._below, self._above)}
-        if not self._needs_edges:
+        if not self._needs_edges:  # the points move one way, so bisection finds any gain
             # Most gains lie near, and these spare the bisection of a range of millions.
             for distance in (1, abs(self._above) // NEAR, abs(self._above)):
                 stops.update(self._within_limits(self._below - distance, self._above + distance))
@@ -179,13 +199,14 @@ class Lever:
             for low, high in pairwise(sorted(stops)):
                 if high - low > 1:
                     stops.update(self._edges_between(turn, low, high))
-        return sorted({short for stop in stops for short in self._shortened(stop)})
+        return sorted({rounded for stop in stops for rounded in self._at_strides(stop)})
 
-    def _shortened(self, position: int) -> list[int]:
-        """Return *position* if a covenant may state its value, such as 192.583; else the strides around it."""
+    def _at_strides(self, position: int) -> list[int]:
+        """Return *position* if its value is fit for advice; else the strides around it, as 33.33 and 33.34."""
         remainder = position % self.stride
         if not remainder or position in (self._lowest, self._below, self._highest):
             return [position]
+        # A value with few decimals, such as 192.583, may be the very target that the covenant states.
         if position % 10 ** (RELIABLE_FLOAT_DIGITS - PLAIN_DECIMALS) == 0:
             return [position]
         below = position - remainder
@@ -195,29 +216,33 @@ class Lever:
         return [position for position in positions if self._lowest <= position <= self._highest]
 
     def _edges_between(self, turn: int, low: int, end: int) -> Iterator[int]:
-        """Yield the neighbouring positions from *low* to *end* at which a turn is passed."""
+        """Yield the neighbouring positions from *low* to *end* between which the turn with this index is passed.
+
+        There the distance between the turn's two sides changes its sign. It may do so twice: to zero, and beyond.
+        """
         while end - low > 1:
             if self._reaches_aim(low) and self._reaches_aim(end):
-                return
-            at_low = self._trial(low).distances[turn]
-            at_high = self._trial(end).distances[turn]
-            if _sign(at_low) == _sign(at_high):
+                return  # both earn all that is wanted
+            low_distance = self._trial(low).distances[turn]
+            high_distance = self._trial(end).distances[turn]
+            if _sign(low_distance) == _sign(high_distance):
                 return
             high = end
             tries = 0
             while high - low > 1:
                 middle = (low + high) // 2
                 if tries < INTERPOLATIONS:
-                    middle = low + round((high - low) * at_low / (at_low - at_high))
-                    middle = min(max(middle, low + 1), high - 1)
+                    # Guess where a straight line would cross zero. Only if that fails is the rest bisected.
+                    offset = round((high - low) * low_distance / (low_distance - high_distance))
+                    middle = min(max(low + offset, low + 1), high - 1)
                 tries += 1
                 distance = self._trial(middle).distances[turn]
-                if _sign(distance) == _sign(at_low):
+                if _sign(distance) == _sign(low_distance):
                     low = middle
-                    at_low = distance
+                    low_distance = distance
                 else:
                     high = middle
-                    at_high = distance
+                    high_distance = distance
             yield from (low, high)
             low = high
 
@@ -233,7 +258,9 @@ class Lever:
         if self.aim is None:
             return False
         trial = self._trial(position)
-        return trial.is_advisable and trial.roots is not None and trial.roots[0] >= self.aim
+        return (
+            trial.is_advisable and trial.roots is not None and trial.roots[POINTS_ROOT] >= self.aim
+        )
 
     def _trial(self, position: int) -> _Trial:
         if position not in self._trials:
@@ -241,23 +268,31 @@ class Lever:
         return self._trials[position]
 
     def _try(self, position: int) -> _Trial:
+        """Score the unit with the figure at *position*."""
         bench = self.bench
         numbers = self._numbers
-        top = position * self._grain.numerator
-        divisor = gcd(top, self._grain.denominator)
-        bench.recompute(numbers, self.measure, (top // divisor, self._grain.denominator // divisor))
+        # The value is position × grain, as a pair in lowest terms; a `Fraction` would be slower.
+        numerator = position * self._grain.numerator
+        common = gcd(numerator, self._grain.denominator)
+        value = (numerator // common, self._grain.denominator // common)
+        bench.recompute(numbers, self.measure, value)
+
         distances = []
         if self._needs_edges:
+            # The other side of a turn is either an index into the numbers, or a fixed limit.
             distances = [
                 _distance(numbers[place], numbers[other] if isinstance(other, int) else other)
                 for place, other in self.dependents.turns
             ]
-        known = [number for place in bench.frame.roots if (number := numbers[place])]
+
+        known_roots = [number for place in bench.frame.roots if (number := numbers[place])]
         refusals = bench.refusals(self.dependents, numbers)
         roots = None
-        if len(known) == len(bench.frame.roots) and not refusals:
-            roots = tuple([Fraction(*number) for number in known])
+        if len(known_roots) == len(bench.frame.roots) and not refusals:
+            roots = tuple([Fraction(*number) for number in known_roots])
+
         is_advisable = self._may_rise if position > self._below else self._may_fall
+        # A figure that is a whole in one line and a result in others must gain as a result, by its *merit*.
         merit = self.dependents.merit
         if merit is not None and _distance(numbers[merit], bench.numbers[merit]) <= 0:
             is_advisable = False
@@ -282,8 +317,9 @@ def _first_along(stops: Sequence[int], stride: int, is_enough: Callable[[int], b
     for start, stop in pairwise(stops):
         if not is_enough(stop):
             continue
-        way = _sign(stop - start)
-        if way > 0:
+        # Bisect between a count of strides that is lacking and one that is enough, both rounded outwards.
+        direction = _sign(stop - start)
+        if direction > 0:
             lacking = start // stride
             enough = ceil(Fraction(stop, stride))
         else:
@@ -291,7 +327,7 @@ def _first_along(stops: Sequence[int], stride: int, is_enough: Callable[[int], b
             enough = stop // stride
         first = stop
         # Mostly the stop itself is the answer, so its neighbour is tried first.
-        middle = enough - way
+        middle = enough - direction
         while abs(enough - lacking) > 1:
             if is_enough(middle * stride):
                 enough = middle
@@ -317,53 +353,61 @@ def _sign(number: float) -> int:
 def gain_together(bench: Bench, levers: Sequence[Lever]) -> Bench | None:
     """Return the bench after changes of several measures that earn more together, as in a checklist.
 
-    One measure after the other is kept or set to an edge, as long as the range of the points, with the remaining
-    measures left open, still reaches above the points as they are.
+    This is a depth-first search, in which one measure after the other is kept or set to an edge. A branch is given
+    up if no values of the remaining measures could beat the present points, or if the budget is spent.
     """
-    now = bench.points
+    present = bench.points
     as_reported = {lever.measure: lever for lever in levers}
     budget = MOST_BOUNDS
 
     def search(trial: Bench, remaining: Sequence[str]) -> Bench | None:
         nonlocal budget
-        if trial.is_accepted and trial.points > now:
+        if trial.is_accepted and trial.points > present:
             return trial
         if not remaining or budget <= 0:
             return None
         budget -= 1
-        if not trial.may_exceed(now, remaining):
+        if not trial.may_exceed(present, remaining):
             return None
         name, *others = remaining
-        result = search(trial, others)
-        if result is not None:
-            return result
+        without_change = search(trial, others)
+        if without_change is not None:
+            return without_change
+        # Earlier changes may have moved this measure's edges.
         lever = Lever(trial, name) if trial.changes else as_reported[name]
         results = (search(trial.moved(name, value), others) for value in lever.edges())
         return next(filter(None, results), None)
 
-    # What comes first is kept if possible: answers, which may be facts about the unit, then the later figures.
-    answers = [lever.measure for lever in levers if lever.quantity.unit is Unit.YES_NO]
-    amounts = [lever.measure for lever in reversed(levers) if lever.measure not in answers]
+    improved = search(bench, _search_order(levers, bench))
+    if improved is None:
+        return None
+    for name in list(improved.changes):
+        improved = _no_further_than_needed(bench, improved, name)
+    return improved
+
+
+def _search_order(levers: Sequence[Lever], bench: Bench) -> list[str]:
+    """Return the measures of *levers*, beginning with those that should rather stay unchanged.
+
+    These are the yes/no figures, which may be facts about the unit, and then the later figures.
+    """
+    yes_no = [lever.measure for lever in levers if lever.quantity.unit is Unit.YES_NO]
+    amounts = [lever.measure for lever in reversed(levers) if lever.measure not in yes_no]
     # A part comes before its wholes, which may have to follow it.
     parts = [pair.part for pair in bench.frame.covenant.parts]
     amounts.sort(key=lambda name: -parts.count(name.partition("@")[0]))
-    found = search(bench, [*answers, *amounts])
-    if found is None:
-        return None
-    for name in list(found.changes):
-        found = _no_further_than_needed(bench, found, name)
-    return found
+    return [*yes_no, *amounts]
 
 
-def _no_further_than_needed(bench: Bench, found: Bench, name: str) -> Bench:
-    """Return *found* with one measure at the nearest value that keeps its points; an edge may lie far beyond."""
-    others = bench
-    for other, value in found.changes.items():
+def _no_further_than_needed(bench: Bench, improved: Bench, name: str) -> Bench:
+    """Return *improved* with one measure at the nearest value that keeps its points; an edge may lie far beyond."""
+    with_other_changes = bench
+    for other, value in improved.changes.items():
         if other != name:
-            others = others.moved(other, value)
-    lever = Lever(others, name)
-    nearest = lever.first(lambda roots: roots[0] >= found.points)
+            with_other_changes = with_other_changes.moved(other, value)
+    lever = Lever(with_other_changes, name)
+    nearest = lever.first(lambda roots: roots[POINTS_ROOT] >= improved.points)
     if nearest is None or nearest == lever.value:
-        return found
-    nearer = others.moved(name, nearest)
-    return nearer if nearer.is_accepted else found
+        return improved
+    nearer = with_other_changes.moved(name, nearest)
+    return nearer if nearer.is_accepted else improved

@@ -1,7 +1,11 @@
-"""Assumptions: numbers of a covenant, a registration or a report that scenarios change.
+"""Assumptions: the numbers of a covenant, a registration or a report that scenarios change, and their checks.
 
-What a scenario changes of a covenant stands in its formula as a symbol, all else as a number. So a covenant is
-read once for all scenarios, and each of them is a handful of values.
+A number of the covenant that scenarios change stands in its formula as a symbol, `?0` for the first assumption.
+So a covenant is read once for all scenarios, and each of them is a handful of values.
+
+An assumption has a `kind`, the id `where` it applies, perhaps the `name` of a setting, target or cap, and `values`.
+In a table, a *band* is the points of the row that holds the value `at`, and a *threshold* is the limit `at` between
+two rows. A *fault* is what is wrong with an assumption: the field at fault, such as `values`, and a diagnostic.
 """
 
 from __future__ import annotations
@@ -10,7 +14,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from fractions import Fraction
-from itertools import chain, islice
+from functools import partial
+from itertools import chain
 from typing import Any, cast
 
 from attrs import evolve, field, frozen
@@ -51,9 +56,7 @@ class Assumed(StrEnum):
     """What an assumption is about."""
 
     SETTING = "setting"  # a number under `with:` of a line
-    STANDARD = (
-        "standard"  # the standard points of a content or criterion, and of lines that have the same
-    )
+    STANDARD = "standard"  # the points of a content or criterion, and of lines that have the same
     BAND = "band"  # the points of the row of a table
     THRESHOLD = "threshold"  # a limit between rows of a table
     CAP = "cap"  # one of the limits of a content or criterion
@@ -66,8 +69,8 @@ class Assumed(StrEnum):
         raise ValueError(f"there is no assumption {value!r}; the kinds are: {', '.join(cls)}")
 
 
-def _exact(given: Iterable[Exact | float]) -> tuple[Fraction, ...]:
-    return tuple(dict.fromkeys(map(exact_as_written, given)))
+def _exact(values: Iterable[Exact | float]) -> tuple[Fraction, ...]:
+    return tuple(dict.fromkeys(map(exact_as_written, values)))
 
 
 @frozen
@@ -144,21 +147,21 @@ def steps(low: Exact | float, high: Exact | float, step: Exact | float = 1) -> t
 
 # The covenant with a symbol for each number that scenarios change
 
-Named = Mapping[Assumption, Symbol]
+AssumedSymbols = Mapping[Assumption, Symbol]
 _FIELDS = {Assumed.STANDARD: "points", Assumed.WEIGHT: "weight"}
 
 
-def named(assumptions: Sequence[Assumption]) -> dict[Assumption, Symbol]:
-    """Return the symbol of every assumption on the covenant; no measure can have its name."""
+def assumed_symbols(assumptions: Sequence[Assumption]) -> dict[Assumption, Symbol]:
+    """Return a symbol for each assumption about the covenant, but none for a unit's target or figure."""
     return {
-        one: symbol_of(number, one)
-        for number, one in enumerate(assumptions)
-        if one.kind not in (Assumed.TARGET, Assumed.EVIDENCE)
+        assumption: symbol_of(number, assumption)
+        for number, assumption in enumerate(assumptions)
+        if assumption.kind not in (Assumed.TARGET, Assumed.EVIDENCE)
     }
 
 
 def symbol_of(number: int, assumption: Assumption) -> Symbol:
-    """Return the symbol of the assumption with this *number*."""
+    """Return the symbol of the assumption with this *number*; no measure can have its name."""
     return Symbol(f"?{number}", _any_of(assumption.range))
 
 
@@ -166,98 +169,136 @@ def _any_of(values: Interval) -> Quantity:
     return Quantity(Unit.ANY, low=values.low, high=values.high, decimals=None)
 
 
-def symbolic(covenant: Covenant, given: Named) -> Covenant:
-    """Return *covenant* with the symbols of assumptions.
+def symbolic(covenant: Covenant, assumed: AssumedSymbols) -> Covenant:
+    """Return *covenant* with symbols in place of the *assumed* numbers.
 
     What the covenant does not have is left out: another unit may have filled its slots with it.
     """
-    given = _with_settings_by_line(covenant, given)
-
-    def node(part: Any, **changed: Any) -> Any:
-        for one, symbol in given.items():
-            if one.where == part.id and one.kind is Assumed.CAP:
-                caps = changed.get("limits", part.limits)
-                changed["limits"] = evolve(caps, **{one.name: symbol})
-            elif one.where == part.id and one.kind in _FIELDS:
-                changed[_FIELDS[one.kind]] = symbol
-        if isinstance(part, Criterion):
-            changed["made_of"] = ()
-        return evolve(part, **changed)
-
-    def criterion(part: Criterion) -> Any:
-        found = node(part)
-
-        def line(own: Line) -> Line:
-            restated = found.points != part.points and own.points == part.points
-            return _line(own, given, found.points if restated else None)
-
-        def item(own: Line | Group) -> Line | Group:
-            if isinstance(own, Group):
-                return evolve(own, members=tuple(map(item, own.members)))
-            return line(own)
-
-        return evolve(found, items=tuple(map(item, part.items)))
-
-    contents = (node(c, criteria=tuple(map(criterion, c.criteria))) for c in covenant.contents)
+    assumed = _with_settings_by_line(covenant, assumed)
+    contents = []
+    for content in covenant.contents:
+        criteria = tuple(_symbolic_criterion(criterion, assumed) for criterion in content.criteria)
+        contents.append(evolve(content, criteria=criteria, **_assumed_fields(content, assumed)))
     return evolve(covenant, contents=tuple(contents))
 
 
-def _with_settings_by_line(covenant: Covenant, given: Named) -> Named:
-    """Return *given* with a setting for each line whose fixed number it names, as a setting or a target."""
-    kinds = (Assumed.SETTING, Assumed.TARGET)
-    numbers = {(one.where, one.name): symbol for one, symbol in given.items() if one.kind in kinds}
-    spread = {one: symbol for one, symbol in given.items() if one.kind not in kinds}
+def _assumed_fields(node: Content | Criterion, assumed: AssumedSymbols) -> dict[str, Any]:
+    """Return the fields of *node* that get a symbol: its `limits` for a cap, its `points` or its `weight`."""
+    updates: dict[str, Any] = {}
+    for assumption, symbol in assumed.items():
+        if assumption.where != node.id:
+            continue
+        if assumption.kind is Assumed.CAP:
+            limits = updates.get("limits", node.limits)
+            updates["limits"] = evolve(limits, **{assumption.name: symbol})
+        elif assumption.kind in _FIELDS:
+            updates[_FIELDS[assumption.kind]] = symbol
+    return updates
+
+
+def _symbolic_criterion(criterion: Criterion, assumed: AssumedSymbols) -> Criterion:
+    """Return *criterion* with symbols in its own fields and in its lines."""
+    updates = _assumed_fields(criterion, assumed)
+
+    def symbolic_item(item: Line | Group) -> Line | Group:
+        if isinstance(item, Group):
+            return evolve(item, members=tuple(map(symbolic_item, item.members)))
+        # A line that is worth all of the criterion's points follows them.
+        standard_points = updates.get("points") if item.points == criterion.points else None
+        return _symbolic_line(item, assumed, standard_points)
+
+    items = tuple(map(symbolic_item, criterion.items))
+    # Emptying `made_of` turns off the check that refuses a copy which was changed after loading.
+    return evolve(criterion, items=items, made_of=(), **updates)
+
+
+def _with_settings_by_line(covenant: Covenant, assumed: AssumedSymbols) -> AssumedSymbols:
+    """Return *assumed* with each setting or target restated as a setting of every line that it reaches.
+
+    An assumption may name a criterion, and then means each of its lines that shares the setting.
+    """
+    settings = {}
+    restated = {}
+    for assumption, symbol in assumed.items():
+        if assumption.kind in (Assumed.SETTING, Assumed.TARGET):
+            settings[assumption.where, assumption.name] = symbol
+        else:
+            restated[assumption] = symbol
     lines = {line.id: line for line in covenant.lines}
-    for (line, setting), symbol in settings_by_line(covenant, numbers).items():
-        if setting in lines[line].settings or (line, setting) in numbers:
-            spread[Assumption(Assumed.SETTING, line, (), setting)] = symbol
-    return spread
+    for (line_id, setting), symbol in settings_by_line(covenant, settings).items():
+        is_written_in_line = setting in lines[line_id].settings
+        is_named_directly = (line_id, setting) in settings
+        if is_written_in_line or is_named_directly:
+            restated[Assumption(Assumed.SETTING, line_id, (), setting)] = symbol
+    return restated
 
 
-def factors(covenant: Covenant, given: Named) -> dict[str, Node]:
-    """Return the weights of nodes that no mean weighs: how many times their points count."""
-    known = {c.id for c in covenant.contents if covenant.combine is Combine.MEAN}
+def factors(covenant: Covenant, assumed: AssumedSymbols) -> dict[str, Node]:
+    """Return, by content or criterion, the assumed weights that multiply its points.
+
+    Those of averaged parts are left out, since the mean applies them itself.
+    """
+    averaged = {content.id for content in covenant.contents if covenant.combine is Combine.MEAN}
     for content in covenant.contents:
-        known |= {c.id for c in content.criteria if content.combine is Combine.MEAN}
-    weights = {one.where: s for one, s in given.items() if one.kind is Assumed.WEIGHT}
-    return {node: symbol for node, symbol in weights.items() if node not in known}
+        if content.combine is Combine.MEAN:
+            averaged |= {criterion.id for criterion in content.criteria}
+    return {
+        assumption.where: symbol
+        for assumption, symbol in assumed.items()
+        if assumption.kind is Assumed.WEIGHT and assumption.where not in averaged
+    }
 
 
-def _line(line: Line, given: Named, standard_points: Node | None = None) -> Line:
-    """Return a line with its symbols; its formula is bound anew, as it was when the covenant was read."""
-    own = {one: symbol for one, symbol in given.items() if one.where == line.id}
-    if not own and standard_points is None:
+def _symbolic_line(
+    line: Line, assumed: AssumedSymbols, standard_points: Node | None = None
+) -> Line:
+    """Return *line* with its formula built anew, with symbols for its assumed settings, bands and thresholds."""
+    of_line = {
+        assumption: symbol for assumption, symbol in assumed.items() if assumption.where == line.id
+    }
+    if not of_line and standard_points is None:
         return line
-    bound = {**line.bound, **{a.name: s for a, s in own.items() if a.kind is Assumed.SETTING}}
-    changed: dict[str, Any] = {"bound": bound, "made_of": ()}
-    if standard_points is not None:
-        bound[POINTS_SETTING] = changed["points"] = standard_points
-    rows = {one.at: symbol for one, symbol in own.items() if one.kind is Assumed.BAND}
-
-    def banded(node: Node) -> Node:
-        """Return a table with the points of some of its rows put in from outside."""
-        if not isinstance(node, Apply) or not isinstance(node.data, Table):
-            return node
-        table, found = node.data, cast("Node", node)
-        for at, points in rows.items():
-            row = None if at is None else table.find([at])
-            marked = tuple(evolve(one, points=Fraction(one is row)) for one in table.rows)
-            otherwise = None if table.otherwise is None else Fraction(0)
-            chosen = evolve(node, data=evolve(table, rows=marked, otherwise=otherwise))
-            found = tree.when(chosen, points, found)
-        return found
+    bound = dict(line.bound)  # the value of each setting of its rule
+    band_points = {}
+    for assumption, symbol in of_line.items():
+        if assumption.kind is Assumed.SETTING:
+            bound[assumption.name] = symbol
+        elif assumption.kind is Assumed.BAND:
+            band_points[assumption.at] = symbol
+    # Emptying `made_of` turns off the check that refuses a copy which was changed after loading.
+    updates: dict[str, Any] = {"bound": bound, "made_of": ()}
+    if standard_points is not None:  # the line's points are assumed too, and its rule may read them
+        bound[POINTS_SETTING] = updates["points"] = standard_points
 
     formula = line_formula(line.rule, line.sources, bound, line.work)
-    if rows:
-        formula = rewrite(formula, banded)
-    return evolve(line, formula=_with_thresholds(formula, own), **changed)
+    if band_points:
+        formula = rewrite(formula, partial(_with_band_points, band_points))
+    return evolve(line, formula=_with_thresholds(formula, of_line), **updates)
 
 
-def _with_thresholds(formula: Node, given: Named) -> Node:
+def _with_band_points(band_points: Mapping[Fraction | None, Symbol], node: Node) -> Node:
+    """Return a table with a symbol for the points of the row that holds each given value; any other node as it is.
+
+    A table holds only numbers. So a copy with 1 in that row and 0 elsewhere chooses between the symbol and the table.
+    """
+    if not isinstance(node, Apply) or not isinstance(node.data, Table):
+        return node
+    table = node.data
+    formula: Node = node
+    for at, points in band_points.items():
+        assumed_row = None if at is None else table.find([at])
+        flags = tuple(evolve(row, points=Fraction(row is assumed_row)) for row in table.rows)
+        otherwise = None if table.otherwise is None else Fraction(0)
+        is_in_row = evolve(node, data=evolve(table, rows=flags, otherwise=otherwise))
+        formula = tree.when(is_in_row, points, formula)
+    return formula
+
+
+def _with_thresholds(formula: Node, assumed: AssumedSymbols) -> Node:
     """Return the *formula* of a line with symbols for the limits of its table that scenarios move."""
     moved = {
         assumption.at: symbol
-        for assumption, symbol in given.items()
+        for assumption, symbol in assumed.items()
         if assumption.kind is Assumed.THRESHOLD and assumption.at is not None
     }
 
@@ -275,138 +316,171 @@ def _with_thresholds(formula: Node, given: Named) -> Node:
 def assumption_errors(
     bloc: Bloc, assumptions: Sequence[Assumption]
 ) -> Iterator[tuple[int, str, Diagnostic]]:
-    """Yield the first thing that is wrong with each of *assumptions*: its number, its field, and what."""
-    signed = {r.unit: fill(bloc.covenant, r) for r in bloc.registrations}
-    titles = {r.unit: r.title for r in bloc.registrations}
-    distinct = {id(covenant): covenant for covenant in (bloc.covenant, *signed.values())}
-    seen = set[Assumption]()
-    for number, one in enumerate(assumptions):
-        if not one.values:
-            yield number, "values", diagnostic("E841")
-        elif one.unit is not None and one.unit not in titles:
-            yield number, "unit", unknown_unit_error(one.unit, titles)
-        elif evolve(one, values=()) in seen:
-            yield number, "of", diagnostic("E842", title=one.title)
+    """Yield the first fault of each of *assumptions*: the assumption's index, the field, and the diagnostic."""
+    registrations = bloc.registrations
+    filled = {
+        registration.unit: fill(bloc.covenant, registration) for registration in registrations
+    }
+    titles = {registration.unit: registration.title for registration in registrations}
+    distinct = {id(covenant): covenant for covenant in (bloc.covenant, *filled.values())}
+    seen_subjects = set[Assumption]()
+    for index, assumption in enumerate(assumptions):
+        unit = assumption.unit
+        subject = evolve(assumption, values=())
+        if not assumption.values:
+            yield index, "values", diagnostic("E841")
+        elif unit is not None and unit not in titles:
+            yield index, "unit", unknown_unit_error(unit, titles)
+        elif subject in seen_subjects:  # the same number is assumed twice
+            yield index, "of", diagnostic("E842", title=assumption.title)
         else:
-            covenants = list(distinct.values()) if one.unit is None else [signed[one.unit]]
-            problems = chain(
-                _faults(one, covenants),
-                _threshold_faults(one, covenants, assumptions),
-                _standard_faults(one, covenants, assumptions),
+            # Without a unit, it is checked against the covenant as each unit has filled its slots.
+            covenants = list(distinct.values()) if unit is None else [filled[unit]]
+            all_faults = chain(
+                _faults(assumption, covenants),
+                _threshold_faults(assumption, covenants, assumptions),
+                _standard_faults(assumption, covenants, assumptions),
             )
-            for name, told in islice(problems, 1):
-                yield number, name, told
-        seen.add(evolve(one, values=()))
+            first_fault = next(all_faults, None)
+            if first_fault is not None:
+                yield index, *first_fault
+        seen_subjects.add(subject)
 
 
-def _faults(one: Assumption, covenants: Sequence[Covenant]) -> Iterator[tuple[str, Diagnostic]]:
-    """Yield what is wrong with an assumption on *covenants*; only the first of it is meant to be read."""
-    known: dict[str, dict[str, Quantity]] = defaultdict(dict)
-    for covenant in covenants:
-        for where, name, limits in _numbers(one.kind, covenant):
-            # Each line and unit that has the number must be able to take its values.
-            if name not in known[where] or not one.range.within(limits.range):
-                known[where][name] = limits
-    if one.where not in known:
-        near, shown = did_you_mean(one.where, known), ", ".join(known) or "—"
-        yield "of", diagnostic("E830", id=one.where, known=shown, suggestion=near)
-    names = known[one.where]
-    if one.name not in names:
-        near, shown = did_you_mean(one.name, names), ", ".join(names)
-        yield "name", diagnostic("E831", id=one.where, name=one.name, known=shown, suggestion=near)
-    limits = names[one.name]
-    if not one.range.within(limits.range):
-        yield "values", diagnostic("E833", range=one.range, limits=limits.range_text)
-    if one.kind is Assumed.EVIDENCE:
+def _faults(
+    assumption: Assumption, covenants: Sequence[Covenant]
+) -> Iterator[tuple[str, Diagnostic]]:
+    """Yield the faults of an assumption: an unknown id, an unknown name, or values that are not allowed.
+
+    Only the first may be read, since each check relies on those before it.
+    """
+    where, name = assumption.where, assumption.name
+    quantities_by_id = _assumable_quantities(assumption, covenants)
+    if where not in quantities_by_id:
+        suggestion = did_you_mean(where, quantities_by_id)
+        ids = ", ".join(quantities_by_id) or "—"
+        yield "of", diagnostic("E830", id=where, known=ids, suggestion=suggestion)
+    quantities = quantities_by_id[where]
+    if name not in quantities:
+        suggestion = did_you_mean(name, quantities)
+        names = ", ".join(quantities)
+        yield "name", diagnostic("E831", id=where, name=name, known=names, suggestion=suggestion)
+    quantity = quantities[name]
+    if not assumption.range.within(quantity.range):
+        yield "values", diagnostic("E833", range=assumption.range, limits=quantity.range_text)
+    if assumption.kind is Assumed.EVIDENCE:  # each value must be one that a report could give
         try:
-            for value in one.values:
-                limits.check(value)
+            for value in assumption.values:
+                quantity.check(value)
         except NumberError as error:
             yield "values", error.diagnostics[0]
-    if one.kind in (Assumed.SETTING, Assumed.BAND):
-        for line in next(filter(None, (_lines_meant(one, covenant) for covenant in covenants))):
-            yield from _line_faults(evolve(one, where=line.id), line)
+    if assumption.kind in (Assumed.SETTING, Assumed.BAND):
+        # The lines are checked in the first covenant that has any.
+        lines_by_covenant = (_lines_meant(assumption, covenant) for covenant in covenants)
+        for line in next(filter(None, lines_by_covenant)):
+            yield from _line_faults(evolve(assumption, where=line.id), line)
+
+
+def _assumable_quantities(
+    assumption: Assumption, covenants: Sequence[Covenant]
+) -> dict[str, dict[str, Quantity]]:
+    """Return, by id and name, the quantity of each number that an assumption of this kind may change."""
+    quantities: dict[str, dict[str, Quantity]] = defaultdict(dict)
+    for covenant in covenants:
+        for where, name, quantity in _assumable_numbers(assumption.kind, covenant):
+            # Each line and unit that has the number must be able to take the values, so one that cannot is kept.
+            if name not in quantities[where] or not assumption.range.within(quantity.range):
+                quantities[where][name] = quantity
+    return quantities
 
 
 def _lines_meant(assumption: Assumption, covenant: Covenant) -> list[Line]:
+    """Return the line that an assumption names, and those that share the setting with the id that it names."""
     meant = settings_by_line(covenant, {(assumption.where, assumption.name): assumption})
     ids = {assumption.where, *(line for line, _ in meant)}
     return [line for line in covenant.lines if line.id in ids]
 
 
-def _numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
-    """Yield the numbers that can be assumed otherwise: where they are, their names and their limits."""
-    nodes = covenant.nodes.values()
+def _assumable_numbers(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
+    """Yield the `where`, the `name` and the allowed values of each number that assumptions of *kind* may change."""
+    nodes = covenant.nodes.values()  # contents and criteria
     match kind:
         case Assumed.EVIDENCE:
             for name, measure in covenant.measures.items():
                 for period in covenant.period_ids:
                     yield id_at_period(name, period), "", measure.quantity
-        case Assumed.CAP:
+        case Assumed.CAP:  # only those that the covenant has
             for node in nodes:
-                yield from ((node.id, k, _any_of(CAPS[k].allowed)) for k, _ in node.limits)
+                for cap, _value in node.limits:
+                    yield node.id, cap, _any_of(CAPS[cap].allowed)
         case Assumed.WEIGHT:
             above_zero = _any_of(Interval(Fraction(1, 10**6), None))
             yield from ((node.id, "", above_zero) for node in nodes)
         case Assumed.STANDARD:
-            own = (node for node in nodes if isinstance(node, Content) or node.items)
-            yield from ((node.id, "", _any_of(Interval(Fraction(0), None))) for node in own)
-        case _:
-            yield from _of_lines(kind, covenant)
+            for node in nodes:
+                if isinstance(node, Content) or node.items:  # an unfilled slot has no items
+                    yield node.id, "", _any_of(Interval(Fraction(0), None))
+        case _:  # a setting, a target, a band or a threshold
+            yield from _numbers_of_lines(kind, covenant)
 
 
-def _of_lines(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
-    names = setting_names(covenant)
+def _numbers_of_lines(kind: Assumed, covenant: Covenant) -> Iterator[tuple[str, str, Quantity]]:
+    """Yield the id, name and quantity of each number of *kind* in the lines, once for each id that may name it."""
+    aliases = setting_names(covenant)  # such as the criterion's id, for a setting of its line
     for criterion in covenant.criteria:
         for line in criterion.lines:
-            numbers = dict(_of_line(kind, line))
+            quantities = dict(_numbers_of_line(kind, line))
             if kind is Assumed.TARGET and criterion.slot is not None:
-                # A unit has registered the number that its filling writes, too.
+                # In a slot, the unit wrote the line itself, so a fixed number there is its target too.
                 for target in targets_of(line):
                     if isinstance(target.node, Constant):
-                        numbers[target.setting] = target.node.quantity
-            for name, limits in numbers.items():
-                for where, _ in names.get((line.id, name), [(line.id, name)]):
-                    yield where, name, limits
+                        quantities[target.setting] = target.node.quantity
+            for name, quantity in quantities.items():
+                for where, _ in aliases.get((line.id, name), [(line.id, name)]):
+                    yield where, name, quantity
 
 
-def _of_line(kind: Assumed, line: Line) -> Iterator[tuple[str, Quantity]]:
-    if kind is Assumed.SETTING:
+def _numbers_of_line(kind: Assumed, line: Line) -> Iterator[tuple[str, Quantity]]:
+    """Yield the name and the quantity of each number of *kind* in one line."""
+    if kind is Assumed.SETTING:  # those that the covenant fixes
         for setting in line.rule.settings:
             if isinstance(line.bound.get(setting.name), Constant):
                 yield setting.name, setting.quantity
-    elif kind is Assumed.TARGET:
+    elif kind is Assumed.TARGET:  # those that it leaves open, as symbols `target:LINE:SETTING`
         for symbol in symbols(line.formula):
             role, key = split_variable_name(symbol.name)
             if role is Role.TARGET:
                 yield key[1], symbol.quantity
-    elif _table(line) is not None:
+    elif _table(line) is not None:  # a band or a threshold has no name
         yield "", ANY
 
 
 def _table(line: Line) -> Table | None:
     """Return the only table of a line, where it has one column."""
     nodes = (node for node in arrange([line.formula]) if isinstance(node, Apply))
-    every = {node.data for node in nodes if isinstance(node.data, Table)}
-    table = every.pop() if len(every) == 1 else None
+    tables = {node.data for node in nodes if isinstance(node.data, Table)}
+    table = tables.pop() if len(tables) == 1 else None
     return None if table is None or len(table.columns) > 1 else table
 
 
-def _line_faults(one: Assumption, line: Line) -> Iterator[tuple[str, Diagnostic]]:
-    """Prove a line again, for every value between the ends of an assumption."""
+def _line_faults(assumption: Assumption, line: Line) -> Iterator[tuple[str, Diagnostic]]:
+    """Yield the faults of an assumed setting or band, by checking *line* again for its whole range of values."""
     table = _table(line)
-    if one.kind is Assumed.BAND and (table is None or one.at is None or not table.find([one.at])):
-        limits = {x for row in (table.rows if table else ()) for x in row.bands[0].limits}
-        shown = ", ".join(map(str, sorted(limits)))
-        yield "at", diagnostic("E837", id=line.id, at=one.at, limits=shown)
+    at = assumption.at
+    if assumption.kind is Assumed.BAND and (table is None or at is None or not table.find([at])):
+        # No row holds the value that should name the band.
+        limits = ", ".join(map(str, limits_of(table) if table else ()))
+        yield "at", diagnostic("E837", id=line.id, at=at, limits=limits)
     try:
-        found = range_of(_line(line, named([one])).formula)
-    except CovenantError:
-        yield "values", diagnostic("E834", id=line.id, range=one.range)
+        points = range_of(_symbolic_line(line, assumed_symbols([assumption])).formula)
+    except CovenantError:  # for some value the formula has no result, as when it divides by zero
+        yield "values", diagnostic("E834", id=line.id, range=assumption.range)
         return
-    kept = fits_declared_result(line.rule.reading.promise, found, line.points)
-    if not kept or (line.effect is not Effect.AWARD and (found.low or 0) < 0):
-        yield "values", diagnostic("E835", id=line.id, range=one.range, points=found)
+    # A rule promises a range of points, and no bonus or penalty may be negative.
+    keeps_promise = fits_declared_result(line.rule.reading.promise, points, line.points)
+    is_negative_amount = line.effect is not Effect.AWARD and (points.low or 0) < 0
+    if not keeps_promise or is_negative_amount:
+        yield "values", diagnostic("E835", id=line.id, range=assumption.range, points=points)
 
 
 def _standard_faults(
@@ -418,15 +492,21 @@ def _standard_faults(
     settings = [other for other in assumptions if other.kind is Assumed.SETTING and other.values]
     for covenant in covenants:
         for line in _lines_with_fixed_points(assumption.where, covenant):
-            own = [evolve(s, where=line.id) for s in settings if line in _lines_meant(s, covenant)]
+            symbols = assumed_symbols(
+                [
+                    evolve(setting, where=line.id)
+                    for setting in settings
+                    if line in _lines_meant(setting, covenant)
+                ]
+            )
             for standard in (min(assumption.values), max(assumption.values)):
                 try:
-                    found = range_of(_line(line, named(own), Constant(standard)).formula)
+                    points = range_of(_symbolic_line(line, symbols, Constant(standard)).formula)
                 except CovenantError:
                     yield "values", diagnostic("E834", id=line.id, range=assumption.range)
                     return
-                if not fits_declared_result(line.rule.reading.promise, found, standard):
-                    problem = diagnostic("E835", id=line.id, range=assumption.range, points=found)
+                if not fits_declared_result(line.rule.reading.promise, points, standard):
+                    problem = diagnostic("E835", id=line.id, range=assumption.range, points=points)
                     yield "values", problem
 
 
@@ -444,14 +524,18 @@ def _lines_with_fixed_points(criterion_id: str, covenant: Covenant) -> list[Line
 def _threshold_faults(
     assumption: Assumption, covenants: Sequence[Covenant], assumptions: Sequence[Assumption]
 ) -> Iterator[tuple[str, Diagnostic]]:
-    """Prove a table again for every place of a moved limit; other *assumptions* may move its neighbours."""
+    """Yield the faults of an assumed threshold: the table has no such limit, or a new place of it breaks the table.
+
+    Other *assumptions* may move the neighbouring limits at the same time.
+    """
     if assumption.kind is not Assumed.THRESHOLD:
         return
+    # Units that filled a slot differently may have different tables under one id.
     lines = (line for covenant in covenants for line in covenant.lines)
     tables = {
         table: line for line in lines if line.id == assumption.where and (table := _table(line))
     }
-    moves = {
+    moves = {  # the new places of each limit of this table, by its present value
         other.at: other.values
         for other in (*assumptions, assumption)
         if (other.kind, other.where) == (assumption.kind, assumption.where) and other.at is not None
@@ -460,7 +544,7 @@ def _threshold_faults(
         limits = ", ".join(str(limit) for table in tables for limit in limits_of(table))
         yield "at", diagnostic(NO_SUCH_LIMIT, id=assumption.where, at=assumption.at, limits=limits)
     for table, line in tables.items():
-        source = line.sources.get(table.columns[0])
+        source = line.sources.get(table.columns[0])  # the figure that the table looks up
         quantity = ANY if source is None else source.quantity
         place = first_bad_move(table, quantity, cast("Fraction", assumption.at), moves)
         if place is not None:

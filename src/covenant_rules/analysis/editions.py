@@ -1,7 +1,11 @@
-"""Two editions of a bloc-year as named changes, found by walking over their frozen values side by side.
+"""Lists the changes between two editions of a bloc's year, by walking over their frozen values side by side.
 
-The same walk carries changes out: it builds the bloc that has the first so many of them, so that each can be
-given what it moves. Its order is that of the covenant: of every part first its own numbers, then its members.
+The same walk carries changes out: it builds the bloc that has only the first few of them, so that the effect of each
+can be scored. It goes in the order of the covenant: first the plain fields of a part, then its members.
+
+A *part* is any attrs value of the year, such as a criterion, a line or a registration. Its *members* are the parts
+that it lists. A *filling* holds the lines with which a unit filled a slot. A line's `bound` has the value of each
+setting of its rule, and its `sources` are the figures that it takes.
 """
 
 from __future__ import annotations
@@ -60,31 +64,24 @@ class Difference(AddedFields):
 CovenantChange = tuple[Difference, ...]
 """Differences that no covenant in between can tell apart, such as two rows of one table."""
 
-# What a field is about; else it is what its class is about.
-_FIELDS = {
+# The `about` of a `Difference` goes by the field that differs, else by its class; for members, by their list.
+_ABOUT_FIELD = {
     "points": "standard", "combine": "combine", "weight": "weight", "at_most": "cap", "only_if": "gate",
     "when_missing": "treatment", "when_invalid": "treatment", "not_applicable": "treatment",
     "round_to": "rounding", "slot": "treatment", "valid": "setting", "effect": "setting",
 }  # fmt: skip
-_CLASSES = {
+_ABOUT_CLASS = {
     Limits: "cap", Rounding: "rounding", Ranking: "ranking", Covenant: "sheet", Measure: "measure",
     Registration: "registration",
 }  # fmt: skip
-_MEMBERS = {
+_ABOUT_MEMBERS = {
     "measures": "measure", "contents": "content", "criteria": "criterion", "items": "line", "members": "line",
     "registrations": "registration", "slots": "registration", "targets": "target", "computed": "measure",
 }  # fmt: skip
-_FORMULA = (
-    "rule",
-    "effect",
-    "formula",
-    "points",
-    "sources",
-    "settings",
-    "bound",
-    "work",
-)  # change together
-_SILENT = {
+# The fields of a line that make its formula, and so change together.
+_FORMULA_FIELDS = ("rule", "effect", "formula", "points", "sources", "settings", "bound", "work")
+# These fields change no points.
+_IGNORED_FIELDS = {
     "id",
     "unit",
     "title",
@@ -98,167 +95,224 @@ _SILENT = {
     "documents",
     "ready",
     "themed",
-}  # no points in them
+}
 
 
 def changes(old: Bloc, new: Bloc) -> list[CovenantChange]:
-    """Return what leads from *old* to *new*, in the order of the covenant; *old* is `prepared`."""
-    found: list[CovenantChange] = []
+    """Return what leads from *old* to *new*, in the order of the covenant; *old* comes from `with_new_inputs`."""
+    all_changes: list[CovenantChange] = []
 
-    def listed(change: CovenantChange) -> bool:
-        found.append(change)
+    def record_and_decline(change: CovenantChange) -> bool:
+        all_changes.append(change)
         return False
 
-    _Walk(listed).bloc(old, new)
-    return found
+    _Walk(record_and_decline).bloc(old, new)
+    return all_changes
 
 
-def changed(old: Bloc, new: Bloc, count: int) -> Bloc:
+def with_first_changes(old: Bloc, new: Bloc, count: int) -> Bloc:
     """Return *old* with the first *count* of the changes that lead to *new*."""
-    left = iter(range(count))
-    return _Walk(lambda _: next(left, None) is not None).bloc(old, new)
+    verdicts = repeat(True, count)  # noqa: FBT003
+    return _Walk(lambda _: next(verdicts, False)).bloc(old, new)
 
 
 @frozen
 class _Walk:
-    """Builds the bloc between two editions, and asks of every change whether it is carried out.
+    """Builds a bloc between two editions. It offers each change to *accepts*, and carries out those that it accepts.
 
-    *restated* notes of which criteria the standard points differ, and whether that is carried out.
-    *new_rules* notes the same of the rules of slots.
+    Attributes:
+        restated: by the id of each part whose standard points differ, whether the new ones were accepted.
+        new_rules: by the id of each slot whose scoring rule differs, whether the new one was accepted.
+
+    In its methods, *where* is the id at which a difference is shown. *unit_prefix* is `UNIT:` inside a registration,
+    and else empty. *criterion* is the id of the criterion that the walk is in.
     """
 
     accepts: Callable[[CovenantChange], bool]
     restated: dict[str, bool] = field(factory=dict)
     new_rules: dict[str, bool] = field(factory=dict)
 
-    def one(self, where: str, about: str, name: Text, old: Any, new: Any) -> Any:
-        """Return one of two values that differ."""
-        told = Difference(where, about, name, value_text(old), value_text(new), (old, new))
-        return new if self.accepts((told,)) else old
+    def choose(self, where: str, about: str, name: Text, old: Any, new: Any) -> Any:
+        """Offer the change of one value, and return *new* if it is accepted, else *old*."""
+        difference = Difference(where, about, name, value_text(old), value_text(new), (old, new))
+        return new if self.accepts((difference,)) else old
 
     def bloc(self, old: Bloc, new: Bloc) -> Bloc:
-        """Return the bloc between two editions."""
-        reports, told = _reports(old, new), word("changes.reported_evidence")
-        if reports == old.reports or not self.accepts((Difference("", "evidence", told),)):
+        """Return the bloc between two editions: the reports change first, then the covenant, then registrations."""
+        reports = _merged_reports(old, new)
+        of_reports = Difference("", "evidence", word("changes.reported_evidence"))
+        if reports == old.reports or not self.accepts((of_reports,)):
             reports = old.reports
+
+        # Dropped measures stay, since lines that are not changed yet may read them.
         measures = {**old.covenant.measures, **new.covenant.measures}
         covenant = self.part(old.covenant, evolve(new.covenant, measures=measures), "")
-        before, now, after = map(_slot_rules, (old.covenant, covenant, new.covenant))
-        for slot in before.keys() & after.keys():
-            if before[slot] != after[slot]:
-                self.new_rules[slot] = now.get(slot) == after[slot]
+
+        # The fillings in the registrations follow the rule of their slot.
+        old_rules, rules, new_rules = map(_slot_rules, (old.covenant, covenant, new.covenant))
+        for slot in old_rules.keys() & new_rules.keys():
+            if old_rules[slot] != new_rules[slot]:
+                self.new_rules[slot] = rules.get(slot) == new_rules[slot]
         registrations = self.members(old, new, "registrations")
         return evolve(old, covenant=covenant, reports=reports, registrations=registrations)
 
-    def part(self, old: Any, new: Any, where: str, unit: str = "", criterion: str = "") -> Any:
-        """Return a part between two editions: first its own numbers, then its members.
-
-        Args:
-            old: the part in the old edition.
-            new: the part in the new one.
-            where: its id.
-            unit: who registered it, with a colon; empty for what stands in the covenant.
-            criterion: the criterion that it is, or stands in.
-        """
-        if isinstance(old, Computed):
+    def part(
+        self, old: Any, new: Any, where: str, unit_prefix: str = "", criterion: str = ""
+    ) -> Any:
+        """Return the part *old* with each field that differs in *new* changed, as far as that is accepted."""
+        if isinstance(old, Computed):  # a computed figure changes only as a whole
             if old.source == new.source:
                 return old
-            return self.one(where, "measure", word("changes.formula"), old, new)
-        kind, found = type(old), dict[str, Any]()
-        own = [one.name for one in fields(kind) if one.eq and one.name not in _SILENT]
-        for name in sorted(own, key=_MEMBERS.__contains__):
-            ends = getattr(old, name), getattr(new, name)
-            if ends[0] == ends[1] or (kind is Line and name in _FORMULA):
+            return self.choose(where, "measure", word("changes.formula"), old, new)
+
+        kind = type(old)
+        updates: dict[str, Any] = {}
+        for name in _compared_fields(kind):
+            old_value, new_value = getattr(old, name), getattr(new, name)
+            if old_value == new_value or (kind is Line and name in _FORMULA_FIELDS):
                 continue
-            if name in _MEMBERS:
-                found[name] = self.members(old, new, name, unit, criterion)
-            elif type(ends[0]) in (Limits, Rounding, Ranking):
-                found[name] = self.part(*ends, where)
+            if name in _ABOUT_MEMBERS:
+                updates[name] = self.members(old, new, name, unit_prefix, criterion)
+            elif type(old_value) in (Limits, Rounding, Ranking):  # compared field by field
+                updates[name] = self.part(old_value, new_value, where)
             else:
-                about = _CLASSES[kind] if kind is Ranking else _FIELDS.get(name) or _CLASSES[kind]
-                known = words("caps") if kind is Limits else words("changes")
-                said = known.get(f"{about}_{name}") or known.get(f"field_{name}") or known.get(name)
-                found[name] = self.one(where, about, said or Text.same(name), *ends)
+                about, title = _field_label(kind, name)
+                updates[name] = self.choose(where, about, title, old_value, new_value)
                 if name == "points":
-                    self.restated[where] = found[name] == ends[1]
-        if kind is Line and self.formula(old, new, where, criterion, signed=bool(unit)):
-            found |= {name: getattr(new, name) for name in _FORMULA}
-        if kind in (Line, Criterion):  # no covenant was ever loaded with what stands between two
-            found["made_of"] = ()
-        return evolve(old, **found)
+                    self.restated[where] = updates[name] == new_value
 
-    def formula(self, old: Line, new: Line, where: str, criterion: str, *, signed: bool) -> bool:
-        """Say whether the formula of a line is the new one; all that makes it changes together."""
-        found = _formula(where, old, new, signed=signed)
-        own = [one for one in found if one.about != "standard"]
-        if criterion not in self.restated or (own and old.rule.takes_points):
-            own = found
-        # Where only the standard differs, that is the change of the criterion.
-        return self.accepts(tuple(own)) if own else self.restated.get(criterion, False)
+        if kind is Line and self.accepts_formula(old, new, where, unit_prefix, criterion):
+            updates |= {name: getattr(new, name) for name in _FORMULA_FIELDS}
+        if kind in (Line, Criterion):
+            # Emptying `made_of` turns off the check that refuses a part which was changed after loading.
+            updates["made_of"] = ()
+        return evolve(old, **updates)
 
-    def members(self, old: Any, new: Any, name: str, unit: str = "", criterion: str = "") -> Any:
-        """Return the members between those of two editions, in the order of the new one."""
-        before, after = (_keyed(getattr(edition, name)) for edition in (old, new))
-        order = list(after)
-        for position, key in enumerate(before):
-            if key not in after:  # what is gone keeps its place after its predecessor
-                order.insert(order.index([*before][position - 1]) + 1 if position else 0, key)
-        about, found = _MEMBERS[name], {}
-        for key in order:
-            one, other = before.get(key), after.get(key)
+    def accepts_formula(
+        self, old: Line, new: Line, where: str, unit_prefix: str, criterion: str
+    ) -> bool:
+        """Offer all differences in the formula of a line as one change, and say whether the new formula is taken."""
+        differences = _formula_differences(where, old, new, is_registered=bool(unit_prefix))
+        offered = [difference for difference in differences if difference.about != "standard"]
+        # New standard points are listed at the line if its criterion keeps its own,
+        # or if they go into a formula that changes in other ways too.
+        if criterion not in self.restated or (offered and old.rule.takes_points):
+            offered = differences
+        if offered:
+            return self.accepts(tuple(offered))
+        return self.restated.get(criterion, False)  # the line follows its criterion's points
+
+    def members(
+        self, old: Any, new: Any, name: str, unit_prefix: str = "", criterion: str = ""
+    ) -> Any:
+        """Return the members in the field *name*, such as `criteria`, with the accepted changes, in the new order."""
+        old_members = _by_key(getattr(old, name))
+        new_members = _by_key(getattr(new, name))
+        about = _ABOUT_MEMBERS[name]
+        chosen = {}
+        for key in _merged_order(list(old_members), list(new_members)):
+            before, after = old_members.get(key), new_members.get(key)
+            # The key of a target is its line and its setting. Any other key is an id.
             id_, title = (key[0], Text.same(key[1])) if about == "target" else (key, None)
-            who = f"{key}:" if name == "registrations" else unit
-            own = key if name in ("criteria", "slots") else criterion
-            if one == other:
-                found[key] = one
-            elif name == "slots" and key in self.new_rules and one and other:
-                # What the rule changes in a filling is the rule's doing, and only the rest the unit's.
-                rescored = self.part(_under_rule_of(other, one), other, unit + id_, who, own)
-                found[key] = rescored if self.new_rules[key] else one
-            elif type(one) is type(other) and about != "target":
-                found[key] = self.part(one, other, unit + id_, who, own)
-            else:
+            where = unit_prefix + id_
+            inner_prefix = f"{key}:" if name == "registrations" else unit_prefix
+            inner_criterion = key if name in ("criteria", "slots") else criterion
+            if before == after:
+                chosen[key] = before
+            elif name == "slots" and key in self.new_rules and before and after:
+                # The slot's rule changed, which was offered already. Only the rest is the unit's own change.
+                under_new_rule = _under_rule_of(after, before)
+                changed = self.part(under_new_rule, after, where, inner_prefix, inner_criterion)
+                chosen[key] = changed if self.new_rules[key] else before
+            elif type(before) is type(after) and about != "target":
+                chosen[key] = self.part(before, after, where, inner_prefix, inner_criterion)
+            else:  # it was added, removed or replaced, or is the number of a target
                 member = "changes.member" if about == "registration" else f"changes.about_{about}"
-                ends = (p if p is None else getattr(p, "title", p) or id_ for p in (one, other))
-                old_title, new_title = map(value_text, ends)
-                told = Difference(unit + id_, about, title or word(member), old_title, new_title)
-                found[key] = other if self.accepts((told,)) else one
-        kept = {key: part for key, part in found.items() if part is not None}
+                old_text, new_text = _member_text(before, id_), _member_text(after, id_)
+                difference = Difference(where, about, title or word(member), old_text, new_text)
+                chosen[key] = after if self.accepts((difference,)) else before
+        kept = {key: part for key, part in chosen.items() if part is not None}
         return kept if isinstance(getattr(old, name), Mapping) else tuple(kept.values())
 
 
+def _compared_fields(kind: Any) -> list[str]:
+    """Return the fields of an attrs class that can change points; those that list members come last."""
+    names = [attribute.name for attribute in fields(kind) if attribute.eq]
+    scoring = [name for name in names if name not in _IGNORED_FIELDS]
+    return sorted(scoring, key=lambda name: name in _ABOUT_MEMBERS)
+
+
+def _field_label(kind: type, name: str) -> tuple[str, Text]:
+    """Return the `about` and the `name` of a difference in the field *name* of the class *kind*."""
+    about = _ABOUT_CLASS[kind] if kind is Ranking else _ABOUT_FIELD.get(name) or _ABOUT_CLASS[kind]
+    titles = words("caps") if kind is Limits else words("changes")
+    title = titles.get(f"{about}_{name}") or titles.get(f"field_{name}") or titles.get(name)
+    return about, title or Text.same(name)
+
+
+def _merged_order(old_keys: Sequence[Any], new_keys: Sequence[Any]) -> list[Any]:
+    """Return *new_keys* with each removed key after its old predecessor.
+
+    >>> _merged_order(["a", "b", "c"], ["c", "a", "d"])
+    ['c', 'a', 'b', 'd']
+    """
+    order = list(new_keys)
+    kept = set(new_keys)
+    for position, key in enumerate(old_keys):
+        if key not in kept:
+            index = order.index(old_keys[position - 1]) + 1 if position else 0
+            order.insert(index, key)
+    return order
+
+
+def _member_text(member: Any, id_: str) -> Text | None:
+    """Return the title of a member, or its value if it is a number; its id if that is empty or zero."""
+    return None if member is None else value_text(getattr(member, "title", member) or id_)
+
+
 def _slot_rules(covenant: Covenant) -> Mapping[str, object]:
-    return {one.id: one.slot.with_ for one in covenant.criteria if one.slot is not None}
+    """Return for each slot the settings by which the covenant scores its fillings."""
+    return {
+        criterion.id: criterion.slot.with_
+        for criterion in covenant.criteria
+        if criterion.slot is not None
+    }
 
 
 def _under_rule_of(new: Filling, old: Filling) -> Filling:
-    """Return the *new* lines with the *old* target; all of *old* where the unit changed its indicator too."""
-    awards = [
+    """Return the filling *old* as the slot's new rule would score it: the *new* lines with the *old* target.
+
+    It is *old* itself where the unit changed its indicator too, or where the new lines stand in groups.
+    """
+    scoring_lines = [
         line for filling in (old, new) for line in filling.lines if line.effect is Effect.AWARD
     ]
-    figures = {frozenset(line.measures) for line in awards}
-    directions = {line.bound.get("better") for line in awards} - {None}
-    if len(figures) != 1 or len(directions) > 1 or tuple(new.lines) != new.items:
+    figures = {frozenset(line.measures) for line in scoring_lines}
+    directions = {line.bound.get("better") for line in scoring_lines} - {None}
+    is_same_indicator = len(figures) == 1 and len(directions) <= 1
+    if not is_same_indicator or tuple(new.lines) != new.items:
         return old
-    target = awards[0].bound.get("target")
+    old_target = scoring_lines[0].bound.get("target")
     lines = list(new.lines)
-    for number, line in enumerate(lines):
-        now = line.bound.get("target")
-        if isinstance(target, Constant) and isinstance(now, Constant) and now.value != target.value:
-            bound = {**line.bound, "target": target}
-            settings = {**line.settings, "target": target.value}
+    for index, line in enumerate(lines):
+        new_target = line.bound.get("target")
+        if not (isinstance(old_target, Constant) and isinstance(new_target, Constant)):
+            continue
+        if new_target.value != old_target.value:
+            bound = {**line.bound, "target": old_target}
+            settings = {**line.settings, "target": old_target.value}
             formula = line_formula(line.rule, line.sources, bound, line.work)
-            lines[number] = evolve(
-                line, formula=formula, bound=bound, settings=settings, made_of=()
-            )
+            lines[index] = evolve(line, formula=formula, bound=bound, settings=settings, made_of=())
     return Filling(tuple(lines), new.title, new.combine, new.ready)
 
 
-def _keyed(members: Any) -> Mapping[Any, Any]:
+def _by_key(members: Any) -> Mapping[Any, Any]:
     """Return members by what names them in both editions."""
     if isinstance(members, Mapping):
         return members
-    return {one.unit if isinstance(one, Registration) else one.id: one for one in members}
+    return {
+        member.unit if isinstance(member, Registration) else member.id: member for member in members
+    }
 
 
 # In the words of the covenant
@@ -274,7 +328,7 @@ def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Tex
         case bool():
             return word(f"changes.{'yes' if value else 'no'}")
         case Fraction():
-            return Text.each(lambda at: number_text(value, at))
+            return Text.each(lambda language: number_text(value, language))
         case Quantity():
             return Text.same("{} {}").filled(value.name, value.range_text)
         case Source(node, quantity) | Computed(source=Source(node, quantity)):
@@ -285,8 +339,8 @@ def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Tex
             return Text.same(value.id)
         case Dates(first, last):
             return Text.same(f"{first or '…'}..{last or '…'}")
-        case Slot(unfilled, floors):
-            limits = ", ".join(f"{k} ≥ {number_text(v, 'en')}" for k, v in floors.items())
+        case Slot(unfilled, floors):  # what an unfilled one earns, the least targets, and its rule
+            limits = ", ".join(f"{name} ≥ {number_text(low, 'en')}" for name, low in floors.items())
             rule = ", ".join(f"{name}: {text}" for name, text in (value.with_ or {}).items())
             return Text.same("; ".join(filter(None, (str(unfilled), limits, rule))))
         case Period():
@@ -300,44 +354,51 @@ def value_text(value: object, name_of: Callable[[str], Text] = Text.same) -> Tex
             return Text.same(str(value))
 
 
-def _formula(where: str, old: Line, new: Line, *, signed: bool) -> list[Difference]:
-    """Return what differs in what the formula of a line is made of; *signed* by a registration."""
-
-    def each(name: str) -> Iterator[tuple[str, Any, Any]]:
-        one, other = getattr(old, name), getattr(new, name)
-        return ((key, one.get(key), other.get(key)) for key in dict.fromkeys((*one, *other)))
-
-    pairs: list[tuple[str, Text, Any, Any]] = [
-        ("setting", word("changes.field_effect"), old.effect, new.effect),
-        ("standard", word("changes.field_points"), old.points, new.points),
+def _formula_differences(
+    where: str, old: Line, new: Line, *, is_registered: bool
+) -> list[Difference]:
+    """Return the differences in all that makes a line's formula: its rule, settings, figures and tables."""
+    differences = [
+        Difference(where, about, name, value_text(before), value_text(after), (before, after))
+        for about, name, before, after in _formula_inputs(old, new, is_registered=is_registered)
+        if before != after
     ]
-    if old.rule.id == new.rule.id:
-        prints = old.rule.fingerprint, new.rule.fingerprint
-        pairs.insert(0, ("setting", word("changes.what_rule_says"), *prints))
-    else:
-        pairs.insert(0, ("setting", word("changes.rule"), old.rule, new.rule))
-    for key, *_ in each("settings"):
-        about = "target" if signed or key == "target" else "setting"
-        one, other = (_number(line.bound.get(key)) for line in (old, new))
-        pairs.append((about, Text.same(key), one, other))
-    pairs += (("source", Text.same(key), one, other) for key, one, other in each("sources"))
-    for key, one, other in each("bound"):
-        if isinstance(one, str) or isinstance(other, str):
-            pairs.append(("setting", Text.same(key), one, other))
-    found = [
-        Difference(where, about, name, value_text(one), value_text(other), (one, other))
-        for about, name, one, other in pairs
-        if one != other
-    ]
-    for _, one, other in each("bound"):
-        if isinstance(one, Table) or isinstance(other, Table):
-            found += _bands(where, _rows(one, old), _rows(other, new))
-    if not found and old.formula != new.formula:
+    for _, before, after in _paired(old.bound, new.bound):
+        if isinstance(before, Table) or isinstance(after, Table):
+            differences += _row_differences(where, _rows(before, old), _rows(after, new))
+    if not differences and old.formula != new.formula:  # no input explains it, so both are shown
         formulas = (old.formula, new.formula)
-        before = value_text(old.formula)
-        after = value_text(new.formula)
-        found.append(Difference(where, "setting", word("changes.formula"), before, after, formulas))
-    return found
+        old_text, new_text = map(value_text, formulas)
+        name = word("changes.formula")
+        differences.append(Difference(where, "setting", name, old_text, new_text, formulas))
+    return differences
+
+
+def _formula_inputs(
+    old: Line, new: Line, *, is_registered: bool
+) -> Iterator[tuple[str, Text, Any, Any]]:
+    """Yield each input of a line's formula, but for tables: what it is about, its name, and its old and new value."""
+    if old.rule.id == new.rule.id:  # its definition may still have changed
+        yield "setting", word("changes.what_rule_says"), old.rule.fingerprint, new.rule.fingerprint
+    else:
+        yield "setting", word("changes.rule"), old.rule, new.rule
+    yield "setting", word("changes.field_effect"), old.effect, new.effect
+    yield "standard", word("changes.field_points"), old.points, new.points
+    for key, _, _ in _paired(old.settings, new.settings):
+        # In a line that a unit registered, every number is one of its targets.
+        about = "target" if is_registered or key == "target" else "setting"
+        yield about, Text.same(key), _number(old.bound.get(key)), _number(new.bound.get(key))
+    for key, before, after in _paired(old.sources, new.sources):
+        yield "source", Text.same(key), before, after
+    for key, before, after in _paired(old.bound, new.bound):
+        if isinstance(before, str) or isinstance(after, str):  # a choice, such as `better: lower`
+            yield "setting", Text.same(key), before, after
+
+
+def _paired(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[tuple[str, Any, Any]]:
+    """Yield each key of either mapping with its old and new value; None where one lacks it."""
+    for key in dict.fromkeys((*old, *new)):
+        yield key, old.get(key), new.get(key)
 
 
 def _number(setting: object) -> Text | None:
@@ -347,15 +408,17 @@ def _number(setting: object) -> Text | None:
     return setting.quantity.text(setting.value)
 
 
-def _bands(where: str, old: Mapping[Text, Text], new: Mapping[Text, Text]) -> Iterator[Difference]:
-    """Yield the rows that differ: the points of a band, or a band that another one replaces."""
+def _row_differences(
+    where: str, old: Mapping[Text, Text], new: Mapping[Text, Text]
+) -> Iterator[Difference]:
+    """Yield how two tables differ, each given as points by band: other points, or one band in place of another."""
     for band in old:
         if band in new and old[band] != new[band]:
             yield Difference(where, "band", band, old[band], new[band])
-    gone = [_row(band, old[band]) for band in old if band not in new]
-    come = [_row(band, new[band]) for band in new if band not in old]
-    for one, other in zip_longest(gone, come):
-        yield Difference(where, "band", word("changes.band_table"), one, other)
+    removed = [_row(band, old[band]) for band in old if band not in new]
+    added = [_row(band, new[band]) for band in new if band not in old]
+    for old_row, new_row in zip_longest(removed, added):
+        yield Difference(where, "band", word("changes.band_table"), old_row, new_row)
 
 
 def _row(band: Text, points: Text) -> Text:
@@ -369,7 +432,7 @@ def _rows(table: object, line: Line) -> dict[Text, Text]:
     columns = [line.sources[name].quantity for name in table.columns]
 
     def bands(row: Sequence[Band]) -> Text:
-        return Text.each(lambda at: ", ".join(map(band_text, row, repeat(at), columns)))
+        return Text.each(lambda language: ", ".join(map(band_text, row, repeat(language), columns)))
 
     rows = [(bands(row.bands), row.points) for row in table.rows]
     if table.otherwise is not None:
@@ -380,66 +443,87 @@ def _rows(table: object, line: Line) -> dict[Text, Text]:
 # Blocs between two editions
 
 
-def prepared(old: Bloc, new: Bloc) -> Bloc:
-    """Return *old* with what only parts of the new covenant will ask for; nothing of it scores there yet."""
-    later = {r.unit: r for r in new.registrations}
-    known = {criterion.id for criterion in old.covenant.criteria}
+def with_new_inputs(old: Bloc, new: Bloc) -> Bloc:
+    """Return *old* with the measures, fillings and targets that only the new covenant reads.
 
-    def own(signed: Registration) -> Registration:
-        other = later.get(signed.unit, signed)
-        every = symbols(*(line.formula for line in fill(old.covenant, signed).lines))
-        asked = {split_variable_name(symbol.name) for symbol in every}
-        slots = {key: filling for key, filling in other.slots.items() if key not in known}
-        targets = {k: v for k, v in other.targets.items() if (Role.TARGET, k) not in asked}
+    They score nothing yet, but are there when the change that needs them is carried out.
+    """
+    new_registrations = {registration.unit: registration for registration in new.registrations}
+    old_criteria = {criterion.id for criterion in old.covenant.criteria}
+
+    def extended(before: Registration) -> Registration:
+        after = new_registrations.get(before.unit, before)
+        old_symbols = symbols(*(line.formula for line in fill(old.covenant, before).lines))
+        in_use = {split_variable_name(symbol.name) for symbol in old_symbols}
+        slots = {id_: filling for id_, filling in after.slots.items() if id_ not in old_criteria}
+        targets = {
+            key: target for key, target in after.targets.items() if (Role.TARGET, key) not in in_use
+        }
         return evolve(
-            signed, slots={**signed.slots, **slots}, targets={**targets, **signed.targets}
+            before, slots={**before.slots, **slots}, targets={**targets, **before.targets}
         )
 
     covenant = evolve(old.covenant, measures={**new.covenant.measures, **old.covenant.measures})
-    return evolve(old, covenant=covenant, registrations=tuple(map(own, old.registrations)))
+    return evolve(old, covenant=covenant, registrations=tuple(map(extended, old.registrations)))
 
 
-def _reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
-    """Return the reports of the new edition, with the old figures for which its covenant has no place.
+def _merged_reports(old: Bloc, new: Bloc) -> tuple[Report, ...]:
+    """Return the reports of the new edition, with the old entries and units that it has no place for.
 
-    So the old covenant can still be scored with them, and they are news of figures alone.
+    So the old covenant can still be scored with them, which shows the effect of the new figures alone.
     """
     if {report.text for report in old.reports} == {report.text for report in new.reports}:
-        return old.reports
-    before = {(report.stage, report.unit): report for report in old.reports}
+        return old.reports  # both were read from the same text
+    unmatched = {(report.stage, report.unit): report for report in old.reports}
     nodes, measures = new.covenant.nodes, new.covenant.measures
-    lines = {line.id for r in new.registrations for line in fill(new.covenant, r).lines}
-    places = {
+    lines = {
+        line.id
+        for registration in new.registrations
+        for line in fill(new.covenant, registration).lines
+    }
+    # For each field of a report, the ids that its entries can name in the new edition.
+    new_ids = {
         "values": measures, "invalid": measures, "stated": nodes, "not_applicable": nodes, "waivers": lines,
         "agreed": nodes,
     }  # fmt: skip
 
     def merged(report: Report) -> Report:
-        one = before.pop((report.stage, report.unit), report)
-        found = {
-            name: {k: v for k, v in getattr(one, name).items() if k.partition("@")[0] not in known}
-            | getattr(report, name)
-            for name, known in places.items()
-        }
-        return evolve(report, **found)
+        old_report = unmatched.pop((report.stage, report.unit), report)
+        entries = {}
+        for name, ids in new_ids.items():
+            obsolete = {
+                key: value
+                for key, value in getattr(old_report, name).items()
+                if key.partition("@")[0] not in ids  # a key is `id` or `id@period`
+            }
+            entries[name] = obsolete | getattr(report, name)
+        return evolve(report, **entries)
 
     reports = tuple(map(merged, new.reports))
-    gone = {registration.unit for registration in new.registrations}
-    return reports + tuple(report for report in before.values() if report.unit not in gone)
+    new_units = {registration.unit for registration in new.registrations}
+    return reports + tuple(report for report in unmatched.values() if report.unit not in new_units)
 
 
-def is_whole(covenant: Covenant) -> bool:
-    """Say whether a covenant has nothing twice, nothing empty, and names nothing that is gone."""
-    ids = [content.id for content in covenant.contents] + [c.id for c in covenant.criteria]
-    lines = [line.id for line in covenant.lines]
-    gates = all(
+def is_consistent(covenant: Covenant) -> bool:
+    """Say whether a covenant between two editions has nothing twice, nothing empty, and names nothing that is gone."""
+    node_ids = [content.id for content in covenant.contents]
+    node_ids += [criterion.id for criterion in covenant.criteria]
+    line_ids = [line.id for line in covenant.lines]
+    are_ids_unique = len(set(node_ids)) == len(node_ids) and len(set(line_ids)) == len(line_ids)
+    # A line may count `only_if` its criterion has full points, or if another line of it is met.
+    do_gates_exist = all(
         line.only_if in (None, "full", *(other.id for other in criterion.lines))
         for criterion in covenant.criteria
         for line in criterion.lines
     )
-    full = all(content.criteria for content in covenant.contents) and all(
+    is_nothing_empty = all(content.criteria for content in covenant.contents) and all(
         criterion.items or criterion.slot for criterion in covenant.criteria
     )
-    named = {breaker.node for breaker in covenant.ranking.tie_breakers} - {None}
-    unique = len({*ids}) == len(ids) and len({*lines}) == len(lines)
-    return bool(ids) and unique and gates and full and named <= {*ids}
+    tie_nodes = {breaker.node for breaker in covenant.ranking.tie_breakers} - {None}
+    return (
+        bool(node_ids)
+        and are_ids_unique
+        and do_gates_exist
+        and is_nothing_empty
+        and tie_nodes <= set(node_ids)
+    )

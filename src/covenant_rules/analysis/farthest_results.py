@@ -1,4 +1,7 @@
-"""The results that lie farthest from their targets, where a slip in either number shows first."""
+"""Finds the results that lie farthest from their targets, where a typing mistake in either number shows first.
+
+Exact numbers are pairs of numerator and denominator here, or None where a figure is missing.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +45,7 @@ class Gap:
 
 
 def farthest_results(units: Iterable[UnitEvidence]) -> list[Gap]:
-    """Return the widest gaps. Zeros have places of their own, so that they neither hide nor crowd out the others."""
+    """Return the few widest gaps by ratio, and then the widest of those that have none, such as a result of 0."""
     gaps = [gap for evidence in units for gap in _widest_of_each_target(evidence)]
     by_ratio = (gap for gap in gaps if gap.has_ratio)
     others = (gap for gap in gaps if not gap.has_ratio)
@@ -64,43 +67,46 @@ def _widest_of_each_target(evidence: UnitEvidence) -> Iterable[Gap]:
 
 
 def _gaps(evidence: UnitEvidence) -> Iterator[Gap]:
-    promises, formulas = _promises(evidence.shared)
-    if not promises:
+    """Yield the gap between a unit's result and its target, for each target and period in which they differ."""
+    targets, formulas = _target_formulas(evidence.shared)
+    if not targets:
         return
-    live = {(line.id, period) for line, period in live_lines(evidence)}
+    counting = {(line.id, period) for line, period in live_lines(evidence)}
     numbers, _ = formulas.compute(evidence)
+    # Each target has three values in a row: the result, the target's number, and what the result divides by.
     values = [numbers[place] for place in formulas.calculation.results]
-    rows = zip(promises, values[::3], values[1::3], values[2::3], strict=True)
-    for (target, period), reported, signed, wholes in rows:
-        if reported is None or signed is None or (target.line.id, period) not in live:
+    rows = zip(targets, values[::3], values[1::3], values[2::3], strict=True)
+    for (target, period), exact_result, exact_goal, divisor in rows:
+        if exact_result is None or exact_goal is None or (target.line.id, period) not in counting:
             continue
         # Floats are several times faster, and only decide the order.
-        result = truediv(*reported)
-        number = truediv(*signed)
-        is_share_of_nothing = wholes is None or wholes[0] == 0
-        is_spotless = result == 0 and target.direction < 0
-        if result == number or is_share_of_nothing or is_spotless:
+        result = truediv(*exact_result)
+        goal = truediv(*exact_goal)
+        is_share_of_nothing = divisor is None or divisor[0] == 0
+        is_spotless = result == 0 and target.direction < 0  # no cases, where fewer are better
+        if result == goal or is_share_of_nothing or is_spotless:
             continue
-        has_ratio = result * number > 0
-        distance = max(result / number, number / result) if has_ratio else abs(result - number)
-        yield Gap(evidence, target, period, reported, signed, has_ratio, distance)
+        has_ratio = result * goal > 0
+        distance = max(result / goal, goal / result) if has_ratio else abs(result - goal)
+        yield Gap(evidence, target, period, exact_result, exact_goal, has_ratio, distance)
 
 
 @once_per_value
-def _promises(covenant: Covenant) -> tuple[list[tuple[Target, str | None]], Formulas]:
-    """Return each target in each period, and for each three formulas: result, number and divisors."""
-    promises = []
+def _target_formulas(covenant: Covenant) -> tuple[list[tuple[Target, str | None]], Formulas]:
+    """Return each target with each period, and three formulas for each: result, target, and the result's divisors."""
+    targets = []
     nodes = []
     for _, target in own_targets(covenant):
+        # A target's `figure` is the formula of the result that is held against it, and its `node` is its number.
         if target.figure is None or not _is_aimed_at(target):
             continue
-        figure = tree.rewrite(target.figure, _without_failing)
+        figure = tree.rewrite(target.figure, _with_safe_division)
         for period in covenant.period_ids:
-            promises.append((target, period))
+            targets.append((target, period))
             nodes += [
                 formula_in_period(node, period) for node in (figure, target.node, _divisors(figure))
             ]
-    return promises, Formulas(nodes)
+    return targets, Formulas(nodes)
 
 
 def _is_aimed_at(target: Target) -> bool:
@@ -109,11 +115,12 @@ def _is_aimed_at(target: Target) -> bool:
         return False
     if target.setting in TARGET_NAMES:
         return True
+    # A setting of another name is an aim only as the single threshold of a scoring line.
     settings = {other.setting for other in targets_of(target.line)}
     return target.line.effect is Effect.AWARD and len(settings) == 1
 
 
-def _without_failing(node: Node) -> Node:
+def _with_safe_division(node: Node) -> Node:
     """Return a division that takes zero too, since the rule may divide only in one of its branches."""
     match node:
         case Apply(Op.DIVIDE, (part, whole)):

@@ -2,6 +2,10 @@
 
 Every gain has been scored. That it is the smallest, or that a figure brings no more, is claimed only where the
 total is proved to move one way with the figure, or where every value of it was tried.
+
+A `Bench` holds one unit's computed values, each at its *place* in a list. Its *roots* are the total before rounding
+and the printed total. A `Lever` searches the values of one measure. A *step* is one stage on the way from a line's
+result to the total, such as a cap or a rounding. In a covenant with periods, a figure is named `measure@period`.
 """
 
 from __future__ import annotations
@@ -14,7 +18,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from covenant_rules.advice.rescoring import Bench, Frame
+from covenant_rules.advice.rescoring import POINTS_ROOT, Bench, Frame
 from covenant_rules.advice.search import Holds, Lever
 from covenant_rules.compiled.bloc import Bloc, Report
 from covenant_rules.compiled.covenant import Effect
@@ -40,7 +44,7 @@ if TYPE_CHECKING:
 
 MOST_VALUES = 128  # of a figure without a proved direction, for each of them to be tried
 MOST = "most"
-_TAKE = {"cap", "gate", *CAPS}  # steps that may take a part of a gain
+_LIMITING_STEPS = {"cap", "gate", *CAPS}  # steps that may take a part of a gain
 
 
 class Wish(StrEnum):
@@ -131,18 +135,18 @@ def compute_gains(bloc: Bloc, card: Scorecard) -> Gains:
     answers: list[Gain | Stopped] = []
     unproved: dict[str, tuple[Text, Unproved]] = {}
     for measure in bench.measures:
-        doubt = _why_untried(bench, measure)
-        own: list[Gain | Stopped] = []
-        if doubt is None:
-            remaining = _formulas_of(bench, measure)
-            if remaining is None:
+        why_unproved = _why_untried(bench, measure)
+        measure_answers: list[Gain | Stopped] = []
+        if why_unproved is None:
+            formulas = _formulas_of(bench, measure)
+            if formulas is None:  # the total does not depend on this measure
                 continue
             lever = Lever(bench, measure)
-            doubt = _why_unproved(lever, remaining)
-            own = list(_answers(lever, is_proved=doubt is None))
-        if doubt is not None and not own:
-            unproved[measure] = (title_of(bench, measure), doubt)
-        answers += own
+            why_unproved = _prepare_search(lever, formulas)
+            measure_answers = list(_answers(lever, is_proved=why_unproved is None))
+        if why_unproved is not None and not measure_answers:
+            unproved[measure] = (title_of(bench, measure), why_unproved)
+        answers += measure_answers
     return Gains(
         card.unit,
         card.stage,
@@ -165,7 +169,8 @@ def _frame_of(covenant: Covenant, stated: frozenset[str], with_ties: bool) -> Fr
     compiled = compile_covenant(covenant, stated)
     formula = compiled.formula
     roots = [formula.overall.points, formula.total, *(formula.ties if with_ties else ())]
-    steps = [step.points for way in formula.steps.values() for step in way]
+    # The points after each step are computed too, to tell which step takes a gain away.
+    steps = [step.points for node_steps in formula.steps.values() for step in node_steps]
     return Frame(compiled, list(covenant.lines), roots, steps)
 
 
@@ -187,96 +192,108 @@ def _why_untried(bench: Bench, measure: str) -> Unproved | None:
 
 
 def _formulas_of(bench: Bench, measure: str) -> list[Node] | None:
-    """Return the total and the checked values as formulas of one measure; None where no point depends on it."""
+    """Return the total, and then the values that a report's checks look at, as formulas of *measure* alone.
+
+    All else that is known is filled in. It is None if the total is known without the measure.
+    """
     calculation = bench.frame.calculation
-    dependents = bench.frame.dependents(measure)
+    check_places = [place for place, _ in bench.frame.dependents(measure).checks]
     numbers = bench.without([measure])
-    places = [bench.frame.roots[0], *(place for place, _ in dependents.checks)]
-    if numbers[places[0]] is not None:
+    total_place = bench.frame.roots[POINTS_ROOT]
+    if numbers[total_place] is not None:
         return None
-    places = [place for place in places if numbers[place] is None]
-    remaining = calculation.remaining(places, numbers)
-    return [remaining[place] for place in places]
+    open_places = [place for place in (total_place, *check_places) if numbers[place] is None]
+    remaining = calculation.remaining(open_places, numbers)
+    return [remaining[place] for place in open_places]
 
 
-def _why_unproved(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
-    """Return why the search may miss a value of *lever*, or None where it cannot."""
+def _prepare_search(lever: Lever, formulas: Sequence[Node]) -> Unproved | None:
+    """Tell *lever* how thoroughly to search, and return why it may still miss a gain; None if it cannot.
+
+    *formulas* are the total and the checked values, with all else that is known filled in.
+    """
     if any(check.code == Effect.VETO for _, check in lever.dependents.checks):
         return Unproved.VETO
-    doubt = None
-    if lever.dependents.aggregates:
-        doubt = Unproved.COMPARED
-    elif {symbol.name for symbol in symbols(formulas[0])} != {lever.measure}:
-        return Unproved.MISSING
+    total, *_checked = formulas
+    reason = None
+    if lever.dependents.aggregates:  # it counts in the bloc's mean, a rank or the like
+        reason = Unproved.COMPARED
+    elif {symbol.name for symbol in symbols(total)} != {lever.measure}:
+        return Unproved.MISSING  # some of its values would make an unreported figure count
     elif not lever.has_limits or lever.dependents.has_stepped_sums:
-        doubt = Unproved.GRAIN
+        reason = Unproved.GRAIN
     elif any(direction(formula, lever.measure) is Direction.UNKNOWN for formula in formulas):
-        doubt = Unproved.DIRECTION
-    lever.moves_one_way = doubt is None
-    if doubt is not None and lever.try_every_value(MOST_VALUES):
-        doubt = None
-    if lever.most(advisable=False) > lever.most():
+        reason = Unproved.DIRECTION
+    lever.moves_one_way = reason is None
+    if reason is not None and lever.try_every_value(MOST_VALUES):
+        reason = None  # with few values, trying them all is a proof too
+    if lever.most_points(only_advisable=False) > lever.most_points():
+        # It gains most by a change that is no advice, such as a later deadline.
         return Unproved.GIVEN
-    return doubt
+    return reason
 
 
 def _answers(lever: Lever, *, is_proved: bool) -> Iterator[Gain | Stopped]:
-    """Yield the nearest change for any more points and for one more, or one for both."""
+    """Yield the nearest change that gains anything, and the nearest that gains a whole point.
+
+    If a wish cannot be met and the search *is_proved* to miss nothing, a `Stopped` says what prevents it.
+    """
     bench = lever.bench
-    now, printed_now = bench.roots
-    about = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
-    wishes: dict[Fraction, Wish] = {}
+    exact_now, printed_now = bench.roots
+    figure = (lever.measure, title_of(bench, lever.measure), lever.quantity, lever.value)
+    wish_by_value: dict[Fraction, Wish] = {}  # a value that meets both wishes keeps the greater
     for wish in Wish:
-        value = first_undoubted(lever, _condition(wish, now))
+        value = first_plausible(lever, _condition(wish, exact_now))
         if value is None:
-            most = lever.most()
-            if is_proved and not wish.is_met(most - now):
-                yield Stopped(*about, most - now, *_what_stops(lever), wish)
+            greatest_gain = lever.most_points() - exact_now
+            if is_proved and not wish.is_met(greatest_gain):
+                yield Stopped(*figure, greatest_gain, *_what_stops(lever), wish)
             break
-        wishes[value] = wish
-    for value, wish in wishes.items():
-        exact, printed = lever.after(value)
+        wish_by_value[value] = wish
+    for value, wish in wish_by_value.items():
+        exact, printed = lever.roots_at(value)
         is_smallest = False
-        if is_proved and lever.stride == 1:
-            is_smallest = value == lever.first(_condition(wish, now))
-        yield Gain(wish, *about, value, exact - now, printed - printed_now, is_smallest)
+        if is_proved and lever.stride == 1:  # a longer stride skips values
+            # A nearer value may have been passed over as implausible.
+            is_smallest = value == lever.first(_condition(wish, exact_now))
+        yield Gain(wish, *figure, value, exact - exact_now, printed - printed_now, is_smallest)
 
 
 def _condition(wish: Wish, now: Fraction) -> Holds:
     """Return the test of whether a total fulfils *wish*; subtracting long fractions each time would be slow."""
     if wish is Wish.RISE:
-        return lambda roots: roots[0] > now
+        return lambda roots: roots[POINTS_ROOT] > now
     wanted = now + 1
-    return lambda roots: roots[0] >= wanted
+    return lambda roots: roots[POINTS_ROOT] >= wanted
 
 
-def first_undoubted(lever: Lever, holds: Holds) -> Fraction | None:
-    """Return the nearest value that *holds* wants, and that the reader of reports would not take for a slip."""
+def first_plausible(lever: Lever, holds: Holds) -> Fraction | None:
+    """Return the nearest value that passes the test *holds*, and that `load` would not take for a typing mistake."""
     value = lever.first(holds)
-    if value is not None and _is_doubted(lever, value):
+    if value is not None and _looks_like_fraction(lever, value):
         value = lever.first(holds, above=Fraction(1))
     return value
 
 
-def _is_doubted(lever: Lever, value: Fraction) -> bool:
-    """Say whether a per cent up to 1 would look like a fraction among those of the other units."""
+def _looks_like_fraction(lever: Lever, value: Fraction) -> bool:
+    """Say whether a per cent up to 1 would look mistyped beside the other units' figures, as 0.9 for 90 %."""
     if lever.quantity.unit is not Unit.PERCENT or not 0 < value <= 1:
         return False
     evidence = lever.bench.evidence
-    if value == 1:
-        bloc = with_figures(evidence.bloc, evidence.report, {lever.measure: value})
-        before, after = (
-            list(find_outliers(version, lambda *_: None)) for version in (evidence.bloc, bloc)
-        )
-        return len(after) > len(before)
-    if 0 < lever.value < 1:
+    if value == 1:  # it may stand for 100 %, which is for the search for outliers to say
+        changed = with_figures(evidence.bloc, evidence.report, {lever.measure: value})
+        outliers_before = list(find_outliers(evidence.bloc, lambda *_: None))
+        outliers_after = list(find_outliers(changed, lambda *_: None))
+        return len(outliers_after) > len(outliers_before)
+    if 0 < lever.value < 1:  # the unit already reports such a value
         return False
     others = (report for report in evidence.every.reports.values() if report is not evidence.report)
-    large = [
+    above_one = [
         report.values[lever.measure] for report in others if report.values.get(lever.measure, 0) > 1
     ]
-    small = [(value, evidence.report.unit, Span("", 1, 1))]
-    return any(fraction_scale_warnings(lever.measure, lever.quantity.high, small, large))
+    nowhere = Span("", 1, 1)  # the warning needs a place in a file, but is never shown
+    below_one = [(value, evidence.report.unit, nowhere)]
+    return any(fraction_scale_warnings(lever.measure, lever.quantity.high, below_one, above_one))
 
 
 def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> Bloc:
@@ -288,30 +305,41 @@ def with_figures(bloc: Bloc, report: Report, values: Mapping[str, Fraction]) -> 
 
 
 def _what_stops(lever: Lever) -> tuple[str, str]:
-    """Return the step that takes the gain when the lever is moved as far as it goes, and where it is.
+    """Return the kind of step that takes the gain when the figure is moved as far as it goes, and where that is.
 
-    The step has the name that it has in the ledger, or `MOST` where nothing is taken.
+    The kind is named as in the ledger, and the place is the id of a line or node. If nothing is taken, it is `MOST`.
     """
     bench = lever.bench
-    steps = bench.frame.compiled.formula.steps
     lines = _lines_by_measure(bench.frame.covenant)[lever.measure.partition("@")[0]]
     for value in lever.ends_that_lose_nothing():
-        moved = bench.moved(lever.measure, value).numbers
+        moved = bench.moved(lever.measure, value)
         for content, criterion, line in lines:
-            # A cap further out binds before an inner one is reached.
-            outermost = None
-            for way in (("line", line.id), ("node", criterion.id), ("node", content.id), OVERALL):
-                sign = -1 if way[0] == "line" and line.effect is Effect.PENALTY else 1
-                places = [bench.frame.places[step.points] for step in steps[way]]
-                changes = [sign * change for change in _changes(places, bench.numbers, moved)]
-                kind = _taken(changes, steps[way])
-                if kind is not None:
-                    outermost = (kind, way[1])
-                if not changes or changes[-1] <= 0:
-                    break
-            if outermost is not None:
-                return outermost
+            limit = _outermost_limit(bench, moved, content, criterion, line)
+            if limit is not None:
+                return limit
     return MOST, ""
+
+
+def _outermost_limit(
+    bench: Bench, moved: Bench, content: Content, criterion: Criterion, line: Line
+) -> tuple[str, str] | None:
+    """Follow the gain from *bench* to *moved* from a line up to the total, and return the last step that cuts it.
+
+    The result is the step's kind and the id of its line or node. A cap further out binds before an inner one.
+    """
+    outermost = None
+    for level, id_ in (("line", line.id), ("node", criterion.id), ("node", content.id), OVERALL):
+        steps = bench.frame.compiled.formula.steps[level, id_]
+        # A penalty's own steps count what it takes, so there less is a gain.
+        sign = -1 if level == "line" and line.effect is Effect.PENALTY else 1
+        places = [bench.frame.places[step.points] for step in steps]
+        step_gains = [sign * change for change in _changes(places, bench.numbers, moved.numbers)]
+        kind = _limiting_step(step_gains, steps)
+        if kind is not None:
+            outermost = (kind, id_)
+        if not step_gains or step_gains[-1] <= 0:  # no gain goes on to the next level
+            break
+    return outermost
 
 
 @once_per_value
@@ -327,13 +355,16 @@ def _lines_by_measure(covenant: Covenant) -> Mapping[str, list[tuple[Content, Cr
     return lines
 
 
-def _taken(changes: Sequence[Fraction], way: Sequence[Step]) -> str | None:
-    """Return the step of a way that takes the whole change, or else the last cap that takes a part of it."""
+def _limiting_step(step_gains: Sequence[Fraction], steps: Sequence[Step]) -> str | None:
+    """Return the kind of the step that takes the whole gain, or else of the last cap that takes a part of it.
+
+    *step_gains* holds what is left of the gain after each of the *steps*.
+    """
     cap = None
-    for before, after, step in zip(changes, changes[1:], way[1:], strict=False):
+    for before, after, step in zip(step_gains, step_gains[1:], steps[1:], strict=False):
         if after <= 0 < before:
             return step.kind
-        if 0 < after < before and step.kind in _TAKE:
+        if 0 < after < before and step.kind in _LIMITING_STEPS:
             cap = step.kind
     return cap
 
@@ -341,10 +372,10 @@ def _taken(changes: Sequence[Fraction], way: Sequence[Step]) -> str | None:
 def _changes(
     places: Sequence[int], before: Sequence[Pair | None], after: Sequence[Pair | None]
 ) -> Iterator[Fraction]:
-    """Yield by how much the points after each step of a way move, up to one that is not known."""
+    """Yield by how much the number at each of *places* changes, up to the first that is not known."""
     for place in places:
-        now = before[place]
-        then = after[place]
-        if now is None or then is None:
+        old = before[place]
+        new = after[place]
+        if old is None or new is None:
             return
-        yield Fraction(*rationals.subtract((then, now)))
+        yield Fraction(*rationals.subtract((new, old)))

@@ -1,6 +1,8 @@
-"""Goal seek: the cheapest changes of evidence by which a unit reaches a rank, a total or a class.
+"""Goal seek: the cheapest changes of figures by which a unit reaches a rank, a total or a class.
 
-The search for advice finds each change. Where classes or other units depend on it, the bloc is scored anew.
+A `Bench` holds the unit's computed values, and a `Lever` searches the values of one of its measures. Both give
+*roots*: the total before rounding, the printed total, and for a rank the tie-breakers.
+Where classes or other units depend on a change, the whole bloc is scored anew.
 """
 
 from __future__ import annotations
@@ -14,9 +16,9 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from covenant_rules.advice.requirements import requirement_of
-from covenant_rules.advice.rescoring import Bench, aggregated_measures
+from covenant_rules.advice.rescoring import POINTS_ROOT, Bench, aggregated_measures
 from covenant_rules.advice.search import Lever, levers_of
-from covenant_rules.analysis.gains import bench_of, first_undoubted, title_of, with_figures
+from covenant_rules.analysis.gains import bench_of, first_plausible, title_of, with_figures
 from covenant_rules.compiled.bloc import Bloc, fill
 from covenant_rules.compiled.covenant import underlying_measures
 from covenant_rules.formula.interval import Interval
@@ -89,21 +91,26 @@ class GoalSearchResult:
 
 def seek_goal(standings: Standings, unit: str, goal: Goal) -> GoalSearchResult:
     """Return how *unit* reaches *goal*, the reports of all other units unchanged."""
-    policy, own = standings.bloc.awards, standings[unit]
-    known = () if policy is None or goal.class_id is None else policy.classes
-    last = [str(one.id) for one in known].index(goal.class_id) if goal.class_id else 0
-    found = GoalSearchResult(unit, goal)
-    if goal.rank is not None and own.position.worst is not None and own.position.worst <= goal.rank:
-        return evolve(found, reached=True)
-    if own.card.total.exact is None or (goal.rank is not None and own.position.rank is None):
-        return evolve(found, open=True)
+    policy = standings.bloc.awards
+    result = standings[unit]
+    classes = () if policy is None or goal.class_id is None else policy.classes  # the best first
+    goal_index = [str(rule.id) for rule in classes].index(goal.class_id) if goal.class_id else 0
+    good_enough = classes[: goal_index + 1]
+
+    seeking = GoalSearchResult(unit, goal)
+    worst_rank = result.position.worst  # it holds whatever the missing figures turn out to be
+    if goal.rank is not None and worst_rank is not None and worst_rank <= goal.rank:
+        return evolve(seeking, reached=True)
+    if result.card.total.exact is None or (goal.rank is not None and result.position.rank is None):
+        return evolve(seeking, open=True)
+
     bench = bench_of(standings.bloc, standings.stage, unit, with_ties=goal.rank is not None)
-    seeker = _Seeker(unit, goal, standings, bench, _compared(standings.bloc), known[: last + 1])
-    if seeker.met(own.card):
-        given = seeker.given
-        return evolve(found, reached=given, held_back=not given)
-    ways = seeker.singles()
-    return evolve(found, ways=ways, combined=None if ways else seeker.together())
+    seeker = _Seeker(unit, goal, standings, bench, _compared(standings.bloc), good_enough)
+    if seeker.has_enough_points(result.card):
+        is_granted = seeker.is_granted  # a quota or a condition may still deny a class
+        return evolve(seeking, reached=is_granted, held_back=not is_granted)
+    ways = seeker.single_ways()
+    return evolve(seeking, ways=ways, combined=None if ways else seeker.combined_way())
 
 
 def _compared(bloc: Bloc) -> set[str]:
@@ -126,60 +133,68 @@ class _Seeker:
     classes: Sequence[ClassRule] = ()  # the class that is sought and the better ones
     made: tuple[EvidenceChange, ...] = ()
 
-    def met(self, card: Scorecard) -> bool:
+    def has_enough_points(self, card: Scorecard) -> bool:
         """Say whether the points of *card* reach the goal."""
-        total, policy = card.total.exact, self.standings.bloc.awards
+        total = card.total.exact
+        policy = self.standings.bloc.awards
         if self.goal.rank is not None:
+            # For rank 3, the unit must not be behind the third best of the others, if there are so many.
             rivals = self._rivals[self.goal.rank - 1 :]
-            return not rivals or self._is_level(card, rivals[0])
+            return not rivals or self._is_level_or_ahead(card, rivals[0])
         if self.goal.class_id is not None:
             points = total if policy is None or policy.rounded else card.unrounded.exact
-            return points is not None and any(one.points.holds(points) for one in self.classes)
+            return points is not None and any(rule.points.holds(points) for rule in self.classes)
         return self.goal.total is not None and total is not None and total >= self.goal.total
 
     @cached_property
     def _rivals(self) -> Sequence[Scorecard]:
-        """The other units, best first; where places are dense, one for each place."""
-        others = [one.card for one in self.standings if one.unit != self.unit]
-        found = [one for one in rank_cards(self.standings.bloc, others) if one.rank is not None]
+        """The other ranked units, best first; where ties skip no rank (1, 1, 2), one for each rank."""
+        others = [result.card for result in self.standings if result.unit != self.unit]
+        rivals = [
+            rival for rival in rank_cards(self.standings.bloc, others) if rival.rank is not None
+        ]
         if self.standings.covenant.ranking.method is Method.DENSE:
-            found = list({one.rank: one for one in found}.values())
-        return [one.card for one in found]
+            rivals = list({rival.rank: rival for rival in rivals}.values())
+        return [rival.card for rival in rivals]
 
     @cached_property
-    def _registered(self) -> Mapping[str, int]:
-        return {one.unit: number for number, one in enumerate(self.standings.bloc.registrations)}
+    def _registration_order(self) -> Mapping[str, int]:
+        registrations = self.standings.bloc.registrations
+        return {registration.unit: index for index, registration in enumerate(registrations)}
 
-    def _is_level(self, card: Scorecard, rival: Scorecard) -> bool:
-        """Say whether the unit stands with a rival or before it, the points of *card* being its own."""
-        two = sorted((card, rival), key=lambda one: self._registered[one.unit])
-        return rank(two, self.standings.covenant)[two.index(card)].rank == 1
+    def _is_level_or_ahead(self, card: Scorecard, rival: Scorecard) -> bool:
+        """Say whether *card* is first, perhaps jointly, when it is ranked against *rival* alone."""
+        pair = sorted((card, rival), key=lambda member: self._registration_order[member.unit])
+        return rank(pair, self.standings.covenant)[pair.index(card)].rank == 1
 
     def _place(self, card: Scorecard) -> int | None:
         """Return the place that *card* brings the unit; None where units have none yet."""
         if self.standings[self.unit].rank is None:
             return None
-        return 1 + bisect_left(self._rivals, 1, key=lambda rival: self._is_level(card, rival))
+        rivals_ahead = bisect_left(
+            self._rivals, 1, key=lambda rival: self._is_level_or_ahead(card, rival)
+        )
+        return rivals_ahead + 1
 
     @property
-    def given(self) -> bool:
+    def is_granted(self) -> bool:
         """Whether the unit has the class that is sought, or a better one; true of other goals."""
         if self.goal.class_id is None:
             return True
         from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (only classes need it)
 
-        return conclude(self.standings).classes[self.unit] in {one.id for one in self.classes}
+        return conclude(self.standings).classes[self.unit] in {rule.id for rule in self.classes}
 
     @cached_property
     def levers(self) -> list[Lever]:
         """The measures that may still be moved."""
         return [lever for lever in levers_of(self.bench) if lever.measure not in self.bench.changes]
 
-    def singles(self) -> tuple[Way, ...]:
+    def single_ways(self) -> tuple[Way, ...]:
         """Return for each measure the nearest change that, after those made, reaches the goal."""
         ways = []
         for lever in self.levers:
-            value = first_undoubted(lever, lambda roots: self.met(self._card(roots)))
+            value = first_plausible(lever, lambda roots: self.has_enough_points(self._card(roots)))
             way = None if value is None else self.after({lever.measure: value}).way()
             if way is None and self._is_compared(lever.measure):
                 # A better result lowers the points of others too, which the search above leaves as they are.
@@ -191,22 +206,21 @@ class _Seeker:
 
     def way(self) -> Way | None:
         """Return the changes made, if they reach the goal."""
-        own = self.standings[self.unit]
-        if not (self.met(own.card) and self.given):
+        result = self.standings[self.unit]
+        card = result.card
+        if not (self.has_enough_points(card) and self.is_granted):
             return None
         cost = sum((change.cost for change in self.made), Fraction(0))
-        return Way(
-            self.made, own.card.unrounded.exact, own.card.total.exact, own.position.rank, cost
-        )
+        return Way(self.made, card.unrounded.exact, card.total.exact, result.position.rank, cost)
 
     def _is_compared(self, measure: str) -> bool:
         return measure.partition("@")[0] in self.compared
 
-    def _card(self, values: Sequence[Fraction]) -> Scorecard:
-        """Return the card of the unit with other totals, and other tie-breakers where they matter."""
-        own = self.standings[self.unit].card
-        unrounded, total, *ties = map(Interval.point, values)
-        return evolve(own, unrounded=unrounded, total=total, ties=tuple(ties) or own.ties)
+    def _card(self, roots: Sequence[Fraction]) -> Scorecard:
+        """Return the unit's card with the totals in *roots*, and with the tie-breakers if those are among them."""
+        card = self.standings[self.unit].card
+        unrounded, total, *ties = map(Interval.point, roots)
+        return evolve(card, unrounded=unrounded, total=total, ties=tuple(ties) or card.ties)
 
     def after(self, values: Mapping[str, Fraction]) -> _Seeker:
         """Return the search from the standings that further changes bring about."""
@@ -216,16 +230,19 @@ class _Seeker:
         for measure, value in values.items():
             bench = bench.moved(measure, value)
         if self.classes or not bench.is_known or any(map(self._is_compared, values)):
+            # The goal is a class, a missing figure now counts, or the points of other units move too.
             standings = score(bloc, stage=stage)
         else:
+            # It is enough to replace this unit's totals and rank.
             card = self._card(bench.roots)
             new = Result(card, Position(self.unit, self._place(card)), bloc)
-            results = tuple(new if one.unit == self.unit else one for one in self.standings)
+            results = tuple(new if old.unit == self.unit else old for old in self.standings)
             standings = evolve(self.standings, bloc=bloc, results=results)
         made = [self._change(measure, value) for measure, value in values.items()]
         return evolve(self, standings=standings, bench=bench, made=(*self.made, *made))
 
     def _change(self, measure: str, after: Fraction) -> EvidenceChange:
+        """Return a change with its cost: its share of the measure's range, or of both values if that is open."""
         quantity = self.bench.frame.quantity(measure)
         before = self.bench.evidence.report.values[measure]
         low = quantity.range.low
@@ -234,17 +251,20 @@ class _Seeker:
         cost = abs(after - before) / width
         return EvidenceChange(measure, title_of(self.bench, measure), quantity, before, after, cost)
 
-    def together(self) -> Way | None:
-        """Return a way of several changes, each but the last all that its measure or its checklist brings."""
+    def combined_way(self) -> Way | None:
+        """Return several changes that reach the goal together, or None.
+
+        The search is greedy: it makes the move that gains most, until one more change is enough.
+        """
         moves = [move for move in self._moves() if len(self.made) + len(move) <= MOST_CHANGES]
         if not moves:
             return None
-        then = self.after(max(moves, key=self._points_after))
-        way = then.way()
-        if way is not None or len(then.made) == MOST_CHANGES:
+        after_best_move = self.after(max(moves, key=self._points_after))
+        way = after_best_move.way()
+        if way is not None or len(after_best_move.made) == MOST_CHANGES:
             return way
-        ways = then.singles()
-        return ways[0] if ways else then.together()
+        ways = after_best_move.single_ways()
+        return ways[0] if ways else after_best_move.combined_way()
 
     def _moves(self) -> Iterator[Mapping[str, Fraction]]:
         """Yield the best change of each measure, and the changes that earn more only together."""
@@ -260,6 +280,7 @@ class _Seeker:
                 yield values
 
     def _checklists(self) -> Iterator[Mapping[str, Fraction]]:
+        """Yield the figures that a criterion needs, where it gains only if several of them change."""
         evidence = self.bench.evidence
         for criterion in evidence.covenant.criteria:
             requirement = requirement_of(criterion, evidence)
@@ -276,10 +297,10 @@ class _Seeker:
 
 def _best_value(lever: Lever) -> Fraction | None:
     """Return the nearest value that brings the most that was found; None where that is nothing, or has no end."""
-    most = lever.most()
+    most = lever.most_points()
     if most <= lever.bench.points:
         return None
-    value = first_undoubted(lever, lambda roots: roots[0] >= most)
+    value = first_plausible(lever, lambda roots: roots[POINTS_ROOT] >= most)
     if value is not None and not lever.has_limits and lever.is_at_far_end(value):
         return None
     return value

@@ -1,7 +1,9 @@
 """Golden cases: reports by which other software finds out whether it scores a covenant exactly.
 
-One measure at a time is moved from end to end, and neighbouring figures are looked for between which the formula turns:
-a band ends, a cap bites, a rounding goes up, a class is reached. What they are worth `score` says.
+A *turn* is where a value in the formula meets a limit: a band ends, a cap bites, a rounding goes up, a class is
+reached. One measure at a time is moved from end to end, to find the neighbouring figures on both sides of each turn.
+The *side* is 1 if the value is above the limit, -1 if below, and 0 on it. The *grain* is the distance between
+neighbouring figures. A *case* has one report for each unit, and `score` gives its expected points.
 """
 
 from __future__ import annotations
@@ -9,14 +11,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from fractions import Fraction
-from itertools import pairwise, product, zip_longest
+from itertools import pairwise, product, starmap, zip_longest
 from math import floor
+from typing import NamedTuple
 
 from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
 from covenant_rules.compiled.switches import id_at_period
 from covenant_rules.formula import tree
+from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.rounding import HALF
@@ -24,81 +28,154 @@ from covenant_rules.formula.table import Row, Table
 from covenant_rules.formula.tree import ZERO, Apply, Constant, Node, Op, Symbol, evaluate
 from covenant_rules.scoring.evidence import reported_sources
 from covenant_rules.scoring.possible_points import compiled_for
+from covenant_rules.scoring.whole import Whole
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.language import Text, word
 
 HALVES = 10  # so many of the numbers between two results of a rounding are looked for
 MAX_EVERY_TIE = 20  # units; each case holds them all, so a case for each size of a tie is quadratic
 CLOSE = Fraction(1, 10**6)  # doubles that differ by less give the same answer
+_ON_THE_LIMIT = 0
+_SIDE_NAMES = {_ON_THE_LIMIT: "on", 1: "above", -1: "below"}
 Figures = Mapping[str, Fraction]
-Turn = tuple[Node, Node]  # where points begin to be counted otherwise: a value meets a limit
+
+
+class Turn(NamedTuple):
+    """Where points begin to be counted otherwise: the formula *value* meets the formula *limit*."""
+
+    value: Node
+    limit: Node
 
 
 def golden_cases(bloc: Bloc) -> Iterator[tuple[Bloc, Mapping[str, Text]]]:
-    """Yield a covenant with reports at its turns, and what they are about; then with more and more equals."""
-    units = bloc.registrations or tuple(Registration(one, Text.same(one)) for one in "abc")
+    """Yield each case as a bloc with its reports, and what each unit's report is about.
+
+    The cases at the turns come first. Then come ties, with more and more units at their best.
+    """
+    # A covenant that nobody has signed gets three made-up units.
+    units = bloc.registrations or tuple(Registration(id_, Text.same(id_)) for id_ in "abc")
     bloc = evolve(bloc, registrations=units, reports=())
-    trials = [Trial.of(bloc, one) for one in units]
-    takers: dict[Turn, list[list[Turn]]] = {}
-    for trial in trials:
-        for turn in trial.turns:
-            takers.setdefault(turn, []).append(trial.own)
-    for turn, able in takers.items():
-        min(able, key=len).append(turn)
-    found = [[*trial.rows()] for trial in trials]
-    best, worst = [rows.pop() for rows in found], [rows.pop() for rows in found]
-    cases = [[a or b for a, b in zip(rows, best, strict=True)] for rows in zip_longest(*found)]
+    trials = [Trial.of(bloc, registration) for registration in units]
+    _share_out_turns(trials)
+
+    # A row is a report with its description. The last two of each unit are its worst and its best.
+    rows_by_unit = [list(trial.rows()) for trial in trials]
+    best = [rows.pop() for rows in rows_by_unit]
+    worst = [rows.pop() for rows in rows_by_unit]
+    # A unit that has run out of turns repeats its best report.
+    cases = [
+        [row or best_row for row, best_row in zip(rows, best, strict=True)]
+        for rows in zip_longest(*rows_by_unit)
+    ]
     count = len(trials)
     tie_sizes = range(1, count + 1) if count <= MAX_EVERY_TIE else (1, 2, 3, count // 2, count)
-    cases += [best[:equals] + worst[equals:] for equals in tie_sizes]
+    cases += [best[:size] + worst[size:] for size in tie_sizes]
     for case in cases:
         reports = tuple(report for report, _ in case)
         yield evolve(bloc, reports=reports), {report.unit: about for report, about in case}
 
 
-def _meetings(node: Node) -> Iterator[Turn]:
-    """Yield which values meet which limits in one operator."""
+def _share_out_turns(trials: Sequence[Trial]) -> None:
+    """Assign each turn to one of the units that have it: the one with the fewest so far."""
+    candidates: dict[Turn, list[Trial]] = {}
+    for trial in trials:
+        for turn in trial.turns:
+            candidates.setdefault(turn, []).append(trial)
+    for turn, having_turn in candidates.items():
+        least_busy = min(having_turn, key=lambda trial: len(trial.assigned))
+        least_busy.assigned.append(turn)
+
+
+def _titled_turns(formula: Whole, class_number: Node) -> dict[Turn, Text]:
+    """Return every turn of a covenant's *formula*, with the name of the innermost part that has it."""
+    # From the outside inwards, so that an inner name replaces an outer one.
+    parts = [(word("golden.class"), class_number), (word("ledger.sheet"), formula.total)]
+    for id_, node in reversed(list(formula.nodes.items())):
+        parts.append((Text.same(id_), node.points))
+    for id_, veto in formula.vetoes.items():
+        parts.append((Text.same(id_), Apply(Op.MORE, (veto, ZERO))))
+    for id_, line in formula.lines.items():
+        parts.append((Text.same(id_), line))
+    return {
+        turn: title
+        for title, root in parts
+        for node in tree.arrange([root])
+        for turn in _turns_of(node)
+    }
+
+
+def _class_number(bloc: Bloc, formula: Whole) -> Node:
+    """Return the formula of the class by points: 0 for the first class, 1 for the next, and -1 for none."""
+    if bloc.awards is None:
+        return ZERO
+    total = formula.total if bloc.awards.rounded else formula.overall.points
+    classes = enumerate(bloc.awards.classes)
+    rows = tuple(Row((rule.points,), Fraction(number)) for number, rule in classes)
+    return Apply(Op.TABLE, (total,), Table(("total",), rows, Fraction(-1)))
+
+
+def _ends(limits: Interval) -> tuple[Fraction, Fraction]:
+    """Return the low and the high end of a range, with 0 for one that is open."""
+    return limits.low or Fraction(0), limits.high or Fraction(0)
+
+
+def _turns_of(node: Node) -> Iterator[Turn]:
+    """Yield the turns of one node, without those of its arguments."""
     match node:
         case Symbol(quantity=Quantity(unit=Unit.YES_NO)):
-            yield node, ZERO
+            yield Turn(node, ZERO)
         case Apply(Op.AT_LEAST | Op.MORE | Op.EQUAL | Op.MINIMUM | Op.MAXIMUM, args):
-            yield from pairwise(args)
-        case Apply(Op.STEPS, (value, over, step)):
-            yield value, tree.add(over, step)
+            yield from starmap(Turn, pairwise(args))
+        case Apply(Op.STEPS, (value, threshold, step)):  # where the first step is complete
+            yield Turn(value, tree.add(threshold, step))
         case Apply(Op.TABLE, args, Table() as table):
             for row in table.rows:
                 for value, band in zip(args, row.bands, strict=True):
-                    yield from ((value, Constant(limit)) for limit in band.limits)
+                    yield from (Turn(value, Constant(limit)) for limit in band.limits)
         case Apply(Op.ROUND, (value,), (int() as decimals, _)):
-            low, high = (end or ZERO.value for end in (range_of(value).low, range_of(value).high))
-            for part in range(HALVES):
-                whole = floor((low + (high - low) * part / HALVES) * 10**decimals)
-                yield value, Constant((whole + HALF) / 10**decimals)
+            # A rounding turns at every half, such as 87.45 for one decimal. A few are taken, spread over its range.
+            low, high = _ends(range_of(value))
+            for index in range(HALVES):
+                sample = low + (high - low) * index / HALVES
+                half = (floor(sample * 10**decimals) + HALF) / 10**decimals
+                yield Turn(value, Constant(half))
 
 
-def _sides(
-    turn: tree.Calculation, name: str, *ends: Fraction, grain: Fraction
+def _figures_beside(
+    turn: tree.Calculation, measure: str, low: Fraction, high: Fraction, grain: Fraction
 ) -> Iterator[tuple[Fraction, int]]:
-    """Yield neighbouring figures of a measure between which the value changes sides, and their sides."""
-    found = [(figure, *turn({name: figure})) for figure in ends]
-    (low, before), (high, after) = [(figure, (a > b) - (a < b)) for figure, a, b in found]
+    """Bisect from *low* to *high*, and yield the neighbouring figures whose sides differ, each with its side.
+
+    *turn* computes the value and the limit. For `late >= 3` they are 2 (below), 3 (on), 3 again, and 4 (above).
+    """
+
+    def side_at(figure: Fraction) -> int:
+        value, limit = turn({measure: figure})
+        return (value > limit) - (value < limit)
+
+    low_side, high_side = side_at(low), side_at(high)
+    if low_side == high_side:
+        return
     middle = low + (high - low) // (2 * grain) * grain
-    if before != after and middle == low:
-        yield from ((low, before), (high, after))
-    elif before != after:
-        yield from _sides(turn, name, low, middle, grain=grain)
-        yield from _sides(turn, name, middle, high, grain=grain)
+    if middle == low:  # they are neighbours
+        yield low, low_side
+        yield high, high_side
+    else:
+        yield from _figures_beside(turn, measure, low, middle, grain)
+        yield from _figures_beside(turn, measure, middle, high, grain)
 
 
 @frozen(eq=False)
 class Trial:
-    """One unit whose figures are tried.
+    """Makes the reports of one unit.
 
     Attributes:
-        turns: every turn of its covenant, with the innermost place that has it; *own* are those to be shown.
+        turns: every turn of its covenant, with the name of the innermost part that has it.
         answers: what is asked of other software: the total, every line, and the class by points.
-        known: the symbols of which the value is known; *least* has the least value of all.
-        sources: what a report is held to.
+        known: the symbols of which the value is known.
+        least: the least value of every symbol.
+        sources: each figure that a line takes, with the quantity whose limits it must keep.
+        assigned: the turns that this unit's reports are to show.
     """
 
     unit: str
@@ -109,102 +186,122 @@ class Trial:
     least: Figures
     sources: Sequence[tuple[Quantity, tree.Calculation]]
     total: tree.Calculation
-    own: list[Turn] = field(factory=list)
+    assigned: list[Turn] = field(factory=list)
 
     @classmethod
     def of(cls, bloc: Bloc, registration: Registration) -> Trial:
-        """Return the trial of a registered unit."""
+        """Return the trial of a registered unit, which starts with every figure at its least."""
         declared = product(bloc.covenant.measures.values(), bloc.covenant.period_ids)
-        measures = {id_at_period(one.id, period): one.quantity for one, period in declared}
-        least = {name: quantity.range.low or ZERO.value for name, quantity in measures.items()}
+        measures = {
+            id_at_period(measure.id, period): measure.quantity for measure, period in declared
+        }
+        least = {name: quantity.range.low or Fraction(0) for name, quantity in measures.items()}
         report = Report(registration.unit, "final", least)
-        compiled, found = compiled_for(bloc, registration, report, frozenset())
-        formula, classes = compiled.formula, tree.add()
-        if bloc.awards is not None:
-            total = formula.total if bloc.awards.rounded else formula.overall.points
-            rows = [Row((one.points,), Fraction(n)) for n, one in enumerate(bloc.awards.classes)]
-            classes = Apply(Op.TABLE, (total,), Table(("total",), tuple(rows), Fraction(-1)))
-        places = [(word("golden.class"), classes), (word("ledger.sheet"), formula.total)]
-        places += [(Text.same(k), parts.points) for k, parts in [*formula.nodes.items()][::-1]]
-        places += [(Text.same(k), Apply(Op.MORE, (v, ZERO))) for k, v in formula.vetoes.items()]
-        places += [(Text.same(line), node) for line, node in formula.lines.items()]
+        compiled, symbol_ranges = compiled_for(bloc, registration, report, frozenset())
+        formula = compiled.formula
+        class_number = _class_number(bloc, formula)
         sources = reported_sources(compiled.covenant)
         return cls(
-            report.unit,
-            {t: at for at, root in places for n in tree.arrange([root]) for t in _meetings(n)},
-            (formula.total, *formula.lines.values(), classes),
-            {name: measures[name] for name in found if name in measures},
-            {name for name, value in found.items() if value.exact is not None},
-            least | {name: value.low or ZERO.value for name, value in found.items()},
-            [(source.quantity, tree.Calculation.of([source.node])) for source in sources],
-            tree.Calculation.of([formula.total]),
+            unit=report.unit,
+            turns=_titled_turns(formula, class_number),
+            answers=(formula.total, *formula.lines.values(), class_number),
+            measures={name: measures[name] for name in symbol_ranges if name in measures},
+            known={name for name, span in symbol_ranges.items() if span.exact is not None},
+            least=least | {name: span.low or Fraction(0) for name, span in symbol_ranges.items()},
+            sources=[(source.quantity, tree.Calculation.of([source.node])) for source in sources],
+            total=tree.Calculation.of([formula.total]),
         )
 
     def rows(self) -> Iterator[tuple[Report, Text]]:
-        """Yield reports beside each turn, and on it where doubles fail; last those for few and for most points."""
-        told, slipped, ends, figures = dict[Turn, object](), set[Turn](), [], self.least
-        for sign, end in ((1, "best"), (-1, "worst")):  # up in the order of the covenant, and back
-            for name, quantity in [*self.measures.items()][::sign]:
-                span = [limit or ZERO.value for limit in (quantity.range.low, quantity.range.high)]
-                for turn, side, after in self._across(figures, name, span):
-                    new = told.setdefault(turn, figures) is figures
-                    slips = (new or (side == 0 and turn not in slipped)) and self._slips(after)
-                    if new or slips:
-                        slipped.update([turn] * slips)
-                        where, (limit,) = ("on", "above", "below")[side], evaluate(turn[1:], after)
-                        shown = getattr(turn[0], "quantity", ANY).text(limit)
-                        about = word(f"golden.{where}").filled(self.turns[turn], shown, name)
-                        about = word("golden.doubles").filled(about) if slips else about
-                        yield self._report(after), about
-                able = [one for x in span if self._allows(one := {**figures, name: x})]
-                figures = max(able, key=lambda one: sign * self.total(one)[0], default=figures)
-            ends.append((self._report(figures), word(f"golden.{end}")))
-        yield from reversed(ends)
+        """Yield reports beside each assigned turn, with what they are about; last the worst report and the best.
 
-    def _across(
-        self, figures: Figures, name: str, span: Sequence[Fraction]
-    ) -> Iterator[tuple[Turn, int, Figures]]:
-        """Yield the turns that a measure passes beside other *figures*, and the reports there with their sides."""
-        order, alone = tree.arrange(node for turn in self.own for node in turn), dict[Node, Node]()
-        tree.put_in(order, {key: figures[key] for key in self.known - {name}}, alone)
-        grain = self.measures[name].grain or CLOSE
-        for turn in self.own:
-            ends = (alone[turn[0]], alone[turn[1]])
-            if {one.name for one in tree.symbols(*ends)} == {name}:  # and all others are known
-                found = _sides(tree.Calculation.of(ends), name, *span, grain=grain)
-                for figure, side in dict.fromkeys(found):
-                    if self._allows(after := {**figures, name: figure}):
-                        yield turn, side, after
+        One measure after the other is moved through its range and left at its best end. Then all go back, each to
+        its worst end. A turn is shown where it is first passed, and once more if only then doubles fail on it.
+        """
+        first_passed_from: dict[Turn, Figures] = {}
+        shown_failing: set[Turn] = set()
+        extremes = []
+        figures = self.least
+        names = list(self.measures)
+        for sign, extreme, order in ((1, "best", names), (-1, "worst", names[::-1])):
+            for measure in order:
+                for turn, side, beside in self._passed_turns(figures, measure):
+                    is_first_pass = first_passed_from.setdefault(turn, figures) is figures
+                    may_show_failure = side == _ON_THE_LIMIT and turn not in shown_failing
+                    if not (is_first_pass or may_show_failure):
+                        continue
+                    if self._fails_in_doubles(beside):
+                        shown_failing.add(turn)
+                        about = self._description(turn, side, measure, beside)
+                        yield self._report(beside), word("golden.doubles").filled(about)
+                    elif is_first_pass:
+                        yield self._report(beside), self._description(turn, side, measure, beside)
+                figures = self._at_end(figures, measure, sign)
+            extremes.append((self._report(figures), word(f"golden.{extreme}")))
+        yield from reversed(extremes)
+
+    def _description(self, turn: Turn, side: int, measure: str, figures: Figures) -> Text:
+        """Return which part turns, at which limit, and by which measure."""
+        (limit,) = evaluate([turn.limit], figures)
+        limit_text = getattr(turn.value, "quantity", ANY).text(limit)
+        return word(f"golden.{_SIDE_NAMES[side]}").filled(self.turns[turn], limit_text, measure)
+
+    def _at_end(self, figures: Figures, measure: str, sign: int) -> Figures:
+        """Return *figures* with *measure* at the allowed end that earns most, or least if *sign* is -1."""
+        at_ends = [{**figures, measure: end} for end in _ends(self.measures[measure].range)]
+        allowed: list[Figures] = [moved for moved in at_ends if self._allows(moved)]
+        return max(allowed, key=lambda moved: sign * self.total(moved)[0], default=figures)
+
+    def _passed_turns(self, figures: Figures, measure: str) -> Iterator[tuple[Turn, int, Figures]]:
+        """Move *measure* alone through its range, and yield each turn that it passes, a side, and the figures there."""
+        nodes = tree.arrange(node for turn in self.assigned for node in turn)
+        other_figures = {name: figures[name] for name in self.known - {measure}}
+        filled_in: dict[Node, Node] = {}  # what each node becomes with the other figures in place
+        tree.put_in(nodes, other_figures, filled_in)
+        low, high = _ends(self.measures[measure].range)
+        grain = self.measures[measure].grain or CLOSE
+        for turn in self.assigned:
+            value_and_limit = (filled_in[turn.value], filled_in[turn.limit])
+            if {symbol.name for symbol in tree.symbols(*value_and_limit)} != {measure}:
+                continue  # it does not depend on this measure, or also on something unknown
+            calculation = tree.Calculation.of(value_and_limit)
+            neighbours = _figures_beside(calculation, measure, low, high, grain)
+            for figure, side in dict.fromkeys(neighbours):
+                beside = {**figures, measure: figure}
+                if self._allows(beside):
+                    yield turn, side, beside
 
     def _allows(self, figures: Figures) -> bool:
         """Say whether a report may give *figures* together."""
         with suppress(NumberError):
-            for quantity, value in self.sources:
-                quantity.check(*value(figures))
+            for quantity, calculation in self.sources:
+                quantity.check(*calculation(figures))
             return True
         return False
 
     def _report(self, figures: Figures) -> Report:
         return Report(self.unit, "final", {name: figures[name] for name in self.measures})
 
-    def _slips(self, figures: Figures) -> bool:
+    def _fails_in_doubles(self, figures: Figures) -> bool:
         """Say whether a program with doubles gives another answer."""
         pairs = zip(evaluate(self.answers, figures), in_doubles(self.answers, figures), strict=True)
-        return any(abs(exact - found) > CLOSE for exact, found in pairs)
+        return any(abs(exact - double) > CLOSE for exact, double in pairs)
 
 
 def in_doubles(roots: Sequence[Node], values: Figures) -> tuple[Fraction, ...]:
     """Return what `evaluate` would if, after every operation, only the nearest double were kept."""
-    found: dict[Node, Fraction] = {}
+    doubles: dict[Node, Fraction] = {}
     for node in tree.arrange(roots):
         if isinstance(node, Apply):
-            args = [found[arg] for arg in node.args]
-            if node.op is Op.TABLE:  # its limits are doubles too: decimals of few digits
+            args = [doubles[arg] for arg in node.args]
+            if node.op is Op.TABLE:
+                # Its limits would be doubles too. So the double of 0.1 must count as just 0.1, as it prints.
                 args = [Fraction(repr(float(arg))) for arg in args]
-            while len(args) > 2 and node.op in (Op.ADD, Op.MULTIPLY):  # noqa: PLR2004  (one by one)
+            # A long sum or product is worked out two numbers at a time, and rounded each time.
+            while len(args) > 2 and node.op in (Op.ADD, Op.MULTIPLY):  # noqa: PLR2004
                 args[:2] = [Fraction(float(tree.compute(node.op, args[:2])))]
             value = tree.compute(node.op, args, node.data)
         else:
             value = values[node.name] if isinstance(node, Symbol) else node.value
-        found[node] = Fraction(float(value))
-    return tuple(found[root] for root in roots)
+        doubles[node] = Fraction(float(value))
+    return tuple(doubles[root] for root in roots)

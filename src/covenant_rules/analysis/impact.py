@@ -19,10 +19,10 @@ from attrs import evolve, field, frozen
 from covenant_rules.analysis.editions import (
     CovenantChange,
     Difference,
-    changed,
     changes,
-    is_whole,
-    prepared,
+    is_consistent,
+    with_first_changes,
+    with_new_inputs,
 )
 from covenant_rules.awards.conclude import conclude
 from covenant_rules.compiled.bloc import Bloc, fill
@@ -90,11 +90,10 @@ class Impact:
     @cached_property
     def units(self) -> Mapping[str, Text]:
         """The titles of all units: those of the new edition in its order, then those it dropped."""
-        registered = (*self.new.bloc.registrations, *self.old.bloc.registrations)
-        found: dict[str, Text] = {}
-        for registration in registered:
-            found.setdefault(registration.unit, registration.title)
-        return found
+        titles: dict[str, Text] = {}
+        for registration in (*self.new.bloc.registrations, *self.old.bloc.registrations):
+            titles.setdefault(registration.unit, registration.title)
+        return titles
 
     @property
     def moves(self) -> Mapping[str, Move]:
@@ -102,27 +101,26 @@ class Impact:
         return _moves(self.old, self.new)
 
 
-def award_changes(found: Impact) -> Mapping[str, AwardsChange]:
+def award_changes(comparison: Impact) -> Mapping[str, AwardsChange]:
     """Return by unit what class and awards it gains or loses; nothing unless both editions have a policy."""
-    if found.old.bloc.awards is None or found.new.bloc.awards is None:
+    if comparison.old.bloc.awards is None or comparison.new.bloc.awards is None:
         return {}
-    old, new = conclude(found.old), conclude(found.new)
+    old, new = conclude(comparison.old), conclude(comparison.new)
     old_classes = old.classes
     new_classes = new.classes
     changes = {}
-    for unit in found.units:
+    for unit in comparison.units:
         if unit not in old_classes or unit not in new_classes:
             continue
-        had, has = old.of(unit), new.of(unit)
-        classes = old_classes[unit], new_classes[unit]
-        if classes[0] != classes[1] or {*had} != {*has}:
-            had_class, has_class = (
-                None if name is None else one.policy.title(name)
-                for one, name in zip((old, new), classes, strict=True)
+        old_awards, new_awards = old.of(unit), new.of(unit)
+        old_class, new_class = old_classes[unit], new_classes[unit]
+        if old_class != new_class or set(old_awards) != set(new_awards):
+            changes[unit] = AwardsChange(
+                old_class=None if old_class is None else old.policy.title(old_class),
+                new_class=None if new_class is None else new.policy.title(new_class),
+                gained=tuple(new.policy.title(id_) for id_ in new_awards if id_ not in old_awards),
+                lost=tuple(old.policy.title(id_) for id_ in old_awards if id_ not in new_awards),
             )
-            gained = tuple(new.policy.title(name) for name in has if name not in had)
-            lost = tuple(old.policy.title(name) for name in had if name not in has)
-            changes[unit] = AwardsChange(had_class, has_class, gained, lost)
     return changes
 
 
@@ -143,51 +141,62 @@ def impact(old: Bloc, new: Bloc, *, stage: str | None = None) -> Impact:
     """
     require_type(old, Bloc, "old")
     require_type(new, Bloc, "new")
-    chosen = choose_stage(new, stage)
-    first = score(old, stage=matching_stage(old, new, chosen))
-    last = score(new, stage=chosen)
-    start = prepared(old, new)
-    if first.stage != chosen:  # so that a correction is told as a change of figures
-        reports = [evolve(report, stage=chosen) for report in old.at(first.stage).values()]
+    stage = choose_stage(new, stage)
+    old_standings = score(old, stage=matching_stage(old, new, stage))
+    new_standings = score(new, stage=stage)
+    start = with_new_inputs(old, new)
+    if old_standings.stage != stage:  # so that a correction is told as a change of figures
+        reports = [evolve(report, stage=stage) for report in old.at(old_standings.stage).values()]
         start = evolve(start, reports=reports)
-    current = score(start, stage=chosen)
-    steps = list(_other(_moves(first, current)))
-    found = changes(start, new)
-    lines = max(sum(1 for _ in bloc.covenant.lines) for bloc in (old, new))
-    work = lines * max(len(old.registrations), len(new.registrations), 1)
-    together = max(1, ceil(len(found) * work / MOST_WORK))
-    waiting: CovenantChange = ()
-    for number, change in enumerate(found, start=1):
-        waiting += change
-        scored = _scored(changed(start, new, number), chosen) if number % together == 0 else None
-        if scored is not None:  # else the next change is needed for a covenant that can be scored
-            steps.append(Attribution(waiting, _moves(current, scored)))
-            current, waiting = scored, ()
-    steps += _other(_moves(current, last), waiting)
-    return Impact(first, last, tuple(steps))
+    current = score(start, stage=stage)
+    steps = list(_remainder(_moves(old_standings, current)))
+
+    all_changes = changes(start, new)
+    changes_per_step = _changes_per_step(len(all_changes), old, new)
+    unscored: CovenantChange = ()
+    for count, change in enumerate(all_changes, start=1):
+        unscored += change
+        if count % changes_per_step:
+            continue
+        standings = _scored(with_first_changes(start, new, count), stage)
+        if standings is not None:  # else it takes the next change to make a valid covenant
+            steps.append(Attribution(unscored, _moves(current, standings)))
+            current, unscored = standings, ()
+    steps += _remainder(_moves(current, new_standings), unscored)
+    return Impact(old_standings, new_standings, tuple(steps))
 
 
-def _other(moves: Mapping[str, Move], change: CovenantChange = ()) -> Iterator[Attribution]:
-    """Yield what no named change moved, so that nothing is ever left out."""
+def _changes_per_step(change_count: int, old: Bloc, new: Bloc) -> int:
+    """Return how many changes must share a step, so that about `MOST_WORK` lines are scored at most."""
+    line_count = max(sum(1 for _ in bloc.covenant.lines) for bloc in (old, new))
+    work_per_step = line_count * max(len(old.registrations), len(new.registrations), 1)
+    return max(1, ceil(change_count * work_per_step / MOST_WORK))
+
+
+def _remainder(moves: Mapping[str, Move], change: CovenantChange = ()) -> Iterator[Attribution]:
+    """Yield a step for the *moves* that no step explains, under a *change* that is left over or as "other changes"."""
     if change or not all(move.is_unchanged for move in moves.values()):
         name = word("changes.other_changes")
         yield Attribution(change or (Difference("", "other", name),), moves)
 
 
 def _moves(old: Standings, new: Standings) -> dict[str, Move]:
-    before, after = ({result.card.unit: result for result in end} for end in (old, new))
-    found = {}
-    for unit in dict.fromkeys((*before, *after)):
-        found[unit] = Move(None, None, None)
-        if unit in before and unit in after:
-            one, other = before[unit], after[unit]
-            ranks = one.position.rank, other.position.rank
-            found[unit] = Move(
-                _difference(one.card.total.low, other.card.total.low),
-                _difference(one.card.total.high, other.card.total.high),
-                None if ranks[0] is None or ranks[1] is None else ranks[0] - ranks[1],
-            )
-    return found
+    """Return by how much each unit's total and rank moved from *old* to *new*."""
+    old_results = {result.card.unit: result for result in old}
+    new_results = {result.card.unit: result for result in new}
+    moves = {}
+    for unit in dict.fromkeys((*old_results, *new_results)):
+        if unit not in old_results or unit not in new_results:
+            moves[unit] = Move(None, None, None)
+            continue
+        before, after = old_results[unit], new_results[unit]
+        old_rank, new_rank = before.position.rank, after.position.rank
+        moves[unit] = Move(
+            low=_difference(before.card.total.low, after.card.total.low),
+            high=_difference(before.card.total.high, after.card.total.high),
+            places=None if old_rank is None or new_rank is None else old_rank - new_rank,
+        )
+    return moves
 
 
 def _difference(old: Fraction | None, new: Fraction | None) -> Fraction | None:
@@ -196,8 +205,8 @@ def _difference(old: Fraction | None, new: Fraction | None) -> Fraction | None:
 
 def _scored(bloc: Bloc, stage: str) -> Standings | None:
     """Return the standings of a bloc in between, or None where its parts do not belong together."""
-    covenants = [fill(bloc.covenant, r) for r in bloc.registrations]
-    if not all(map(is_whole, (bloc.covenant, *covenants))):
+    covenants = [fill(bloc.covenant, registration) for registration in bloc.registrations]
+    if not all(map(is_consistent, (bloc.covenant, *covenants))):
         return None
     try:
         return score(bloc, stage=stage)

@@ -1,7 +1,8 @@
-"""Reason codes: where a unit's points were lost, against the standard and against the bloc's best.
+"""Reason codes: where a unit's points were lost, against the standard points and against the bloc's best.
 
-The costs against the standard add up: over all reasons of a unit they are the standard points of the
-covenant less its total before rounding.
+The losses against the standard add up: over all reasons of a unit they are the standard points of the
+covenant less its total before rounding. A *node* is a content or a criterion. Points are ranges, whose `exact` is
+None while a missing figure leaves them open.
 """
 
 from __future__ import annotations
@@ -65,8 +66,8 @@ class Reasons:
     @property
     def against_best(self) -> tuple[Reason, ...]:
         """What cost points against the best unit of the bloc, the most first."""
-        costs = [(r.behind, r) for r in self.all if r.applies and r.behind is not None]
-        return tuple(r for behind, r in sorted(costs, key=lambda cost: -cost[0]) if behind > 0)
+        costs = [reason for reason in self.all if reason.applies and (reason.behind or 0) > 0]
+        return tuple(sorted(costs, key=lambda reason: -(reason.behind or 0)))
 
 
 def find_loss_reasons(cards: Sequence[Scorecard], unit: str) -> Reasons:
@@ -92,52 +93,66 @@ class Peers:
         if total is None:
             return Reasons(unit, card.stage, ())
         standard = sum((content.points for content in covenant.contents), Fraction(0))
-        found = [reason for content in covenant.contents for reason in self._content(content, card)]
-        lost = standard - total - _sum(found)
-        found.append(Reason("", OVERALL, covenant.title, standard, total, lost))
-        return Reasons(unit, card.stage, tuple(found))
+        of_parts = [
+            reason for content in covenant.contents for reason in self._content(content, card)
+        ]
+        # What the parts do not explain was taken by the covenant's own caps and scaling.
+        lost = standard - total - _total_lost(of_parts)
+        overall = Reason("", OVERALL, covenant.title, standard, total, lost)
+        return Reasons(unit, card.stage, (*of_parts, overall))
 
     def _content(self, content: Content, card: Scorecard) -> list[Reason]:
         """Return the reasons of the criteria of a content, and of what the content itself changes."""
         points = card.contents[content.id].points.exact
-        if points is None:  # cut off further up, whatever it may be
+        if points is None:  # yet the total is known, so these points cannot change it
             return []
         if not _counts_parts(content, card):
             return [self._reason(content, content, card)]
-        found = [self._reason(content, criterion, card) for criterion in content.criteria]
-        lost = content.points - points - _sum(found)
-        return [*found, Reason(content.id, CONTENT, content.title, content.points, points, lost)]
+        of_criteria = [self._reason(content, criterion, card) for criterion in content.criteria]
+        lost = content.points - points - _total_lost(of_criteria)
+        of_content = Reason(content.id, CONTENT, content.title, content.points, points, lost)
+        return [*of_criteria, of_content]
 
     def _reason(self, content: Content, node: Content | Criterion, card: Scorecard) -> Reason:
-        """Return the reason of one node, compared with the units to which it applies."""
+        """Return what one node, *content* or a criterion of it, cost against its standard and the best units."""
         kind = CONTENT if node is content else CRITERION
-        own = _score(node, kind, card)
-        points = own.points.exact or Fraction(0)
+        earned = _earned(node, kind, card)
+        points = earned.points.exact or Fraction(0)
         if node.id not in self._best:
-            known = {
-                unit: score.points.exact
-                for unit, other in self.cards.items()
-                if kind == CONTENT or _counts_parts(content, other)
-                for score in (_score(node, kind, other),)
-                if score.applies and score.points.exact is not None
-            }
-            best = max(known.values(), default=points)
-            self._best[node.id] = best, tuple(u for u, found in known.items() if found == best)
-        best, first = self._best[node.id]
-        if not own.applies and points >= best:
-            best, first = points, (card.unit, *(first if points == best else ()))
+            points_by_unit = self._comparable_points(content, node, kind)
+            most = max(points_by_unit.values(), default=points)
+            leaders = tuple(unit for unit in points_by_unit if points_by_unit[unit] == most)
+            self._best[node.id] = most, leaders
+        most, leaders = self._best[node.id]
+        if not earned.applies and points >= most:
+            # An exempt unit was not among those compared, but is behind nobody.
+            leaders = (card.unit, *leaders) if points == most else (card.unit,)
+            most = points
         lost = node.points - points
+        behind = most - points
         return Reason(
-            node.id, kind, node.title, node.points, points, lost, best - points, first, own.applies
+            node.id, kind, node.title, node.points, points, lost, behind, leaders, earned.applies
         )
 
+    def _comparable_points(
+        self, content: Content, node: Content | Criterion, kind: str
+    ) -> dict[str, Fraction]:
+        """Return the points in *node* of each unit for which it counts, where they are known."""
+        points = {}
+        for unit, card in self.cards.items():
+            if kind == CONTENT or _counts_parts(content, card):
+                earned = _earned(node, kind, card)
+                if earned.applies and earned.points.exact is not None:
+                    points[unit] = earned.points.exact
+        return points
 
-def _score(node: Content | Criterion, kind: str, card: Scorecard) -> Earned:
+
+def _earned(node: Content | Criterion, kind: str, card: Scorecard) -> Earned:
     return (card.contents if kind == CONTENT else card.criteria)[node.id]
 
 
-def _sum(found: Iterable[Reason]) -> Fraction:
-    return sum((reason.lost for reason in found), Fraction(0))
+def _total_lost(losses: Iterable[Reason]) -> Fraction:
+    return sum((reason.lost for reason in losses), Fraction(0))
 
 
 def _counts_parts(content: Content, card: Scorecard) -> bool:

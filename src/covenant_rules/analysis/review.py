@@ -1,6 +1,9 @@
-"""Review: the stages of a bloc-year side by side, what moved between them, and by which evidence.
+"""Review: the stages of a bloc's year side by side, which points moved between them, and by which entries.
 
-Two files of reports of one stage are compared in the same way: both are views of one covenant.
+A *view* is one column of a review: the reports of one stage, or one of two files of the same stage. A *step* leads
+from one view to the next. An *entry* is one row of a report: a figure such as `cases`, or a special row such as
+`points:1.1`, perhaps followed by `@period`. A *node* is a content or a criterion.
+*Inflation* is by how much a unit's own score exceeds that of the last view.
 """
 
 from __future__ import annotations
@@ -13,10 +16,10 @@ from itertools import pairwise
 from operator import add
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import field, frozen
 
 from covenant_rules.compiled.bloc import Bloc, Registration, Report
-from covenant_rules.compiled.covenant import Covenant, Effect, underlying_measures
+from covenant_rules.compiled.covenant import Covenant, Criterion, Effect, Line, underlying_measures
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.formula.interval import Interval, maximum
 from covenant_rules.formula.tree import symbols
@@ -106,7 +109,9 @@ class UnitReview:
 
     def reasons(self, row: NodeReview) -> tuple[tuple[EntryChange, ...], ...]:
         """Return for each step the changes that count for *row*."""
-        return tuple(tuple(one for one in step if _counts(one, row)) for step in self.steps)
+        return tuple(
+            tuple(change for change in step if _counts(change, row)) for step in self.steps
+        )
 
     def moved(self, change: EntryChange, step: int, *others: EntryChange) -> Points:
         """Return by how much the criteria, or else contents, of a change and any *others* moved in their step.
@@ -115,29 +120,32 @@ class UnitReview:
         """
         for kind in (CRITERION, CONTENT):
             rows = [row for row in self.rows if row.kind == kind]
-            rows = [row for row in rows if any(_counts(one, row) for one in (change, *others))]
-            known = [delta for row in rows if (delta := row.deltas[step]) is not None]
-            if known:
-                return reduce(add, known)
+            rows = [row for row in rows if any(_counts(entry, row) for entry in (change, *others))]
+            deltas = [delta for row in rows if (delta := row.deltas[step]) is not None]
+            if deltas:
+                return reduce(add, deltas)
         return None
 
     def groups(self, step: int) -> list[list[EntryChange]]:
         """Return the changes of a step, grouped where they share a criterion, whose points cannot be split."""
-        criteria = {row.node for row in self.rows if row.kind == CRITERION}
+        all_criteria = {row.node for row in self.rows if row.kind == CRITERION}
         changes = self.steps[step]
+        # Each group holds the indexes of its changes, and the criteria that they count for.
         groups: list[tuple[list[int], set[str]]] = []
-        for number, change in enumerate(changes):
-            numbers = [number]
-            shared = criteria.intersection(change.nodes)
-            for earlier, nodes in [group for group in groups if group[1] & shared]:
-                groups.remove((earlier, nodes))
-                numbers += earlier
-                shared |= nodes
-            groups.append((sorted(numbers), shared))
-        return [[changes[number] for number in numbers] for numbers, _ in sorted(groups)]
+        for index, change in enumerate(changes):
+            indexes = [index]
+            criteria = all_criteria.intersection(change.nodes)
+            overlapping = [(members, ids) for members, ids in groups if ids & criteria]
+            for members, ids in overlapping:  # the new group absorbs them
+                groups.remove((members, ids))
+                indexes += members
+                criteria |= ids
+            groups.append((sorted(indexes), criteria))
+        return [[changes[index] for index in indexes] for indexes, _ in sorted(groups)]
 
 
 def _counts(change: EntryChange, row: NodeReview) -> bool:
+    """Say whether the entry of *change* bears on the points in *row*."""
     if row.kind == TOTAL:
         return True
     return row.node in (change.lines if row.kind == LINE else change.nodes)
@@ -177,8 +185,10 @@ class Inflation:
     @property
     def most(self) -> tuple[str, ...]:
         """The units that surely have the largest."""
-        top = self.largest.exact
-        return tuple(u for u, found in self.units.items() if top is not None and found.low == top)
+        largest = self.largest.exact
+        if largest is None:  # a missing figure leaves it open
+            return ()
+        return tuple(unit for unit, inflation in self.units.items() if inflation.low == largest)
 
 
 @frozen
@@ -197,10 +207,10 @@ def review_stages(bloc: Bloc, stages: Sequence[str] | None = None) -> Review:
     Raises:
         ReportError: no report has one of the stages.
     """
-    named = stages_in_order(bloc.stages, bloc.covenant.corrects) or [choose_stage(bloc, None)]
+    shown = stages_in_order(bloc.stages, bloc.covenant.corrects) or [choose_stage(bloc, None)]
     if stages:
-        named = list(dict.fromkeys(choose_stage(bloc, stage) for stage in stages))
-    return _compare([View(stage, bloc, stage) for stage in named])
+        shown = list(dict.fromkeys(choose_stage(bloc, stage) for stage in stages))
+    return _compare([View(stage, bloc, stage) for stage in shown])
 
 
 def review_for_stage(bloc: Bloc, stage: str) -> Review:
@@ -223,12 +233,12 @@ def review_against_earlier(bloc: Bloc, earlier: Bloc, stage: str | None = None) 
 
 
 def _compare(views: Sequence[View]) -> Review:
-    cards = [score_units(view.bloc, view.stage) for view in views]
-    reports = [view.bloc.at(view.stage) for view in views]
-    bloc = views[0].bloc
+    """Score every view, and return the review of all units."""
+    cards_by_view = [score_units(view.bloc, view.stage) for view in views]
+    reports_by_view = [view.bloc.at(view.stage) for view in views]
     units = tuple(
-        _unit(registration, [of_view[place] for of_view in cards], reports)
-        for place, registration in enumerate(bloc.registrations)
+        _unit_review(registration, [cards[index] for cards in cards_by_view], reports_by_view)
+        for index, registration in enumerate(views[0].bloc.registrations)
     )
     return build_review(views, units)
 
@@ -237,72 +247,93 @@ def build_review(views: Sequence[View], units: tuple[UnitReview, ...]) -> Review
     """Return the review that holds *units*, with the inflation that their points give."""
     bloc = views[0].bloc
     names = [view.name for view in views]
-    found: tuple[Inflation, ...] = ()
-    if SELF in names[:-1]:
-        found = tuple(_inflation(bloc.covenant, units, names.index(SELF)))
-    return Review(bloc.covenant, tuple(views), units, found)
+    inflation: tuple[Inflation, ...] = ()
+    if SELF in names[:-1]:  # there is a self-score, and a later view to compare it with
+        inflation = tuple(_inflation(bloc.covenant, units, names.index(SELF)))
+    return Review(bloc.covenant, tuple(views), units, inflation)
 
 
 def _inflation(
-    covenant: Covenant, units: Sequence[UnitReview], claimed: int
+    covenant: Covenant, units: Sequence[UnitReview], self_score_view: int
 ) -> Iterator[Inflation]:
+    """Yield the inflation of the total, whose id is empty, and then of each criterion."""
     owners = {criterion.id: criterion.owner for criterion in covenant.criteria}
-    titles = {"": covenant.title, **{c.id: c.title for c in covenant.criteria}}
+    titles = {"": covenant.title}
+    titles |= {criterion.id: criterion.title for criterion in covenant.criteria}
     for node, title in titles.items():
-        pairs = {
-            unit.unit: difference(row.points[claimed], row.points[-1])
+        kind = CRITERION if node else TOTAL
+        by_unit = {
+            unit.unit: difference(row.points[self_score_view], row.points[-1])
             for unit in units
             for row in unit.rows
-            if (row.kind, row.node) == (CRITERION if node else TOTAL, node)
+            if row.kind == kind and row.node == node
         }
-        known = {unit: found for unit, found in pairs.items() if found is not None}
+        known = {unit: excess for unit, excess in by_unit.items() if excess is not None}
         if known:
             yield Inflation(node, title, owners.get(node), known)
 
 
-def _unit(
-    signed: Registration, cards: Sequence[Scorecard], reports: Sequence[Mapping[str, Report]]
+def _unit_review(
+    registration: Registration,
+    cards: Sequence[Scorecard],
+    reports_by_view: Sequence[Mapping[str, Report]],
 ) -> UnitReview:
-    """Return the review of one unit from its cards and the reports of the bloc, one for each view."""
-    covenant = cards[0].filled
-    reporters = (signed.unit, *signed.merged_from)
-    told = [
-        card if any(unit in of_view for unit in reporters) else None
-        for card, of_view in zip(cards, reports, strict=True)
+    """Return the review of one unit from its card in each view, and the reports of the bloc there."""
+    covenant = cards[0].filled  # with this unit's slots filled
+    reporters = (registration.unit, *registration.merged_from)
+    # A view in which neither the unit nor its former units have reported says nothing about it.
+    reported_cards = [
+        card if any(unit in reports for unit in reporters) else None
+        for card, reports in zip(cards, reports_by_view, strict=True)
     ]
     steps = []
-    for ends in pairwise(reports):
-        pairs = ([of.get(unit, Report(unit, "")) for of in ends] for unit in reporters)
-        steps.append(tuple(one for pair in pairs for one in entry_changes(covenant, *pair)))
+    for earlier, later in pairwise(reports_by_view):
+        changes: list[EntryChange] = []
+        for unit in reporters:
+            empty = Report(unit, "")
+            changes += entry_changes(covenant, earlier.get(unit, empty), later.get(unit, empty))
+        steps.append(tuple(changes))
     return UnitReview(
-        signed.unit,
-        signed.title,
-        tuple(None if card is None else card.status for card in told),
-        tuple(() if card is None else card.vetoes for card in told),
-        tuple(_rows(covenant, told)),
-        tuple(steps),
+        registration.unit,
+        registration.title,
+        statuses=tuple(None if card is None else card.status for card in reported_cards),
+        vetoes=tuple(() if card is None else card.vetoes for card in reported_cards),
+        rows=tuple(_rows(covenant, reported_cards)),
+        steps=tuple(steps),
     )
 
 
 def _rows(covenant: Covenant, cards: Sequence[Scorecard | None]) -> Iterator[NodeReview]:
-    silent = (None, Status.NOT_CLASSIFIED)
-    totals = (None if c is None or c.status in silent else c.total for c in cards)
+    """Yield a row for the total, and each content, criterion and line; a card is None for a view without a report."""
+    without_total = (None, Status.NOT_CLASSIFIED)
+    totals = (
+        None if card is None or card.status in without_total else card.total for card in cards
+    )
     yield NodeReview(TOTAL, "", covenant.title, tuple(totals))
     for content in covenant.contents:
-        found = tuple(None if c is None else c.contents[content.id].points for c in cards)
-        yield NodeReview(CONTENT, content.id, content.title, found)
+        points = tuple(None if card is None else card.contents[content.id].points for card in cards)
+        yield NodeReview(CONTENT, content.id, content.title, points)
         # Where the points of a content are stated, its criteria count nothing.
-        derived = [None if c is None or c.contents[content.id].stated else c for c in cards]
-        for one in content.criteria:
-            found = tuple(None if c is None else c.criteria[one.id].points for c in derived)
-            yield NodeReview(CRITERION, one.id, one.title, found, one.owner)
-            for line in one.lines:
-                if line.effect is Effect.VETO:
-                    continue
-                lines = [None if c is None else c.lines.get(line.id) for c in derived]
-                if line.effect is Effect.PENALTY:
-                    lines = [None if points is None else -points for points in lines]
-                yield NodeReview(LINE, line.id, line.title, tuple(lines), one.owner)
+        detailed_cards = [
+            None if card is None or card.contents[content.id].stated else card for card in cards
+        ]
+        for criterion in content.criteria:
+            yield from _criterion_rows(criterion, detailed_cards)
+
+
+def _criterion_rows(
+    criterion: Criterion, cards: Sequence[Scorecard | None]
+) -> Iterator[NodeReview]:
+    """Yield the row of a criterion, and one for each line that gives or takes points."""
+    points = tuple(None if card is None else card.criteria[criterion.id].points for card in cards)
+    yield NodeReview(CRITERION, criterion.id, criterion.title, points, criterion.owner)
+    for line in criterion.lines:
+        if line.effect is Effect.VETO:
+            continue
+        amounts = [None if card is None else card.lines.get(line.id) for card in cards]
+        if line.effect is Effect.PENALTY:
+            amounts = [None if amount is None else -amount for amount in amounts]
+        yield NodeReview(LINE, line.id, line.title, tuple(amounts), criterion.owner)
 
 
 def entry_changes(covenant: Covenant, earlier: Report, later: Report) -> Iterator[EntryChange]:
@@ -313,15 +344,16 @@ def entry_changes(covenant: Covenant, earlier: Report, later: Report) -> Iterato
         earlier: the report before.
         later: the report after it, whose notes are given.
     """
-    old, new, places = _entries(earlier), _entries(later), _places(covenant)
+    old, new = _entries(earlier), _entries(later)
+    scopes = _scopes(covenant)
     for entry in dict.fromkeys((*old, *new)):
-        ends = old.get(entry), new.get(entry)
-        if ends[0] != ends[1]:
-            mark, _, name = entry.rpartition(":")
-            key = (_ABOUT.get(mark, MEASURE), name.partition("@")[0])
-            nodes, lines = places.get(key, ({}, []))
+        before, after = old.get(entry), new.get(entry)
+        if before != after:
+            scope = scopes.get(_subject_of(entry), _Scope())
             note = later.notes.get(entry)
-            yield EntryChange(later.unit, entry, *ends, note, tuple(nodes), tuple(lines))
+            yield EntryChange(
+                later.unit, entry, before, after, note, tuple(scope.nodes), tuple(scope.lines)
+            )
 
 
 def _entries(report: Report) -> Mapping[str, Fraction | str]:
@@ -337,34 +369,48 @@ def _entries(report: Report) -> Mapping[str, Fraction | str]:
 
 
 MEASURE, NODE = "measure", "node"
-_ABOUT = {
-    "points": NODE,
-    "agreed": NODE,
-    "not_applicable": NODE,
-    "waiver": LINE,
-}  # by the mark of an entry
+_SUBJECT_KINDS = {"points": NODE, "agreed": NODE, "not_applicable": NODE, "waiver": LINE}
 
 
-def _places(covenant: Covenant) -> Mapping[tuple[str, str], tuple[dict[str, None], list[str]]]:
-    """Return for every measure, line and node the nodes and the lines for which an entry about it counts."""
-    found: dict[tuple[str, str], tuple[dict[str, None], list[str]]]
-    found = defaultdict(lambda: ({}, []))
+def _subject_of(entry: str) -> tuple[str, str]:
+    """Return the kind and the id of what an entry is about.
+
+    >>> _subject_of("points:1.1@h1"), _subject_of("cases")
+    (('node', '1.1'), ('measure', 'cases'))
+    """
+    prefix, _, name = entry.rpartition(":")
+    return _SUBJECT_KINDS.get(prefix, MEASURE), name.partition("@")[0]
+
+
+@frozen
+class _Scope:
+    """The ids of the *nodes* and *lines* for which an entry counts; the dict serves as an ordered set."""
+
+    nodes: dict[str, None] = field(factory=dict)
+    lines: list[str] = field(factory=list)
+
+
+def _scopes(covenant: Covenant) -> Mapping[tuple[str, str], _Scope]:
+    """Return, by the kind and id of every measure, line and node, where an entry about it counts."""
+    scopes: dict[tuple[str, str], _Scope] = defaultdict(_Scope)
     for content in covenant.contents:
-        found[NODE, content.id][0][content.id] = None
+        scopes[NODE, content.id].nodes[content.id] = None
         for criterion in content.criteria:
-            around = {content.id: None, criterion.id: None}
-            found[NODE, criterion.id][0].update(around)
+            enclosing = dict.fromkeys((content.id, criterion.id))
+            scopes[NODE, criterion.id].nodes.update(enclosing)
             for line in criterion.lines:
-                # What is taken over the whole bloc counts too.
-                roles = (split_variable_name(symbol.name) for symbol in symbols(line.formula))
-                named = {k[-1].partition("@")[0] for role, k in roles if role in (None, Role.BLOC)}
-                needed = {
-                    measure for name in named for measure in underlying_measures(name, covenant)
-                }
-                for key in ((LINE, line.id), *((MEASURE, measure) for measure in needed)):
-                    found[key][0].update(around)
-                    found[key][1].append(line.id)
-    return found
+                measures = [(MEASURE, measure) for measure in _measures_read(line, covenant)]
+                for subject in ((LINE, line.id), *measures):
+                    scopes[subject].nodes.update(enclosing)
+                    scopes[subject].lines.append(line.id)
+    return scopes
+
+
+def _measures_read(line: Line, covenant: Covenant) -> set[str]:
+    """Return the measures that *line* reads, directly or through a computed figure or an aggregate over the bloc."""
+    roles = (split_variable_name(symbol.name) for symbol in symbols(line.formula))
+    names = {key[-1].partition("@")[0] for role, key in roles if role in (None, Role.BLOC)}
+    return {measure for name in names for measure in underlying_measures(name, covenant)}
 
 
 def difference(of: Points, less: Points) -> Points:

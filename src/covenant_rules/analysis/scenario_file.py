@@ -1,4 +1,8 @@
-"""A file of scenarios: what is assumed, and whether scenarios are drawn."""
+"""Reads a YAML file of scenarios: what is assumed, and whether scenarios are drawn.
+
+Each class `…Shape` holds one part of the file as it is written. An entry under `assume` looks like
+`{setting: each, of: late, from: 1, to: 3, step: 0.5}`: one key is its kind, and the values may be listed instead.
+"""
 
 from __future__ import annotations
 
@@ -95,16 +99,18 @@ def read_scenarios(
     shape = structure(document, ScenariosShape, problems)
     if shape is None:
         raise SpecError(problems.found)
-    if shape.covenant != bloc.covenant.id:
+    if shape.covenant != bloc.covenant.id:  # the file is meant for another covenant
         problems.add("E826", ("covenant",), found=shape.covenant, wanted=bloc.covenant.id)
-    if not shape.assume and shape.weights is None:
+    if not shape.assume and shape.weights is None:  # nothing would vary
         problems.add("E847", ("assume",), key=True)
-    found = [_assumption(one, ("assume", n), problems) for n, one in enumerate(shape.assume)]
-    assumptions = tuple(one for one in found if one is not None)
-    if len(assumptions) == len(found):
-        for number, field, told in assumption_errors(bloc, assumptions):
-            place = _place(assumptions[number].kind, field, shape.assume[number])
-            problems.take(SpecError(told), ("assume", number, place))
+    parsed = [
+        _assumption(entry, ("assume", index), problems) for index, entry in enumerate(shape.assume)
+    ]
+    assumptions = tuple(assumption for assumption in parsed if assumption is not None)
+    if len(assumptions) == len(parsed):  # only then do their indexes match the file's
+        for index, field, fault in assumption_errors(bloc, assumptions):
+            key = _key_in_file(assumptions[index].kind, field, shape.assume[index])
+            problems.take(SpecError(fault), ("assume", index, key))
     draws = None
     if shape.draws is not None:
         for name, value in (("count", shape.draws.count), ("seed", shape.draws.seed)):
@@ -117,32 +123,40 @@ def read_scenarios(
 
 
 def _assumption(shape: AssumeShape, path: PathKey, problems: Problems) -> Assumption | None:
+    """Return the assumption that one entry writes; or None, after adding to *problems* what is wrong with it."""
     kinds = [kind for kind in Assumed if getattr(shape, kind) is not None]
-    ends = [end for end in (shape.from_, shape.to, shape.step) if end is not None]
-    ways = (shape.values is not None, len(ends))
-    given = {name for name in ("of", "at", "unit") if getattr(shape, name) is not None}
-    if len(kinds) == 1 and ways in ((True, 0), (False, 3)):
-        (kind,) = kinds
-        needed = {_NEEDS[kind]} - {None}
-        if given == needed or (kind is Assumed.TARGET and given == {"of", "unit"}):
-            written = str(getattr(shape, kind))
-            where, name = (written, "") if shape.of is None else (shape.of, written)
-            try:
-                values = shape.values if shape.values is not None else steps(*ends)
-            except SpecError as error:
-                problems.take(error, (*path, "from"))
-                return None
-            return Assumption(kind, where, values, name, shape.at, shape.unit)
-    problems.add("E846", path, kinds=", ".join(map(_spelt, Assumed)))
-    return None
+    span = [number for number in (shape.from_, shape.to, shape.step) if number is not None]
+    has_only_list = shape.values is not None and not span
+    has_only_span = shape.values is None and None not in (shape.from_, shape.to, shape.step)
+    if len(kinds) != 1 or not (has_only_list or has_only_span) or not _has_keys_of(kinds[0], shape):
+        problems.add("E846", path, kinds=", ".join(map(_usage, Assumed)))
+        return None
+    (kind,) = kinds
+    written = str(getattr(shape, kind))
+    # `weight: "1.1"` gives an id, but `setting: each` gives a name, whose id stands under `of`.
+    where, name = (written, "") if shape.of is None else (shape.of, written)
+    try:
+        values = shape.values if shape.values is not None else steps(*span)
+    except SpecError as error:
+        problems.take(error, (*path, "from"))
+        return None
+    return Assumption(kind, where, values, name, shape.at, shape.unit)
 
 
-def _spelt(kind: Assumed) -> str:
+def _has_keys_of(kind: Assumed, shape: AssumeShape) -> bool:
+    """Say whether an entry has just those of the keys `of`, `at` and `unit` that its *kind* takes."""
+    keys = {key for key in ("of", "at", "unit") if getattr(shape, key) is not None}
+    needed = {_NEEDS[kind]} - {None}
+    return keys == needed or (kind is Assumed.TARGET and keys == {"of", "unit"})
+
+
+def _usage(kind: Assumed) -> str:
+    """Return the keys that a kind takes, for a message: `target + of + [unit]`."""
     needed = "" if _NEEDS[kind] is None else f" + {_NEEDS[kind]}"
     return f"`{kind}{needed}{' + [unit]' if kind is Assumed.TARGET else ''}`"
 
 
-def _place(kind: Assumed, field: str, shape: AssumeShape) -> str:
+def _key_in_file(kind: Assumed, field: str, shape: AssumeShape) -> str:
     """Return the key under which the field of an assumption is written."""
     if field == "values":
         return "values" if shape.values is not None else "from"

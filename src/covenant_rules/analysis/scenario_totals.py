@@ -1,7 +1,11 @@
-"""The totals of a bloc's units in one scenario after another.
+"""Computes the totals of a bloc's units in one scenario after another.
 
-The formula is built once for each form of the covenant, and cut in two. What no scenario changes is computed once for
-each unit, so that a scenario costs only the few steps above it.
+A *scenario* gives each assumption one of its values. In formulas, the assumption number n is the symbol `?n`.
+Units that signed alike share one formula, which is cut in two. Its *fixed parts* `#0`, `#1`… are the same in every
+scenario, and are computed once for each unit. So a scenario costs only the few steps above them, the *rest*.
+
+A calculation keeps each value at a *place* in a list: a pair of numerator and denominator, or None for a *gap*
+that a missing figure leaves.
 """
 
 from __future__ import annotations
@@ -15,8 +19,8 @@ from attrs import evolve, frozen
 from covenant_rules.analysis.assumptions import (
     Assumed,
     Assumption,
+    assumed_symbols,
     factors,
-    named,
     symbol_of,
     symbolic,
 )
@@ -38,7 +42,7 @@ from covenant_rules.scoring.whole import build_whole_formula
 
 # The unrounded total, the rounded one, the one that ranks compare, and the tie-breakers: all exact, or all ranges.
 Totals = tuple[Pair, ...] | tuple[Interval, ...]
-COMPARED = 2  # from here on they decide places
+COMPARED = 2  # the index in `Totals` from which they decide ranks
 _FIXED = "#"  # before the number of a fixed part; no measure has such a name
 _ASSUMED = "?"
 
@@ -50,10 +54,11 @@ def as_intervals(totals: Totals) -> list[Interval]:
 
 @frozen(eq=False)
 class _Form:
-    """The formulas of `Totals` for the units that signed alike, and whose evidence scenarios change alike.
+    """The formulas of `Totals`, cut in two, for units that signed alike and whose figures scenarios change alike.
 
     Attributes:
-        changing: the symbols of evidence and targets that scenarios change.
+        roots: the uncut formulas.
+        changing: the symbols of figures and targets that scenarios change.
         fixed: the largest parts of the formulas that they do not change.
         rest: the formulas over those parts.
     """
@@ -65,26 +70,29 @@ class _Form:
 
     @classmethod
     def of(cls, roots: tuple[Node, ...], changing: frozenset[str]) -> _Form:
-        rest: dict[Node, Node] = {}  # of the nodes that scenarios change
-        parts: dict[Node, Symbol] = {}
+        """Cut *roots* into their fixed parts and the rest."""
+        varying: dict[Node, Node] = {}  # each node that scenarios change, rebuilt over fixed parts
+        fixed_parts: dict[Node, Symbol] = {}
 
-        def cut(node: Node) -> Node:
-            if node in rest or isinstance(node, Constant):
-                return rest.get(node, node)
-            return parts.setdefault(node, Symbol(f"{_FIXED}{len(parts)}"))
+        def stand_in(node: Node) -> Node:
+            if node in varying:
+                return varying[node]
+            if isinstance(node, Constant):
+                return node
+            return fixed_parts.setdefault(node, Symbol(f"{_FIXED}{len(fixed_parts)}"))
 
-        for node in tree.arrange(roots):
+        for node in tree.arrange(roots):  # arguments come before their operator
             if isinstance(node, Symbol):
                 if node.name in changing or node.name.startswith(_ASSUMED):
-                    rest[node] = node
-            elif isinstance(node, Apply) and any(arg in rest for arg in node.args):
+                    varying[node] = node
+            elif isinstance(node, Apply) and any(arg in varying for arg in node.args):
                 args = node.args
-                if node.op is Op.ADD:
-                    steady = tree.add(*(arg for arg in args if arg not in rest))
-                    args = (*(arg for arg in args if arg in rest), steady)
-                rest[node] = Apply(node.op, tuple(map(cut, args)), node.data)
-        calculation = Calculation.of([cut(root) for root in roots])
-        return cls(roots, changing, Formulas(parts), calculation)
+                if node.op is Op.ADD:  # all fixed terms of a sum become one part
+                    fixed_sum = tree.add(*(arg for arg in args if arg not in varying))
+                    args = (*(arg for arg in args if arg in varying), fixed_sum)
+                varying[node] = Apply(node.op, tuple(map(stand_in, args)), node.data)
+        rest = Calculation.of([stand_in(root) for root in roots])
+        return cls(roots, changing, Formulas(fixed_parts), rest)
 
     @cached_property
     def order(self) -> tuple[Node, ...]:
@@ -114,26 +122,30 @@ class _Unit:
             self.numbers[form.places[f"{_FIXED}{number}"]] = pair
         self.has_gaps = bool(form.changing) or None in fixed
 
-    def totals(self, values: Sequence[Pair], every: BlocEvidence) -> Totals:
-        """Return the totals with these *values* of the assumptions; *every* has the evidence that they assume."""
+    def totals(self, values: Sequence[Pair], bloc_evidence: BlocEvidence) -> Totals:
+        """Return the totals in one scenario, as ranges if a missing figure leaves any of them open.
+
+        *values* are those of the assumptions, and *bloc_evidence* has the figures and targets that they assume.
+        """
         form = self.form
-        numbers = self.numbers.copy()
+        numbers = self.numbers.copy()  # with the fixed parts in place
         for place, number in form.assumed:
             numbers[place] = values[number]
         for name in form.changing:
-            known = every.of(self.card.unit).symbol_value(*split_variable_name(name))
-            if known is not None and known.exact is not None:
-                numbers[form.places[name]] = known.exact.as_integer_ratio()
+            value = bloc_evidence.of(self.card.unit).symbol_value(*split_variable_name(name))
+            if value is not None and value.exact is not None:
+                numbers[form.places[name]] = value.exact.as_integer_ratio()
         form.rest.run(numbers, has_gaps=self.has_gaps)
         totals = tuple([numbers[place] for place in form.rest.results])
         if self.has_gaps and None in totals:
-            return self._ranges(values, every)
+            return self._ranges(values, bloc_evidence)
         return totals  # type: ignore[return-value]
 
-    def _ranges(self, values: Sequence[Pair], every: BlocEvidence) -> tuple[Interval, ...]:
+    def _ranges(self, values: Sequence[Pair], bloc_evidence: BlocEvidence) -> tuple[Interval, ...]:
+        """Return the range of each total in a scenario in which figures are missing."""
         calculation = self._open_calculation
         symbols = [node for node in calculation.nodes if isinstance(node, Symbol)]
-        known = known_values(self.card.filled, symbols, every.of(self.card.unit))
+        known = known_values(self.card.filled, symbols, bloc_evidence.of(self.card.unit))
         known |= {
             f"{_ASSUMED}{number}": point_interval(value) for number, value in enumerate(values)
         }
@@ -150,9 +162,9 @@ class _Unit:
             for name, value in known_values(self.card.filled, symbols, self.evidence).items()
             if value.exact is not None and name not in self.form.changing
         }
-        done: dict[Node, Node] = {}
-        tree.put_in(order, known, done)
-        return tuple(done[root] for root in self.form.roots)
+        filled_in: dict[Node, Node] = {}
+        tree.put_in(order, known, filled_in)
+        return tuple(filled_in[root] for root in self.form.roots)
 
     @cached_property
     def _open_calculation(self) -> Calculation:
@@ -166,29 +178,38 @@ class ScenarioTotals:
         self._bloc = bloc
         self._stage = stage
         self._assumptions = assumptions
-        self._given = named(assumptions)
-        self._of_units = [assumption for assumption in assumptions if assumption not in self._given]
+        # Assumptions about the covenant become symbols. Those about figures and targets change the units' inputs.
+        self._symbols = assumed_symbols(assumptions)
+        self._about_units = [
+            assumption for assumption in assumptions if assumption not in self._symbols
+        ]
         self._roots: dict[tuple[object, ...], tuple[Node, ...]] = {}
         self._forms: dict[tuple[object, ...], _Form] = {}
-        self._targets = {unit.unit: self._assumed_targets(unit) for unit in bloc.registrations}
+        self._targets = {
+            registration.unit: self._assumed_targets(registration)
+            for registration in bloc.registrations
+        }
         if any(self._targets.values()):
-            units = (
-                _unshared(unit) if self._targets[unit.unit] else unit for unit in bloc.registrations
+            registrations = (
+                _unshared(registration) if self._targets[registration.unit] else registration
+                for registration in bloc.registrations
             )
-            self._bloc = evolve(bloc, registrations=tuple(units))
-        first = self._assuming([assumption.values[0] for assumption in assumptions])
-        every = evidence_of(first, stage)
+            self._bloc = evolve(bloc, registrations=tuple(registrations))
+
+        # The first scenario gives the fixed parts, and tells which units are ranked.
+        first_scenario = self._assuming([assumption.values[0] for assumption in assumptions])
+        evidence = evidence_of(first_scenario, stage)
         self.units = [
-            _Unit(card, every.of(card.unit), self._form(every.of(card.unit)))
-            for card in score_units(first, stage)
+            _Unit(card, evidence.of(card.unit), self._form(evidence.of(card.unit)))
+            for card in score_units(first_scenario, stage)
             if card.status in (Status.FINAL, Status.PENDING)
         ]
 
     def of(self, values: Sequence[Fraction]) -> list[Totals]:
         """Return the totals of each unit, given a value of each assumption."""
-        every = evidence_of(self._assuming(values), self._stage)
+        evidence = evidence_of(self._assuming(values), self._stage)
         pairs = [value.as_integer_ratio() for value in values]
-        return [unit.totals(pairs, every) for unit in self.units]
+        return [unit.totals(pairs, evidence) for unit in self.units]
 
     def _assumed_targets(self, registration: Registration) -> dict[Key, int]:
         """Return for each target of a unit's lines the number of the assumption that changes it."""
@@ -200,47 +221,52 @@ class ScenarioTotals:
         return settings_by_line(fill(self._bloc.covenant, registration), numbers) if numbers else {}
 
     def _form(self, evidence: UnitEvidence) -> _Form:
+        """Return the cut formulas of one unit; both the formulas and the cut are shared with units that are alike."""
         targets = self._targets.get(evidence.registration.unit, {})
-        signed = (id(evidence.covenant), frozenset(evidence.report.stated), tuple(targets.items()))
-        moved = frozenset(self._moved(evidence.registration))
-        if (*signed, moved) not in self._forms:
-            if signed not in self._roots:
-                self._roots[signed] = self._build(evidence.covenant, signed[1], targets)
-            roots = self._roots[signed]
+        stated = frozenset(evidence.report.stated)
+        varying_inputs = frozenset(self._varying_inputs(evidence.registration))
+        roots_key = (id(evidence.covenant), stated, tuple(targets.items()))
+        form_key = (*roots_key, varying_inputs)
+        if form_key not in self._forms:
+            if roots_key not in self._roots:
+                self._roots[roots_key] = self._build_roots(evidence.covenant, stated, targets)
+            roots = self._roots[roots_key]
             names = (symbol.name for symbol in tree.symbols(*roots))
-            changing = frozenset(name for name in names if _rests_on(name, moved))
-            self._forms[*signed, moved] = _Form.of(roots, changing)
-        return self._forms[*signed, moved]
+            changing = frozenset(name for name in names if _rests_on(name, varying_inputs))
+            self._forms[form_key] = _Form.of(roots, changing)
+        return self._forms[form_key]
 
-    def _build(
+    def _build_roots(
         self, covenant: Covenant, stated: frozenset[str], targets: Mapping[Key, int]
     ) -> tuple[Node, ...]:
-        given = dict(self._given)
+        """Return the formulas of `Totals`, with symbols for what is assumed of *covenant* and of a unit's *targets*."""
+        assumed = dict(self._symbols)
         for (line, setting), number in targets.items():
             target = Assumption(Assumed.TARGET, line, (), setting)
-            given[target] = symbol_of(number, self._assumptions[number])
+            assumed[target] = symbol_of(number, self._assumptions[number])
         formula = build_whole_formula(
-            symbolic(covenant, given), stated, factors(covenant, self._given)
+            symbolic(covenant, assumed), stated, factors(covenant, self._symbols)
         )
+        # Ranks compare the printed total or the unrounded one, perhaps rounded to decimals of their own.
         ranking = covenant.ranking
         compared = formula.total if ranking.rounded else formula.overall.points
         if ranking.decimals is not None:
             compared = tree.rounded(compared, ranking.decimals, covenant.rounding.mode)
         return (formula.overall.points, formula.total, compared, *formula.ties)
 
-    def _moved(self, registration: Registration) -> Iterator[str]:
+    def _varying_inputs(self, registration: Registration) -> Iterator[str]:
         """Yield the measures, lines and roles whose symbols may differ between scenarios for one unit."""
-        for assumption in self._of_units:
-            yield f"{Role.BLOC}:"
+        for assumption in self._about_units:
+            yield f"{Role.BLOC}:"  # any unit's figure may move the bloc's mean and the like
             if assumption.unit in (None, registration.unit, *registration.merged_from):
                 yield assumption.where
                 if assumption.kind is Assumed.TARGET:
-                    yield BELOW_FLOOR
+                    yield BELOW_FLOOR  # another target may lie below the least that is allowed
 
     def _assuming(self, values: Sequence[Fraction]) -> Bloc:
         """Return the bloc as it would be had units reported and registered what is assumed."""
         bloc = self._bloc
-        if not self._of_units:
+        if not self._about_units:
             return bloc
         stage = self._stage
         reports = {(report.unit, report.stage): report for report in bloc.reports}
@@ -250,15 +276,16 @@ class ScenarioTotals:
             where = assumption.where
             if assumption.kind is Assumed.EVIDENCE and unit is not None:
                 report = reports.get((unit, stage), Report(unit, stage))
+                # An assumed figure counts even if the real one was rejected.
                 invalid = {key: why for key, why in report.invalid.items() if key != where}
                 figures = {**report.values, where: value}
                 reports[unit, stage] = evolve(report, values=figures, invalid=invalid)
         # Floors and the figures of the bloc read targets from the registrations.
-        for name, numbers in self._targets.items():
-            if numbers:
-                assumed = {key: values[number] for key, number in numbers.items()}
-                targets = {**registrations[name].targets, **assumed}
-                registrations[name] = evolve(registrations[name], targets=targets)
+        for unit, assumption_numbers in self._targets.items():
+            if assumption_numbers:
+                assumed = {key: values[number] for key, number in assumption_numbers.items()}
+                targets = {**registrations[unit].targets, **assumed}
+                registrations[unit] = evolve(registrations[unit], targets=targets)
         return evolve(
             bloc, reports=tuple(reports.values()), registrations=tuple(registrations.values())
         )
@@ -273,8 +300,9 @@ def _unshared(registration: Registration) -> Registration:
     return evolve(registration, slots=slots)
 
 
-def _rests_on(symbol: str, moved: frozenset[str]) -> bool:
+def _rests_on(symbol: str, inputs: frozenset[str]) -> bool:
+    """Say whether *symbol* depends on one of *inputs*: ids of measures or lines, or a whole role such as `bloc:`."""
     role, key = split_variable_name(symbol)
-    if role is None and key[0].partition("@")[0] == BELOW_FLOOR:
-        return BELOW_FLOOR in moved
-    return f"{role}:" in moved or not moved.isdisjoint(key)
+    if role is None and key[0].partition("@")[0] == BELOW_FLOOR:  # in whatever period
+        return BELOW_FLOOR in inputs
+    return f"{role}:" in inputs or not inputs.isdisjoint(key)

@@ -1,4 +1,7 @@
-"""A table of one column whose limits scenarios move."""
+"""Moves the limits between the rows of a one-column table, for scenarios that assume another threshold.
+
+A table holds only numbers. So one whose limits are symbols is rewritten as a chain of conditions.
+"""
 
 from __future__ import annotations
 
@@ -50,11 +53,13 @@ def first_bad_move(
     *moves* holds the places of every limit that scenarios move.
     """
     places = moves[limit]
+    # It must stay between its neighbours, wherever those are moved.
     for lower, upper in pairwise(limits_of(table)):
         if lower == limit and max(places) >= min([upper, *moves.get(upper, ())]):
             return max(places)
         if upper == limit and min(places) <= max([lower, *moves.get(lower, ())]):
             return min(places)
+    # No value may come to lie in two rows, or in none.
     for place in places:
         rows = tuple(_move_limit(row, limit, place) for row in table.rows)
         proof = coverage(evolve(table, rows=rows), {table.columns[0]: quantity})

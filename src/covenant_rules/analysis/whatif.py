@@ -1,4 +1,9 @@
-"""What if: the places of a bloc under every combination of assumptions, or under drawn ones."""
+"""What if: the totals and ranks of a bloc under every combination of assumptions, or under drawn ones.
+
+A scenario is kept as a *pick*: for each assumption, the index of the value that it takes. A unit's `Totals` in a
+scenario are its unrounded and its printed total, and then the numbers that ranks compare. They are all exact, or all
+ranges where a figure is missing.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +40,7 @@ __all__ = ["Assumption", "Draws", "Scenarios", "steps", "what_if"]
 
 MAX_SCENARIOS = 5_000_000
 MOST_RESULTS = 50_000_000  # units times scenarios
-_Found = TypeVar("_Found")
+_Value = TypeVar("_Value")
 Pick = tuple[int, ...]  # for each assumption, which of its values a scenario has
 
 
@@ -75,7 +80,7 @@ class Scenarios:
     def values(self, scenario: int) -> Mapping[str, Fraction]:
         """Return what a scenario assumes, by the title of the assumption."""
         chosen = zip(self.assumptions, self.picks[scenario], strict=True)
-        return {one.title: one.values[number] for one, number in chosen}
+        return {assumption.title: assumption.values[index] for assumption, index in chosen}
 
     def ranks(self, unit: UnitKey) -> list[int | None]:
         """Return the rank of a unit in every scenario, None where it is not decided.
@@ -97,8 +102,10 @@ class Scenarios:
 
     def extremes(self, unit: UnitKey) -> tuple[int, int]:
         """Return the best and the worst place of a unit over all scenarios."""
-        places = [(one.best or 0, one.worst or 0) for one in self._of(unit, self.standings)]
-        return min(best for best, _ in places), max(worst for _, worst in places)
+        positions = self._of(unit, self.standings)
+        best = min(position.best or 0 for position in positions)
+        worst = max(position.worst or 0 for position in positions)
+        return best, worst
 
     def classes(self, unit: UnitKey) -> list[str | None]:
         """Return the class of a unit by its points in every scenario, None while it is not decided.
@@ -114,16 +121,21 @@ class Scenarios:
     def class_shares(self, unit: UnitKey) -> Mapping[str | None, Fraction]:
         """Return in what share of the scenarios a unit has each class by points, the best first."""
         counts = Counter(self.classes(unit))
-        known = () if self.bloc.awards is None else self.bloc.awards.classes
-        order = (*(one.id for one in known), None)
-        return {one: Fraction(counts[one], len(self)) for one in order if counts[one]}
+        classes = () if self.bloc.awards is None else self.bloc.awards.classes
+        order = (*(rule.id for rule in classes), None)
+        return {id_: Fraction(counts[id_], len(self)) for id_ in order if counts[id_]}
 
-    def _of(self, unit: UnitKey, found: Mapping[str, Sequence[_Found]]) -> Sequence[_Found]:
+    def _of(self, unit: UnitKey, by_unit: Mapping[str, Sequence[_Value]]) -> Sequence[_Value]:
+        """Return the entry of *unit*, or raise an error that names the ranked units."""
         unit = unit_id(unit)
-        if unit not in found:
-            titles = {one.unit: one.title for one in self.bloc.registrations if one.unit in found}
+        if unit not in by_unit:
+            titles = {
+                registration.unit: registration.title
+                for registration in self.bloc.registrations
+                if registration.unit in by_unit
+            }
             raise UnknownUnitError(unknown_unit_error(unit, titles))
-        return found[unit]
+        return by_unit[unit]
 
     def _class_of(self, card: Scorecard) -> str | None:
         """Return the first class whose band holds the points, None while they may be in several."""
@@ -131,9 +143,10 @@ class Scenarios:
         if policy is None:
             return None
         points = card.total if policy.rounded else card.unrounded
-        for one in policy.classes:
-            if one.points.meets(points):  # as a better class does not hold any of them
-                return one.id if one.points.covers(Band(points.low, points.high)) else None
+        for rule in policy.classes:  # the best first
+            if rule.points.meets(points):
+                is_certain = rule.points.covers(Band(points.low, points.high))
+                return rule.id if is_certain else None
         return None
 
     def table(self) -> Any:
@@ -145,19 +158,22 @@ class Scenarios:
         with importing_extra("columns"):
             import polars as pl  # noqa: PLC0415  (only who asks for a table needs it)
 
-        rows = [(number, unit) for number in range(len(self)) for unit in self.units]
-        standings = [self.standings[unit][number] for number, unit in rows]
-        totals = [self.cards[unit][number].total for number, unit in rows]
-        columns: dict[str, Any] = {"scenario": [number for number, _ in rows]}
-        for place, one in enumerate(self.assumptions):
-            columns[one.title] = _exact([one.values[self.picks[n][place]] for n, _ in rows])
+        rows = [(scenario, unit) for scenario in range(len(self)) for unit in self.units]
+        positions = [self.standings[unit][scenario] for scenario, unit in rows]
+        cards = [self.cards[unit][scenario] for scenario, unit in rows]
+        totals = [card.total for card in cards]
+        columns: dict[str, Any] = {"scenario": [scenario for scenario, _ in rows]}
+        for index, assumption in enumerate(self.assumptions):
+            values = [assumption.values[self.picks[scenario][index]] for scenario, _ in rows]
+            columns[assumption.title] = _exact_column(values)
         columns["unit"] = [unit for _, unit in rows]
-        for end in ("rank", "best", "worst"):
-            columns[end] = pl.Series([getattr(one, end) for one in standings], dtype=pl.Int32)
+        for name in ("rank", "best", "worst"):
+            ranks = [getattr(position, name) for position in positions]
+            columns[name] = pl.Series(ranks, dtype=pl.Int32)
         if self.bloc.awards is not None and self.bloc.awards.classes:
-            columns["class"] = [self._class_of(self.cards[unit][number]) for number, unit in rows]
-        columns["total_low"] = _exact([total.low for total in totals])
-        columns["total_high"] = _exact([total.high for total in totals])
+            columns["class"] = [self._class_of(card) for card in cards]
+        columns["total_low"] = _exact_column([total.low for total in totals])
+        columns["total_high"] = _exact_column([total.high for total in totals])
         return pl.DataFrame(columns)
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
@@ -165,16 +181,16 @@ class Scenarios:
         return self.table().__arrow_c_stream__(requested_schema)
 
 
-def _exact(values: Sequence[Fraction | None]) -> Any:
+def _exact_column(values: Sequence[Fraction | None]) -> Any:
     """Return exact numbers as a column of decimals, or of text where one of them has no decimal form."""
     import polars as pl  # noqa: PLC0415
 
     texts = pl.Series(
         [None if value is None else exact_text(value) for value in values], dtype=pl.String
     )
-    places = max((len(text.partition(".")[2]) for text in texts.unique() if text), default=0)
-    fractions = texts.str.contains("/", literal=True).any()
-    return texts if fractions else texts.cast(pl.Decimal(38, places))
+    decimals = max((len(text.partition(".")[2]) for text in texts.unique() if text), default=0)
+    has_fractions = texts.str.contains("/", literal=True).any()
+    return texts if has_fractions else texts.cast(pl.Decimal(38, decimals))
 
 
 def what_if(
@@ -205,41 +221,51 @@ def what_if(
     {1: Fraction(1, 1)}
     """
     require_type(bloc, Bloc, "bloc")
-    for one in assumptions:
-        require_type(one, Assumption, "assumptions[…]")
+    for assumption in assumptions:
+        require_type(assumption, Assumption, "assumptions[…]")
     if draws is not None:
         require_type(draws, Draws, "draws")
-    wrong = [told for _, _, told in assumption_errors(bloc, assumptions)]
-    if wrong:
-        raise SpecError(wrong)
-    at = choose_stage(bloc, stage)
+    errors = [error for _index, _field, error in assumption_errors(bloc, assumptions)]
+    if errors:
+        raise SpecError(errors)
+    stage = choose_stage(bloc, stage)
     limit = min(MAX_SCENARIOS, MOST_RESULTS // max(1, len(bloc.registrations)))
     picks = _picks(assumptions, draws, limit)
-    totals = ScenarioTotals(bloc, assumptions, at)
-    first_cards = [unit.card for unit in totals.units]
-    blocs = _positions_by_bloc(first_cards)
-    # Most scenarios repeat a total or a place of another one; sharing them keeps millions in memory.
-    shared: dict[object, Any] = {}
-    scored: dict[Pick, Sequence[Totals]] = {}
-    placed: dict[Pick, Sequence[Place]] = {}
+    cards, standings = _score_scenarios(bloc, assumptions, stage, picks)
+    return Scenarios(bloc, stage, tuple(assumptions), draws, picks, cards, standings)
+
+
+def _score_scenarios(
+    bloc: Bloc, assumptions: Sequence[Assumption], stage: str, picks: Sequence[Pick]
+) -> tuple[Mapping[str, Sequence[Scorecard]], Mapping[str, Sequence[Position]]]:
+    """Return each ranked unit's card in every scenario, and its position in every scenario.
+
+    The numbers are computed now, but a unit's cards and positions are built only when they are read.
+    """
+    scorer = ScenarioTotals(bloc, assumptions, stage)
+    first_cards = [unit.card for unit in scorer.units]
+    blocs = _indexes_by_bloc(first_cards)
+    # Most scenarios repeat the totals or ranks of another one. Keeping one copy of each lets millions fit in memory.
+    interned: dict[object, Any] = {}
+    totals_by_pick: dict[Pick, Sequence[Totals]] = {}
+    places_by_pick: dict[Pick, Sequence[Place]] = {}
     for pick in dict.fromkeys(picks):
-        own = totals.of([one.values[n] for one, n in zip(assumptions, pick, strict=True)])
-        scored[pick] = list(map(shared.setdefault, own, own))
-        ranking = _places(first_cards, own, blocs, bloc.covenant)
-        placed[pick] = shared.setdefault(ranking, ranking)
+        chosen = zip(assumptions, pick, strict=True)
+        totals = scorer.of([assumption.values[index] for assumption, index in chosen])
+        totals_by_pick[pick] = list(map(interned.setdefault, totals, totals))
+        places = _places(first_cards, totals, blocs, bloc.covenant)
+        places_by_pick[pick] = interned.setdefault(places, places)
 
-    def cards(position: int) -> list[Scorecard]:
-        card = cache(partial(_card, first_cards[position]))
-        return [card(scored[pick][position]) for pick in picks]
+    def cards_of(unit_index: int) -> list[Scorecard]:
+        card_with = cache(partial(_card, first_cards[unit_index]))
+        return [card_with(totals_by_pick[pick][unit_index]) for pick in picks]
 
-    def standings(position: int) -> list[Position]:
-        standing = cache(partial(Position, first_cards[position].unit))
-        return [standing(*placed[pick][position]) for pick in picks]
+    def positions_of(unit_index: int) -> list[Position]:
+        position_at = cache(partial(Position, first_cards[unit_index].unit))
+        return [position_at(*places_by_pick[pick][unit_index]) for pick in picks]
 
-    units = {card.unit: position for position, card in enumerate(first_cards)}
-    return Scenarios(
-        bloc, at, tuple(assumptions), draws, picks, _ByUnit(units, cards), _ByUnit(units, standings)
-    )
+    indexes = {card.unit: index for index, card in enumerate(first_cards)}
+    return _ByUnit(indexes, cards_of), _ByUnit(indexes, positions_of)
 
 
 def total_formulas(bloc: Bloc, assumptions: Sequence[Assumption], stage: str) -> dict[str, Node]:
@@ -250,7 +276,7 @@ def total_formulas(bloc: Bloc, assumptions: Sequence[Assumption], stage: str) ->
 
 def _picks(assumptions: Sequence[Assumption], draws: Draws | None, most: int) -> tuple[Pick, ...]:
     """Return the scenarios; without draws the last assumption changes fastest."""
-    sizes = [len(one.values) for one in assumptions]
+    sizes = [len(assumption.values) for assumption in assumptions]
     count = prod(sizes) if draws is None else draws.count
     if not 1 <= count <= most:
         raise SpecError(diagnostic("E844", count=count, limit=most))
@@ -265,11 +291,11 @@ def _card(card: Scorecard, totals: Totals) -> Scorecard:
     return with_totals(card, unrounded, total, tuple(ties))
 
 
-def _positions_by_bloc(cards: Sequence[Scorecard]) -> Collection[Mapping[str, int]]:
-    """Return for each bloc where its units stand among *cards*."""
+def _indexes_by_bloc(cards: Sequence[Scorecard]) -> Collection[Mapping[str, int]]:
+    """Return for each bloc the index of each of its units among *cards*."""
     blocs: dict[str | None, dict[str, int]] = {}
-    for position, card in enumerate(cards):
-        blocs.setdefault(card.bloc, {})[card.unit] = position
+    for index, card in enumerate(cards):
+        blocs.setdefault(card.bloc, {})[card.unit] = index
     return blocs.values()
 
 
@@ -279,28 +305,33 @@ def _places(
     blocs: Collection[Mapping[str, int]],
     covenant: Covenant,
 ) -> tuple[Place, ...]:
-    """Return the place of each unit of *cards* in a scenario that gives them these *totals*."""
+    """Return the place of each unit of *cards* in a scenario that gives them these *totals*.
+
+    Each of *blocs* is ranked by itself, and gives the index of each of its units.
+    """
     places: dict[str, Place] = {}
     for members in blocs:
-        own = [totals[position] for position in members.values()]
-        if Interval not in map(type, map(itemgetter(0), own)):
-            columns = list(zip(*own, strict=True))[COMPARED:]
+        member_totals = [totals[index] for index in members.values()]
+        has_ranges = Interval in map(type, map(itemgetter(0), member_totals))
+        if has_ranges:  # ranks may be undecided, which takes the full ranking of cards
+            scored = [_card(cards[index], totals[index]) for index in members.values()]
+            for position in rank(scored, covenant):
+                unit, *place = astuple(position, recurse=False)
+                places[unit] = Place(*place)
+        else:  # exact numbers are ranked as columns, without building any card
+            columns = list(zip(*member_totals, strict=True))[COMPARED:]
             places |= decided_places(list(members), columns, covenant.ranking)
-            continue
-        scored = [_card(cards[position], totals[position]) for position in members.values()]
-        for unit, *place in (astuple(one, recurse=False) for one in rank(scored, covenant)):
-            places[unit] = Place(*place)
     return tuple([places[card.unit] for card in cards])
 
 
-class _ByUnit(Mapping[str, _Found]):
+class _ByUnit(Mapping[str, _Value]):
     """Makes the objects of a unit from its numbers when they are first read; a large bloc has millions."""
 
-    def __init__(self, positions: Mapping[str, int], make: Callable[[int], _Found]) -> None:
+    def __init__(self, positions: Mapping[str, int], make: Callable[[int], _Value]) -> None:
         self._positions = positions
         self._make = cache(make)
 
-    def __getitem__(self, unit: UnitKey) -> _Found:
+    def __getitem__(self, unit: UnitKey) -> _Value:
         return self._make(self._positions[unit_id(unit)])
 
     def __iter__(self) -> Iterator[str]:

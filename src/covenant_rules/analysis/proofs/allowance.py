@@ -1,4 +1,8 @@
-"""The most points that a covenant says it gives: standard points, caps on bonuses, ceilings and its scale."""
+"""The most points that a covenant says it gives: standard points, caps on bonuses, ceilings and its scale.
+
+The *excess* of a part is how far it may go beyond its standard points, by scoring lines (`award`) or by bonuses.
+The *scale* is the total that a covenant prints, such as 100. An amount of None has no limit.
+"""
 
 from __future__ import annotations
 
@@ -40,25 +44,25 @@ class _Excess:
 
 
 def allowance_of(covenant: Covenant) -> Allowance:
-    """Return the limits that *covenant* states for its total."""
+    """Return the limits that *covenant* states for its total: 100 and 105 for 100 points and a bonus of up to 5."""
     if covenant.limits.ceiling is not None:
-        return Allowance(None, covenant.limits.ceiling)
-    standard = _standard(covenant)
-    excess = _of_parent(covenant, [_of_content(content) for content in covenant.contents])
+        return Allowance(without_bonus=None, in_all=covenant.limits.ceiling)
+    standard = _standard_points(covenant)
+    excess = _parent_excess(covenant, [_content_excess(content) for content in covenant.contents])
     scale = covenant.scale
-    if scale is not None and scale > standard:  # it counts the bonus in
-        return Allowance(None, scale)
-    award = excess.award
+    if scale is not None and scale > standard:  # such a scale includes the bonus
+        return Allowance(without_bonus=None, in_all=scale)
+    award_excess = excess.award
     if scale is not None:
         standard = scale
-        award = award or NOTHING  # a printed scale holds for open-ended awards too
-    without_bonus = _sum([standard, award])
-    if excess.bonus == 0:
-        return Allowance(None, without_bonus)
-    return Allowance(without_bonus, _sum([without_bonus, excess.bonus]))
+        award_excess = award_excess or NOTHING  # a printed scale holds for open-ended awards too
+    without_bonus = _sum([standard, award_excess])
+    if excess.bonus == 0:  # without bonuses, one limit says it all
+        return Allowance(without_bonus=None, in_all=without_bonus)
+    return Allowance(without_bonus, in_all=_sum([without_bonus, excess.bonus]))
 
 
-def _standard(covenant: Covenant) -> Fraction:
+def _standard_points(covenant: Covenant) -> Fraction:
     contents = covenant.contents
     if covenant.combine is Combine.BEST_OF:
         return max(content.points for content in contents)
@@ -68,16 +72,16 @@ def _standard(covenant: Covenant) -> Fraction:
     return sum((content.points for content in contents), NOTHING)
 
 
-def _of_content(content: Content) -> _Excess:
-    excess = _of_parent(content, [_allowed_excess(criterion) for criterion in content.criteria])
-    return _under_ceiling(excess, content)
+def _content_excess(content: Content) -> _Excess:
+    of_criteria = [_criterion_excess(criterion) for criterion in content.criteria]
+    return _under_ceiling(_parent_excess(content, of_criteria), content)
 
 
-def _allowed_excess(criterion: Criterion) -> _Excess:
+def _criterion_excess(criterion: Criterion) -> _Excess:
     awards = (item for item in criterion.items if item.effect is Effect.AWARD)
     award = _together(criterion.combine, [_beyond_standard(item) for item in awards])
     bonus = _sum(_cap_of(item) for item in criterion.items if item.effect is Effect.BONUS)
-    if criterion.slot and not criterion.items:
+    if criterion.slot and not criterion.items:  # an unfilled slot has only its own cap to go by
         bonus = criterion.limits.bonus or NOTHING
     excess = _Excess(award, _capped(bonus, criterion.limits))
     return _under_ceiling(excess, criterion)
@@ -89,7 +93,7 @@ def _beyond_standard(award: Item) -> End:
         beyond = _together(award.combine, [_beyond_standard(member) for member in award.members])
     else:
         beyond = None if award.bound.get("exceed") == "continue" else NOTHING
-    if beyond is None and award.at_most is not None:
+    if beyond is None and award.at_most is not None:  # it goes on, but only up to its cap
         return max(award.at_most - min(line.points for line in lines_of([award])), NOTHING)
     return beyond
 
@@ -100,7 +104,7 @@ def _cap_of(item: Item) -> End:
     return item.at_most
 
 
-def _of_parent(parent: Covenant | Content, children: Sequence[_Excess]) -> _Excess:
+def _parent_excess(parent: Covenant | Content, children: Sequence[_Excess]) -> _Excess:
     award = _together(parent.combine, [child.award for child in children])
     bonus = _together(parent.combine, [child.bonus for child in children])
     return _Excess(award, _capped(bonus, parent.limits))
@@ -111,7 +115,7 @@ def _under_ceiling(excess: _Excess, node: Content | Criterion) -> _Excess:
     if node.limits.ceiling is None:
         return excess
     room = max(node.limits.ceiling - node.points, NOTHING)
-    if excess.award == 0 and excess.bonus != 0:
+    if excess.award == 0 and excess.bonus != 0:  # only bonuses can fill it
         return _Excess(NOTHING, room if excess.bonus is None else min(room, excess.bonus))
     return _Excess(room, NOTHING)
 
@@ -123,6 +127,7 @@ def _capped(bonus: End, limits: Limits) -> End:
 
 
 def _together(combine: Combine, amounts: Sequence[End]) -> End:
+    """Return the most that parts give together: their sum, or the greatest where their best or mean is taken."""
     return _sum(amounts) if combine is Combine.SUM else greatest([NOTHING, *amounts])
 
 

@@ -1,4 +1,8 @@
-"""Figures for which a formula lies within a band, such as the points of a class."""
+"""Finds figures for which a formula lies within a band, such as the points of a class.
+
+An extreme has the farthest `value` found, its `figures`, and a proved `bound`. A *cluster* is a group of figures
+that checks tie together, such as a part and its whole. A figure that is not given has its `plain` value, near zero.
+"""
 
 from __future__ import annotations
 
@@ -21,14 +25,15 @@ def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFi
     greatest = extremes.of(node, UP)
     if band.holds(greatest.value):
         return greatest.figures
-    if not band.meets(Interval(None, greatest.bound)):
+    if not band.meets(Interval(None, greatest.bound)):  # the band lies above every report
         return IMPOSSIBLE
     least = extremes.of(node, DOWN)
     if band.holds(least.value):
         return least.figures
-    if not band.meets(Interval(least.bound, None)):
+    if not band.meets(Interval(least.bound, None)):  # or below every report
         return IMPOSSIBLE
     if band.meets(Interval(least.value, greatest.value)):
+        # A mix of the two reports may spare the solver the whole question.
         between = _between(node, band, extremes, least.figures, greatest.figures)
         if between is not None:
             return between
@@ -38,24 +43,28 @@ def figures_within(node: Node, band: Band, extremes: Extremes) -> Figures | NoFi
 def _between(
     node: Node, band: Band, extremes: Extremes, worst: Figures, best: Figures
 ) -> Figures | None:
-    """Go from the worst report to the best, cluster by cluster, and look closer where the band is passed."""
+    """Return figures in *band* on the way from the *worst* report to the *best*, or None if none were found.
+
+    Each step gives one more cluster its best figures, and bisection finds the step that reaches the band.
+    """
     space = extremes.space
     clusters = space.clusters_in(node)
-    from_below = Band(low=band.low, with_low=band.with_low)
+    band_or_above = Band(low=band.low, with_low=band.with_low)
 
-    def after(steps: int) -> dict[str, Fraction]:
+    def figures_after(steps: int) -> dict[str, Fraction]:
         figures = {**space.plain, **worst}
         for cluster in clusters[:steps]:
             figures |= {name: best.get(name, space.plain[name]) for name in cluster}
         return figures
 
     def has_arrived(steps: int) -> bool:
-        return from_below.holds(space.value(node, after(steps)))
+        return band_or_above.holds(space.value(node, figures_after(steps)))
 
     steps = bisect_left(range(len(clusters)), True, key=has_arrived)  # noqa: FBT003
-    figures = after(steps)
+    figures = figures_after(steps)
     if band.holds(space.value(node, figures)):
         return figures
+    # That step jumped over the band, so the solver may change the few clusters around it.
     near = clusters[max(0, steps - FREED_CLUSTERS) : steps + 1]
     return space.solve_near(figures, near, *_in_band(node, band))
 

@@ -1,7 +1,10 @@
-"""Where a formula gives its best points for one figure: at an end of its values, or in the middle.
+"""Finds where a formula gives its best points for one figure: at an end of its values, or in the middle.
 
-A dip hides a figure's direction from the direction fold, but leaves its best end in place. Values are only tried
-here, and so nothing is proved: the result decides which question the solver is asked.
+A *curve* holds the points at rising values of one figure. The other symbols meanwhile keep fixed values, called a
+*background*. A *dip* is a stretch where a better value earns less. It hides the figure's direction from `directions`,
+but leaves its best end in place. A *margin* is the difference of two compared values, and so is 0 at a threshold.
+
+Values are only tried here, and so nothing is proved: the result decides which question the solver is asked.
 """
 
 from __future__ import annotations
@@ -39,29 +42,35 @@ class Best(Enum):
 
 @lru_cache(maxsize=1024)
 def best_values(formula: Node, figure: Symbol, *, is_first: bool) -> Best:
-    """Return where *formula* is greatest along *figure*, at many values of its other symbols."""
+    """Return where *formula* is greatest along *figure*, on many backgrounds.
+
+    *is_first* says whether the figure is the first that the rule takes, which is usually its result.
+    """
     curve = _Curve(formula, figure)
-    tops: dict[Best, Fraction] = {}
+    # For each place at which a curve peaks, the highest peak.
+    top_by_place: dict[Best, Fraction] = {}
     usual_curves = []
-    for others in _backgrounds(formula, figure):
-        points = list(curve.points(others).values())
+    for background in _backgrounds(formula, figure):
+        points = list(curve.points(background).values())
         top = max(points)
         place = _place_of_top(points)
-        tops[place] = max(top, tops.get(place, top))
-        if all(others.values()):  # any result meets a plan of 0
+        top_by_place[place] = max(top, top_by_place.get(place, top))
+        if all(background.values()):  # a zero is unusual: any result meets a plan of 0
             usual_curves.append(points)
 
-    ends = tops.keys() & {Best.HIGHEST, Best.LOWEST}
+    best_ends = top_by_place.keys() & {Best.HIGHEST, Best.LOWEST}
     # A peak that is lower than the best end is what a dip leaves behind. One as high may be meant.
-    if Best.MIDDLE in tops and all(tops[Best.MIDDLE] >= tops[end] for end in ends):
+    middle_top = top_by_place.get(Best.MIDDLE)
+    if middle_top is not None and all(middle_top >= top_by_place[end] for end in best_ends):
         return Best.MIDDLE
-    if len(ends) > 1:
+    if len(best_ends) > 1:  # the background decides which end is better
         return Best.VARYING
-    if ends and _is_context(usual_curves, max(tops.values()), is_first=is_first):
-        return Best.CONTEXT
-    if not ends:
+    if not best_ends:
         return Best.BOTH_ENDS
-    end = ends.pop()
+    # One end is best, but the figure may still be a baseline or a workload rather than a result.
+    if _is_context(usual_curves, max(top_by_place.values()), is_first=is_first):
+        return Best.CONTEXT
+    end = best_ends.pop()
     if any(_sets_bar(formula, figure, other, end) for other in other_figures(formula, figure)):
         return Best.SETS_BAR
     return end
@@ -74,12 +83,8 @@ def other_figures(formula: Node, figure: Symbol) -> list[Symbol]:
 
 
 def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> bool:
-    """Say whether *figure* dips only by moving the bar of *result*, as a workload eases a target.
-
-    The points then never dip along *result*, and on both sides of each dip *result* spans the same points.
-    A dip in a real result changes the least or the most that the other figure can make of it.
-    A figure whose middle value forfeits the points by itself is a result too.
-    """
+    """Say whether *figure* dips only by changing what *result* must reach, as a workload eases a target."""
+    # There is one curve along the result for each value of the figure, from its worst to its best.
     usual = _usual_values(formula)
     worst_first = list(_Curve(formula, figure).points(usual))
     if best_end is Best.LOWEST:
@@ -87,19 +92,25 @@ def _sets_bar(formula: Node, figure: Symbol, result: Symbol, best_end: Best) -> 
     along_result = _Curve(formula, result)
     backgrounds = [{**usual, figure.name: value} for value in worst_first]
     curves = [along_result.points(background) for background in backgrounds]
+
+    # The result itself must move the points one way only, in all curves.
     steps = (step for curve in curves for step in pairwise(curve.values()))
-    if len({before < after for before, after in steps if before != after}) != 1:
+    step_directions = {before < after for before, after in steps if before != after}
+    if len(step_directions) != 1:
         return False
+    # A figure whose usual value forfeits the points, whatever the result, is a result too.
     least = min(min(curve.values()) for curve in curves)
     if max(along_result.points(usual).values()) == least:
         return False
 
+    # On both sides of each dip, the result must be able to earn the same least and most points.
     has_dip = False
     for worse, better in pairwise(range(len(curves))):
         values = curves[worse].keys() | curves[better].keys()
         before = [along_result.at(backgrounds[worse], value) for value in values]
         after = [along_result.at(backgrounds[better], value) for value in values]
-        if any(map(gt, before, after)):
+        is_dip = any(map(gt, before, after))
+        if is_dip:
             if (min(before), max(before)) != (min(after), max(after)):
                 return False
             has_dip = True
@@ -130,6 +141,7 @@ def _backgrounds(formula: Node, figure: Symbol) -> Iterator[dict[str, Fraction]]
     """Yield values for all symbols but *figure*: at their ends, and at the formula's thresholds."""
     usual = _usual_values(formula)
     others = [symbol for symbol in tree.symbols(formula) if symbol != figure]
+    # An axis holds the values of one symbol that are worth trying, in rising order.
     axes = [list(_Curve(formula, symbol).points(usual)) for symbol in others]
     ends = [[axis[0], axis[-1]] for axis in axes]
     for chosen in dict.fromkeys([*_combinations(ends), *_combinations(axes)]):
@@ -168,20 +180,24 @@ class _Curve:
         return self._calculation({**others, self._figure.name: value})[0]
 
     def points(self, others: Mapping[str, Fraction]) -> dict[Fraction, Fraction]:
-        """Return the points by rising value of the figure: at its ends, and on both sides of each threshold."""
+        """Return the points by rising value of the figure: at its ends, and on both sides of each threshold.
+
+        The first round tries values near likely thresholds. Each further one looks where a margin changed its sign.
+        """
         quantity = self._figure.quantity
-        marks = [*map(Fraction, ROUND_NUMBERS), *self._constants, *others.values()]
+        likely_thresholds = [*map(Fraction, ROUND_NUMBERS), *self._constants, *others.values()]
         points: dict[Fraction, Fraction] = {}
         margins = {}
         for _ in range(MOST_REFINEMENTS):
-            new = set(quantity.probes(marks)) - points.keys()
-            if not new:
+            untried = set(quantity.probes(likely_thresholds)) - points.keys()
+            if not untried:
                 break
-            for value in new:
+            for value in untried:
+                # The calculation gives the points, and then every margin.
                 results = self._calculation({**others, self._figure.name: value})
                 points[value] = results[0]
                 margins[value] = results[1:]
-            marks = list(_crossings(margins))
+            likely_thresholds = list(_crossings(margins))
         return dict(sorted(points.items()))
 
 
@@ -189,7 +205,7 @@ def _margins(nodes: Sequence[Node]) -> Iterator[Node]:
     """Yield, for each comparison among *nodes*, a formula that is 0 at its threshold."""
     for node in nodes:
         if isinstance(node, Apply) and node.op in COMPARING:
-            yield from (tree.subtract(one, other) for one, other in pairwise(node.args))
+            yield from (tree.subtract(left, right) for left, right in pairwise(node.args))
         elif isinstance(node, Apply) and isinstance(node.data, Table):
             for row in node.data.rows:
                 for column, band in zip(node.args, row.bands, strict=True):
@@ -200,8 +216,9 @@ def _crossings(margins: Mapping[Fraction, Sequence[Fraction]]) -> Iterator[Fract
     """Yield the values at which a margin may be 0, given the *margins* at some values."""
     for low, high in pairwise(sorted(margins)):
         for before, after in zip(margins[low], margins[high], strict=True):
-            if before.numerator * after.numerator <= 0 and before != after:
-                yield low + (high - low) * before / (before - after)
-                # That is exact for a straight margin. A curved one is closed in on, even from a far end.
+            reaches_zero = before.numerator * after.numerator <= 0 and before != after
+            if reaches_zero:
+                yield low + (high - low) * before / (before - after)  # where a straight line does
+                # For a curved margin, the midpoint is tried too, or a nearer value if the other end is far off.
                 if before and after:
                     yield min((low + high) / 2, low + 10 * abs(low))

@@ -1,4 +1,11 @@
-"""Which way the rules of a covenant call a figure better."""
+"""Finds out, for each line of a covenant, whether more or less of a figure is meant to be better.
+
+That is the line's *claim* on the figure, and its *sign* is 1 for more, -1 for less and 0 for neither.
+A line's *sources* are the inputs of its rule, each a figure or a formula over figures. The first is usually the
+result, and a rule may state which way that is better. A *whole* is a figure by which another is divided.
+A *yardstick* is a figure, such as a whole, against which others are measured, so that no direction is asked of it.
+`Moves` tell for each formula and figure whether the formula is proved to rise or to fall with the figure.
+"""
 
 from __future__ import annotations
 
@@ -63,7 +70,10 @@ class Claim:
 
 
 def claimed_direction(claims: Iterable[Claim]) -> Better | None:
-    """Return what some lines call better: their awards decide, and only where those are silent the others."""
+    """Return which way some lines call a figure better; None if they disagree, or one takes it as a yardstick.
+
+    Scoring lines decide. Bonuses and penalties count only where those have no claim, or only tentative ones.
+    """
     claims = list(claims)
     if any(claim.is_yardstick for claim in claims):
         return None
@@ -88,9 +98,12 @@ def claims_of(line: Line, covenant: Covenant) -> dict[str, Claim]:
     sources = [source.node for source in line.sources.values()]
     moves = directions(ranges([line.formula, *sources]))
     wholes = _wholes_in([line.formula, *sources])
-    if sources and _stated_sign(line):  # such a rule may divide by its result, as in plan ÷ result
-        wholes -= moves[sources[0]].keys() - _wholes_in(sources)
+    if sources and _stated_sign(line):
+        # A stated result is no whole even if the rule divides by it, as in plan ÷ result.
+        results = moves[sources[0]].keys() - _wholes_in(sources)
+        wholes -= results
 
+    # A figure that the line does not read directly counts only through the bloc's mean or the like.
     claims = dict.fromkeys(measures_of(line, covenant), _yardstick(line, NoDirection.COMPARED))
     for figure in line.measures:
         if figure not in wholes:
@@ -111,7 +124,7 @@ def _wholes_in(formulas: Sequence[Node]) -> set[str]:
     wholes: set[str] = set()
     for node in tree.arrange(formulas):
         if isinstance(node, Apply) and node.op in (Op.DIVIDE, Op.RATIO):
-            divisors = _figures_in(node.args[1])
+            divisors = _figures_in(node.args[1])  # the arguments begin with dividend and divisor
             if _figures_in(node.args[0]) - divisors:
                 wholes |= divisors
     return wholes
@@ -122,8 +135,10 @@ def _has_own_threshold(formula: Node, figure: str) -> bool:
     for node in tree.arrange([formula]):
         if not isinstance(node, Apply) or node.op not in (Op.TABLE, Op.AT_LEAST, Op.MORE, Op.EQUAL):
             continue
+        # `received >= 50` has a limit, but `received > 0` and `received >= 1` only guard a division.
         has_limit = any(not _figures_in(arg) and arg not in (ZERO, ONE) for arg in node.args)
-        if (has_limit or node.op is Op.TABLE) and {figure} in map(_figures_in, node.args):
+        is_alone_on_a_side = any(_figures_in(arg) == {figure} for arg in node.args)
+        if (has_limit or node.op is Op.TABLE) and is_alone_on_a_side:
             return True
     return False
 
@@ -135,7 +150,7 @@ def _figures_in(formula: Node) -> set[str]:
 
 
 def _stated_sign(line: Line) -> int:
-    """Return 1 or -1 if *line* states that more or less of its first evidence is better, else 0."""
+    """Return 1 or -1 if the rule or a setting of *line* says that more or less of its first source is better, or 0."""
     stated: object = line.rule.better
     # In a penalty this setting names the side that is counted, such as the steps under a target.
     if stated is None and line.effect is not Effect.PENALTY:
@@ -144,66 +159,82 @@ def _stated_sign(line: Line) -> int:
 
 
 def _claim(line: Line, figure: str, moves: Moves, covenant: Covenant) -> Claim:
-    """Return what *line* states of a figure that is no whole, or else what its points show."""
-    is_award = line.effect is Effect.AWARD
-    sources = [moves[source.node].get(figure) for source in line.sources.values()]
-    is_first_alone = bool(sources) and sources[0] in _ONE_WAY and not any(sources[1:])
-    if is_first_alone and _stated_sign(line):
-        into_first = 1 if sources[0] is Direction.RISING else -1
-        return Claim(into_first * _stated_sign(line), is_award)
+    """Return the claim of *line* on a figure by which it does not divide.
 
-    gain = -1 if line.effect is Effect.PENALTY else 1
+    The direction is, in this order, the one that the rule states, the one that is proved of the formula, or the one
+    that sample values show. Failing all three, the claim gives the reason.
+    """
+    is_award = line.effect is Effect.AWARD
+    # How each source moves with the figure; None for a source that does not read it.
+    source_moves = [moves[source.node].get(figure) for source in line.sources.values()]
+    is_only_in_first = (
+        bool(source_moves) and source_moves[0] in _ONE_WAY and not any(source_moves[1:])
+    )
+    if is_only_in_first and _stated_sign(line):
+        first_source_sign = 1 if source_moves[0] is Direction.RISING else -1
+        return Claim(first_source_sign * _stated_sign(line), is_award)
+
+    effect_sign = -1 if line.effect is Effect.PENALTY else 1  # a greater penalty is worse
     move = moves[line.formula][figure]
     if move in _ONE_WAY:
-        return Claim(gain if move is Direction.RISING else -gain, is_award)
+        return Claim(effect_sign if move is Direction.RISING else -effect_sign, is_award)
 
-    formula, evidence, into_evidence = _by_evidence(line, figure, moves, covenant)
-    if move is Direction.STEADY:
+    formula, sampled, sampled_sign = _formula_to_sample(line, figure, moves, covenant)
+    if move is Direction.STEADY:  # the points do not change with the figure
         reason = NoDirection.BOTH_ENDS
-    elif evidence.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
+    elif sampled.quantity.unit is Unit.LEVEL:  # levels may be mere kinds, in any order
         reason = NoDirection.LEVELS
     else:
-        gained = tree.multiply(tree.constant(gain), formula)
-        best = best_values(gained, evidence, is_first=is_first_alone)
+        gained = tree.multiply(tree.constant(effect_sign), formula)
+        best = best_values(gained, sampled, is_first=is_only_in_first)
         if best in (Best.HIGHEST, Best.LOWEST):
-            sign = into_evidence if best is Best.HIGHEST else -into_evidence
             return Claim(
-                sign,
+                sampled_sign if best is Best.HIGHEST else -sampled_sign,
                 is_award,
-                is_tentative=not is_first_alone,
+                is_tentative=not is_only_in_first,
                 is_sampled=len(symbols(formula)) > 1,
-                is_guessed=bool(other_figures(formula, evidence)),
-                is_beside_result=bool(_stated_sign(line)) and sources[0] is None,
+                is_guessed=bool(other_figures(formula, sampled)),
+                is_beside_result=bool(_stated_sign(line)) and source_moves[0] is None,
             )
         reason = NoDirection[best.name]
-    is_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
-    if is_whole and not is_first_alone and not _has_own_threshold(line.formula, figure):
+    return _undirected_claim(line, figure, reason, covenant, is_only_in_first=is_only_in_first)
+
+
+def _undirected_claim(
+    line: Line, figure: str, reason: NoDirection, covenant: Covenant, *, is_only_in_first: bool
+) -> Claim:
+    """Return the claim on a figure for which *line* shows no direction: mostly, that it is a yardstick."""
+    is_declared_whole = any(figure in _declared_wholes(part, covenant) for part in line.measures)
+    if is_declared_whole and not is_only_in_first and not _has_own_threshold(line.formula, figure):
         return _yardstick(line, NoDirection.DIVISOR)
-    if reason is NoDirection.BOTH_ENDS or (is_first_alone and len(sources) == 1):
-        return Claim(0, is_award, reason=reason)  # other lines may still give it a direction
+    is_only_input = is_only_in_first and len(line.sources) == 1
+    if reason is NoDirection.BOTH_ENDS or is_only_input:
+        # Other lines may still give it a direction.
+        return Claim(0, line.effect is Effect.AWARD, reason=reason)
     return _yardstick(line, reason)
 
 
-def _by_evidence(
+def _formula_to_sample(
     line: Line, figure: str, moves: Moves, covenant: Covenant
 ) -> tuple[Node, Symbol, int]:
-    """Return the formula of *line*, the symbol in it that moves with *figure*, and 1 or -1 for which way.
+    """Return the formula of *line*, the symbol to vary in it, and 1 or -1 as that rises or falls with *figure*.
 
-    A computed source, such as a rate, becomes one symbol if the figure counts through it alone.
+    A computed source, such as a rate, becomes one nameless symbol if the figure counts through it alone.
     """
-    named = {symbol.name: symbol for symbol in symbols(line.formula)}
-    wholes = [named[name] for name in _declared_wholes(figure, covenant) if name in named]
+    symbol_by_name = {symbol.name: symbol for symbol in symbols(line.formula)}
+    declared_wholes = _declared_wholes(figure, covenant)
+    wholes = [symbol_by_name[name] for name in declared_wholes if name in symbol_by_name]
     for source in line.sources.values():
         move = moves[source.node].get(figure)
         if move in _ONE_WAY:
-            evidence = Symbol("", source.quantity)
-            formula = _with_symbol(line.formula, source, evidence)
-            if wholes and source.node == named[figure]:
+            stand_in = Symbol("", source.quantity)
+            formula = _with_symbol(line.formula, source, stand_in)
+            if wholes and source.node == symbol_by_name[figure]:
                 # A part above its whole is not examined, so its points say nothing.
-                formula = tree.substitute(formula, {"": tree.minimum(evidence, *wholes)})
+                formula = tree.substitute(formula, {stand_in.name: tree.minimum(stand_in, *wholes)})
             if figure not in {symbol.name for symbol in symbols(formula)}:
-                return formula, evidence, 1 if move is Direction.RISING else -1
-    return line.formula, named[figure], 1
+                return formula, stand_in, 1 if move is Direction.RISING else -1
+    return line.formula, symbol_by_name[figure], 1
 
 
 def _declared_wholes(figure: str, covenant: Covenant) -> list[str]:

@@ -1,7 +1,12 @@
-"""The greatest and the least value of a formula over a space of reports.
+"""Finds the greatest and the least value of a formula over all possible reports, which are its *space*.
 
 A formula is taken apart until the questions are small: independent terms are added up, a figure with a proved
 direction stands at its end, and a cap or a rounding is taken off. Only what remains goes to the solver.
+
+The *sign* is `UP` (1) for the greatest value and `DOWN` (-1) for the least, so `sign * a > sign * b` says that `a`
+goes farther. An `Extreme` has the farthest *value* found, its *figures*, and a proved *bound*; it is exact when the two
+meet. A *cluster* is a group of figures that checks tie together, such as a part and its whole. A figure that is not
+given has its *plain* value, near zero. *factors* hold each term of a sum with its multiplier.
 """
 
 from __future__ import annotations
@@ -52,8 +57,9 @@ class Extreme:
 
 def beyond(node: Node, limit: Fraction, sign: int) -> Node:
     """Return the condition that *node* lies above *limit*, or below it if *sign* is `DOWN`."""
-    sides = (node, Constant(limit))
-    return tree.apply(Op.MORE, *sides[::sign])
+    if sign == UP:
+        return tree.apply(Op.MORE, node, Constant(limit))
+    return tree.apply(Op.MORE, Constant(limit), node)
 
 
 def _within(node: Node, limit: Fraction, sign: int) -> Node:
@@ -66,6 +72,11 @@ def _with_values(node: Node, values: Figures) -> Node:
 
 def _end(limits: Interval, sign: int) -> Fraction | None:
     return limits.high if sign == UP else limits.low
+
+
+def _up_to(bound: Fraction | None, sign: int) -> Interval:
+    """Return the range that ends at *bound* in the direction *sign*, and is open on its other side."""
+    return Interval(None, bound) if sign == UP else Interval(bound, None)
 
 
 def _tighter(first: Fraction | None, second: Fraction | None, sign: int) -> Fraction | None:
@@ -87,12 +98,13 @@ class Extremes:
         return self._known[node, sign]
 
     def passing(self, node: Node, limit: Fraction, sign: int) -> Figures | NoFigures:
-        """Return figures for which *node* lies beyond *limit*, as far as was found."""
+        """Return figures for which *node* lies beyond *limit*; else whether that is impossible, or unknown."""
         extreme = self.of(node, sign)
         if sign * extreme.value > sign * limit:
             return extreme.figures
         if extreme.bound is not None and sign * extreme.bound <= sign * limit:
             return IMPOSSIBLE
+        # The limit lies between what was found and what is proved, so the solver is asked about just that limit.
         at_ends = self._directed_ends(node, ranges([node]), sign)
         rest = _with_values(node, at_ends)
         answer = self.solve(rest, beyond(rest, limit, sign))
@@ -110,26 +122,32 @@ class Extremes:
                     yield _within(part, known.bound, sign)
 
     def _search(self, node: Node, sign: int, depth: int) -> Extreme:
+        """Return the extreme of *node*, by the cheapest means that makes it exact."""
         if isinstance(node, Constant):
             return Extreme(node.value, {}, node.value)
+
+        # Terms that share no cluster have their extremes apart. So has the single term of `2 * x + 1`.
         factors = terms_of(node)
         groups = self.space.independent(factors)
-        if len(groups) > 1 or (node not in factors and len(factors) <= 1):
+        wraps_single_term = node not in factors and len(factors) <= 1
+        if len(groups) > 1 or wraps_single_term:
             return self._added_up(node, factors, groups, sign, depth)
 
-        limits = ranges([node])
-        at_ends = self._directed_ends(node, limits, sign)
+        # Figures with a proved direction are put at their ends, which leaves a smaller formula.
+        node_ranges = ranges([node])
+        at_ends = self._directed_ends(node, node_ranges, sign)
         if at_ends:
             rest = self.of(_with_values(node, at_ends), sign, depth)
             return Extreme(rest.value, {**rest.figures, **at_ends}, rest.bound)
 
-        best = Extreme(self.space.value(node, {}), {}, _end(limits[node], sign))
-        if len(limits) * len(self.space.names_in(node)) <= MOST_CLIMBED:
-            best = self._climbed(node, best, sign)
+        # Else the gap between the plain report's value and the formula's range is closed step by step.
+        best = Extreme(self.space.value(node, {}), {}, _end(node_ranges[node], sign))
+        if len(node_ranges) * len(self.space.names_in(node)) <= MOST_CLIMBED:
+            best = self._improved_by_climbing(node, best, sign)
         if not best.is_exact and depth < MOST_DEPTH:
-            best = self._from_parts(node, factors, best, sign, depth)
+            best = self._improved_from_parts(node, factors, best, sign, depth)
         if not best.is_exact:
-            best = self._solved(node, best, sign)
+            best = self._improved_by_solver(node, best, sign)
         return best
 
     def _directed_ends(
@@ -140,10 +158,11 @@ class Extremes:
         for name, move in directions(limits)[node].items():
             if move is Direction.UNKNOWN or self.space.conditions_on([name]):
                 continue
-            if move is Direction.STEADY:
+            if move is Direction.STEADY:  # any value will do
                 ends[name] = self.space.plain[name]
                 continue
-            end = _end(self.space.symbols[name].quantity.range, sign * move.value)
+            end_sign = sign if move is Direction.RISING else -sign
+            end = _end(self.space.symbols[name].quantity.range, end_sign)
             if end is not None:
                 ends[name] = end
         return ends
@@ -176,38 +195,50 @@ class Extremes:
             if extreme.bound is not None:
                 bounds.append(factor * extreme.bound)
         value = self.space.value(node, figures)
-        if len(bounds) < len(groups):
+        if len(bounds) < len(groups):  # some group has no bound, so the sum has none
             return Extreme(value, figures, None)
-        varying = sum(factor * self.space.value(part, figures) for part, factor in weighted)
-        return Extreme(value, figures, value - varying + sum(bounds))
+        # The terms leave out the sum's constant, which the bound must include.
+        constant = value - sum(
+            factor * self.space.value(part, figures) for part, factor in weighted
+        )
+        return Extreme(value, figures, constant + sum(bounds))
 
     def _whole_clusters(self, figures: Figures) -> dict[str, Fraction]:
+        """Return *figures* with plain values for the rest of their clusters, so that merging them breaks no check."""
         plain = self.space.plain
         return {name: figures.get(name, plain[name]) for name in self.space.tied_to(figures)}
 
-    def _from_parts(
+    def _improved_from_parts(
         self, node: Node, factors: dict[Node, Fraction], best: Extreme, sign: int, depth: int
     ) -> Extreme:
-        """Return *best*, improved by the extremes of the terms or arguments of *node*, each taken alone."""
-        if len(factors) > 1:
+        """Return *best*, improved by the extremes of the terms or arguments of *node*, each taken alone.
+
+        Their bounds give a bound for *node*, and their figures are candidates for its value.
+        """
+        if len(factors) > 1:  # a sum, whose terms are treated as if they were independent
             apart = self._added_up(node, factors, [[term] for term in factors], sign, depth)
-            starts = [apart.figures]
+            candidates = [apart.figures]
             bound = apart.bound
         elif isinstance(node, Apply) and node.op in (*RISING_OPERATORS, Op.WHEN):
+            # A cap, a rounding, a root or a choice never falls when an argument or a branch rises.
             branches = node.args[1:] if node.op is Op.WHEN else node.args
             extremes = [self.of(branch, sign, depth) for branch in branches]
-            starts = [self._whole_clusters(extreme.figures) for extreme in extremes]
-            starts.append({name: start[name] for start in starts for name in start})
-            sides = [Interval(*(None, extreme.bound)[::sign]) for extreme in extremes]
-            if node.op is Op.WHEN:
-                sides.insert(0, Interval.of(0, 1))
-            bound = _end(range_of_operator(node, sides), sign)
+            candidates = [self._whole_clusters(extreme.figures) for extreme in extremes]
+            merged = {name: figures[name] for figures in candidates for name in figures}
+            candidates.append(merged)
+            argument_ranges = [_up_to(extreme.bound, sign) for extreme in extremes]
+            if node.op is Op.WHEN:  # its first argument, the condition, may hold or not
+                argument_ranges.insert(0, Interval.of(0, 1))
+            bound = _end(range_of_operator(node, argument_ranges), sign)
         else:
             return best
-        figures = max([best.figures, *starts], key=lambda one: sign * self.space.value(node, one))
-        return Extreme(self.space.value(node, figures), figures, _tighter(best.bound, bound, sign))
+        farthest = max(
+            [best.figures, *candidates], key=lambda figures: sign * self.space.value(node, figures)
+        )
+        value = self.space.value(node, farthest)
+        return Extreme(value, farthest, _tighter(best.bound, bound, sign))
 
-    def _climbed(self, node: Node, start: Extreme, sign: int) -> Extreme:
+    def _improved_by_climbing(self, node: Node, start: Extreme, sign: int) -> Extreme:
         """Return the best that is reached from *start* by changing a figure, or its whole cluster, at a time."""
         best = start
         names = self.space.tied_to(self.space.names_in(node))
@@ -226,6 +257,7 @@ class Extremes:
         return best
 
     def _changes(self, candidates: dict[str, Sequence[Fraction]]) -> Iterator[Figures]:
+        """Yield each figure at each of its candidate values, and then each cluster with its figures at one value."""
         for name, values in candidates.items():
             yield from ({name: value} for value in values)
         # A part can rise only together with its whole.
@@ -234,27 +266,33 @@ class Extremes:
                 for value in candidates[cluster[0]]:
                     yield {name: value for name in cluster if value in candidates[name]}
 
-    def _solved(self, node: Node, start: Extreme, sign: int) -> Extreme:
-        """Return the extreme as far as the solver narrows the gap between the value and the bound."""
+    def _improved_by_solver(self, node: Node, start: Extreme, sign: int) -> Extreme:
+        """Return the extreme as far as the solver narrows the gap between the value and the bound.
+
+        Each round asks for a report beyond some limit. If there is one, it is the new value; if none, the limit is
+        the new bound.
+        """
         value = start.value
         figures = start.figures
         bound = start.bound
-        for turn in range(MOST_ROUNDS):
+        for attempt in range(MOST_ROUNDS):
             if value == bound:
                 break
             # Asking for any better value ends the search; asking for a far better one shortens it.
-            if turn % 2 == 0:
+            if attempt % 2 == 0:
                 limit = value
             elif bound is None:
                 limit = value + sign * 10 * (abs(value) + 1)
             else:
                 limit = (value + bound) / 2
             wanted = beyond(node, limit, sign)
-            if turn == 1 and bound is not None:
+            # The second round is a long shot: it asks whether the bound itself is reached, and may stay unanswered.
+            is_long_shot = attempt == 1
+            if is_long_shot and bound is not None:
                 limit = bound
                 wanted = _within(node, bound, -sign)
             answer = self.solve(node, wanted, effort=NARROWING_EFFORT)
-            if answer is UNKNOWN and turn != 1:
+            if answer is UNKNOWN and not is_long_shot:
                 break
             if answer is IMPOSSIBLE:
                 bound = limit

@@ -1,4 +1,10 @@
-"""The questions whether anybody loses by doing better, in a criterion or in the total."""
+"""Answers the question whether anybody loses points by doing better, in a criterion or in the total.
+
+`Reports` stands for all reports that units with one registration can give. A line's *claim* says whether more
+(*sign* 1) or less (-1) of a figure is better. A `Step` is a pair of reports in which one figure rises. It refutes a
+claim only after a *replay*, in which the real engine scores both reports; these are then the *witnesses*.
+In a covenant with periods, a figure is named `measure@period`.
+"""
 
 from __future__ import annotations
 
@@ -29,15 +35,17 @@ def claims_by_line(covenant: Covenant) -> dict[str, dict[str, Claim]]:
 
 
 def claims_by_figure(reports: Reports) -> dict[str, dict[str | None, list[Claim]]]:
-    """Return the claims on each figure of a report: by criterion, and under None all of them."""
+    """Return the claims on each figure of a report, by criterion. Under None, for the total, stand all of them."""
     participation = reports.party.evidence.participation
-    of_lines = claims_by_line(reports.party.covenant)
+    line_claims = claims_by_line(reports.party.covenant)
     claims: dict[str, dict[str | None, list[Claim]]] = {}
+    # Only criteria whose points come from figures count, and only their lines that are in force.
     for period, criteria in participation.derived.items():
         for criterion in criteria:
             for line in criterion.lines:
-                is_in_force = participation.in_force_by_name[line.id]
-                for measure, claim in of_lines[line.id].items() if is_in_force else ():
+                if not participation.in_force_by_name[line.id]:
+                    continue
+                for measure, claim in line_claims[line.id].items():
                     by_part = claims.setdefault(id_at_period(measure, period), {})
                     by_part.setdefault(criterion.id, []).append(claim)
     for by_part in claims.values():
@@ -50,45 +58,52 @@ def improvement_answers(reports: Reports) -> Iterator[Answer]:
     formula = reports.formula
     total = reports.fixed(formula.total)
 
-    def backgrounds() -> list[Figures]:
+    def best_and_worst_report() -> list[Figures]:
         return [reports.extremes.of(total, sign).figures for sign in (UP, DOWN)]
 
-    losses = Losses(reports.space, total, reports.aggregates, backgrounds)
+    losses = Losses(reports.space, total, reports.aggregates, best_and_worst_report)
     for figure, by_part in track_progress(claims_by_figure(reports).items(), "improvements"):
-        nodes = formula.periods[figure.partition("@")[2] or None].nodes
-        for criterion, claims in by_part.items():
+        period = figure.partition("@")[2] or None
+        nodes = formula.periods[period].nodes
+        for criterion, claims in by_part.items():  # the criterion None is the total
             better = claimed_direction(claims)
             if better is None:
                 continue
-            asked = Answer(
+            undecided = Answer(
                 question=Question.BETTER, subject=criterion, figure=figure, better=better
             )
             node = formula.total if criterion is None else nodes[criterion].points
             sign = SIGNS[better]
-            step = losses.against(reports.fixed(node), figure, sign)
-            if step is IMPOSSIBLE:
-                yield evolve(asked, verdict=Verdict.PROVED)
+            loss = losses.find(reports.fixed(node), figure, sign)
+            if loss is IMPOSSIBLE:
+                yield evolve(undecided, verdict=Verdict.PROVED)
                 continue
-            pair = None
-            if isinstance(step, Step):
-                step = losses.narrowed(reports.fixed(node), figure, step, sign)
-                pair = _replayed(reports, node, step, sign)
-            yield evolve(asked, verdict=Verdict.REFUTED, witnesses=pair) if pair else asked
+            witnesses = None
+            if isinstance(loss, Step):
+                loss = losses.narrowed(reports.fixed(node), figure, loss, sign)
+                witnesses = _replayed(reports, node, loss, sign)
+            if witnesses:
+                yield evolve(undecided, verdict=Verdict.REFUTED, witnesses=witnesses)
+            else:  # the solver gave up, or the engine does not confirm the loss
+                yield undecided
 
 
 def _replayed(reports: Reports, node: Node, step: Step, sign: int) -> tuple[Witness, ...] | None:
-    """Return the worse report and the better one, if the engine gives the better one fewer points."""
-    scope = None if node is reports.formula.total else node
-    ends = [completed(reports, scope, values) for values in (step.figures, step.after)]
+    """Return the worse report and the better one, if the engine gives the better one fewer points in *node*."""
+    is_total = node is reports.formula.total
+    scope = None if is_total else node  # for a criterion, only its own figures are shown
+    pair = [completed(reports, scope, values) for values in (step.figures, step.after)]
 
-    def still_loses(several: Sequence[Figures]) -> bool:
-        lower, higher = (reports.space.value(reports.fixed(node), values) for values in several)
-        return sign * higher < sign * lower
+    def still_loses(candidates: Sequence[Figures]) -> bool:
+        before, after = (reports.space.value(reports.fixed(node), values) for values in candidates)
+        return sign * after < sign * before
 
-    reported = rounded_off(reports, ends, None if scope is None else still_loses)[::sign]
-    for others in surroundings(reports, reported[0]):
-        replays = (replay(reports, values, others) for values in reported)
-        worse, better = (None if one is None else one.witness(node) for one in replays)
+    # Round figures read better, as long as they still show the loss.
+    lower, higher = rounded_off(reports, pair, None if is_total else still_loses)
+    worse_first = (lower, higher) if sign > 0 else (higher, lower)
+    for other_units in surroundings(reports, worse_first[0]):
+        replays = (replay(reports, values, other_units) for values in worse_first)
+        worse, better = (None if taken is None else taken.witness(node) for taken in replays)
         if worse is not None and better is not None and better.points < worse.points:
             return worse, better
     return None

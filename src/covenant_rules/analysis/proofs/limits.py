@@ -1,9 +1,15 @@
-"""The questions about totals: the least and the greatest, and whether they keep their limits."""
+"""Answers the questions about totals: the least and the greatest, and whether they keep their limits.
+
+`Reports` stands for all reports that units with one registration can give. *Marks* are special rows in them, such as
+exemptions. A *witness* is one such report, scored by the real engine. The *sign* is `UP` (1) or `DOWN` (-1).
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from functools import partial
+from operator import eq
 
 from attrs import evolve
 
@@ -14,7 +20,7 @@ from covenant_rules.analysis.proofs.replay import witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
 from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, Figures, NoFigures
-from covenant_rules.analysis.proofs.tidying import completed, rounded_off, without_idle_marks
+from covenant_rules.analysis.proofs.tidying import completed, rounded_off, without_needless_marks
 from covenant_rules.formula.interval import Interval
 from covenant_rules.formula.quantity import UNBOUNDED_FIGURE
 from covenant_rules.formula.tree import Constant, Node, evaluate
@@ -23,11 +29,12 @@ from covenant_rules.text.frozen import FrozenDict
 
 
 def extreme_answers(reports: Reports) -> Iterator[Answer]:
-    """Yield the least and the greatest total."""
+    """Yield the least and the greatest total; each is proved if a witness reaches the bound that no report passes."""
     total = reports.formula.total
     for question, sign in ((Question.LEAST, DOWN), (Question.GREATEST, UP)):
         extreme = reports.extremes.of(reports.fixed(total), sign)
-        figures = without_idle_marks(reports, total, extreme.figures, extreme.value.__eq__)
+        keeps_value = partial(eq, extreme.value)
+        figures = without_needless_marks(reports, total, extreme.figures, keeps_value)
         witness = _farthest(reports, total, figures, sign)
         is_reached = witness is not None and witness.points == extreme.bound
         yield Answer(
@@ -41,49 +48,52 @@ def extreme_answers(reports: Reports) -> Iterator[Answer]:
 
 
 def limit_answers(reports: Reports, allowed: Interval) -> Iterator[Answer]:
-    """Yield whether the total keeps within *allowed*, and within what the covenant states."""
+    """Yield whether the total keeps within what the covenant states, and within what the caller has *allowed*."""
     covenant = reports.party.covenant
     allowance = allowance_of(covenant)
-    stated = {
+    stated_limits = {
         Question.AT_LEAST: covenant.limits.floor,
         Question.AT_MOST: allowance.in_all,
         Question.WITHOUT_BONUS: allowance.without_bonus,
     }
-    given = {Question.AT_LEAST: allowed.low, Question.AT_MOST: allowed.high}
-    for question, limit in stated.items():
-        if limit is not None:
-            # The covenant's own limits come before its rounding.
-            (limit,) = evaluate([total_of(Constant(limit), covenant)], {})  # noqa: PLW2901
-            yield _keeps(reports, Answer(question=question, is_stated=True), limit)
-        if (own := given.get(question)) is not None and own != limit:
-            yield _keeps(reports, Answer(question=question), own)
+    callers_limits = {Question.AT_LEAST: allowed.low, Question.AT_MOST: allowed.high}
+    for question, unrounded in stated_limits.items():
+        stated = None
+        if unrounded is not None:
+            # The covenant's own limits come before its rounding, so they are rounded as a total would be.
+            (stated,) = evaluate([total_of(Constant(unrounded), covenant)], {})
+            yield _limit_answer(reports, Answer(question=question, is_stated=True), stated)
+        callers = callers_limits.get(question)
+        if callers is not None and callers != stated:
+            yield _limit_answer(reports, Answer(question=question), callers)
 
 
-def _keeps(reports: Reports, asked: Answer, limit: Fraction) -> Answer:
-    asked = evolve(asked, limit=limit, with_marks=reports.with_marks)
-    sign = DOWN if asked.question is Question.AT_LEAST else UP
+def _limit_answer(reports: Reports, undecided: Answer, limit: Fraction) -> Answer:
+    """Return the answer *undecided* as proved if no total passes *limit*, or as refuted by a witness that does."""
+    undecided = evolve(undecided, limit=limit, with_marks=reports.with_marks)
+    sign = DOWN if undecided.question is Question.AT_LEAST else UP
     node = reports.formula.total
-    if asked.question is Question.WITHOUT_BONUS:
+    if undecided.question is Question.WITHOUT_BONUS:  # only scoring lines and penalties count
         node = total_of(reports.formula.overall.sides.with_penalty, reports.party.covenant)
 
     figures = reports.extremes.passing(reports.fixed(node), limit, sign)
     if isinstance(figures, NoFigures):
-        return evolve(asked, verdict=Verdict.PROVED) if figures is IMPOSSIBLE else asked
+        return evolve(undecided, verdict=Verdict.PROVED) if figures is IMPOSSIBLE else undecided
 
     def passes(points: Fraction) -> bool:
         return sign * points > sign * limit
 
-    def still_passes(several: Sequence[Figures]) -> bool:
-        return passes(reports.space.value(reports.fixed(node), several[0]))
+    def still_passes(candidates: Sequence[Figures]) -> bool:
+        return passes(reports.space.value(reports.fixed(node), candidates[0]))
 
-    figures = without_idle_marks(reports, node, figures, passes)
+    figures = without_needless_marks(reports, node, figures, passes)
     if any(abs(value) >= UNBOUNDED_FIGURE for value in figures.values()):
-        # That limit only stands in for none, so figures that somebody might report are shown.
+        # Such a huge figure only stands for "no limit", so figures that somebody might report are shown.
         (figures,) = rounded_off(reports, [completed(reports, None, figures)], still_passes)
     witness = _farthest(reports, node, figures, sign)
     if witness is not None and passes(witness.points):
-        return evolve(asked, verdict=Verdict.REFUTED, witnesses=(witness,))
-    return asked
+        return evolve(undecided, verdict=Verdict.REFUTED, witnesses=(witness,))
+    return undecided
 
 
 def _farthest(reports: Reports, node: Node, figures: Figures, sign: int) -> Witness | None:

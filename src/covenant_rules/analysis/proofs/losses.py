@@ -1,4 +1,12 @@
-"""Two reports that differ in one figure, and between which a formula moves the wrong way."""
+"""Finds a *loss*: two reports that differ in one figure, and between which a formula moves the wrong way.
+
+The pair is a `Step`, in which the figure rises. With the *sign* 1 the formula should then not fall, and with -1 it
+should not rise. A search gives a step, or `IMPOSSIBLE` if it is proved that there is none, or `UNKNOWN`.
+
+The *space* holds all possible reports, with the conditions that their figures must keep. An *aggregate* is a number
+over the bloc, such as a mean or a rank. It moves with the unit's *share* in it, which is the unit's own value.
+A figure's *grain* is the distance between its values.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +37,7 @@ MOST_HALVINGS = 40
 RAISED = "'"  # marks a symbol of the second report
 # When one unit's figure rises, these rise by no more than it does.
 FOLLOWING = ("sum", "mean", "median", "minimum", "maximum")
+# A greater figure gives a smaller rank number where the highest comes first.
 RANKS = {"rank_highest_first": -1, "rank_lowest_first": 1}
 
 
@@ -46,12 +55,12 @@ class Step:
 
 
 class Losses:
-    """Finds such steps in one space.
+    """Finds losses in one space, and remembers the answer for each part of a formula.
 
     Args:
         space: the reports.
         root: the formula whose parts will be asked about.
-        compared: for each aggregate over the bloc, the unit's own share in it as a formula, if that is known.
+        shares: for each aggregate, the unit's share in it as a formula; None if that is not known.
         backgrounds: gives the reports, such as the best and the worst, amid which a step is tried as well.
     """
 
@@ -59,72 +68,77 @@ class Losses:
         self,
         space: Space,
         root: Node,
-        compared: Mapping[str, Node | None],
+        shares: Mapping[str, Node | None],
         backgrounds: Callable[[], Sequence[Figures]],
     ) -> None:
         self.space = space
-        self._compared = compared
+        self._shares = shares
         self._directions = directions(ranges([root]))
         self._known: dict[tuple[Node, str, int], Step | NoFigures] = {}
         self._terms: dict[Node, dict[Node, Fraction]] = {}
         self._backgrounds = backgrounds
 
-    def against(self, node: Node, figure: str, sign: int, depth: int = 0) -> Step | NoFigures:
+    def find(self, node: Node, figure: str, sign: int, depth: int = 0) -> Step | NoFigures:
         """Return a step up in *figure* that lowers *node*, or that raises it if *sign* is negative."""
         key = (node, figure, sign)
         if key not in self._known:
             self._known[key] = self._search(node, figure, sign, depth + 1)
         return self._known[key]
 
-    def _moved_with(self, figure: str) -> list[str]:
-        """Return the aggregates over the bloc that can change with the unit's *figure*."""
+    def _aggregates_moving_with(self, figure: str) -> list[str]:
         return [
             name
-            for name, own in self._compared.items()
-            if own is None or figure in self.space.names_in(own)
+            for name, share in self._shares.items()
+            if share is None or figure in self.space.names_in(share)
         ]
 
     def _moves(self, node: Node) -> Mapping[str, Direction]:
+        """Return which way *node* is proved to move with each symbol in it."""
         if node not in self._directions:
             self._directions |= directions(ranges([node]))
         return self._directions[node]
 
     def _search(self, node: Node, figure: str, sign: int, depth: int) -> Step | NoFigures:
+        """Return a loss in *node*. Its proved direction is asked first, then its parts, and last the solver."""
         moves = self._moves(node)
-        aggregates = [name for name in self._moved_with(figure) if name in moves]
+        aggregates = [name for name in self._aggregates_moving_with(figure) if name in moves]
         move = moves.get(figure, Direction.STEADY)
         if not aggregates and move in (Direction.STEADY, Direction(sign)):
-            return IMPOSSIBLE
+            return IMPOSSIBLE  # it is proved to stay, or to move the right way
 
         if node not in self._terms:
             self._terms[node] = terms_of(node)
-        factors = self._terms[node]
+        factors = self._terms[node]  # each term of the sum, with its multiplier
+        is_sum = node not in factors  # anything else is its own only term
         moving = {figure, *aggregates}
-        terms = [term for term in factors if not self._moves(term).keys().isdisjoint(moving)]
-        parts = [(term, sign if factors[term] > 0 else -sign) for term in terms]
-        if node in factors:
-            is_rising = isinstance(node, Apply) and node.op in RISING_OPERATORS
-            parts = [(arg, sign) for arg in node.args] if is_rising else []  # type: ignore[union-attr]
-        elif len(parts) <= 1:
-            answers = [self.against(term, figure, way, depth) for term, way in parts]
-            return answers[0] if answers else IMPOSSIBLE
+        moving_terms = [term for term in factors if not self._moves(term).keys().isdisjoint(moving)]
 
-        moved = sum_of(factors, terms)
-        if node not in factors and len(self.space.names_in(moved)) <= FEW_SYMBOLS:
+        # The node can lose only if one of these parts does, each with its own sign.
+        parts: list[tuple[Node, int]] = []
+        if is_sum:
+            parts = [(term, sign if factors[term] > 0 else -sign) for term in moving_terms]
+            if len(parts) <= 1:  # nothing can make up for a single term
+                answers = [self.find(part, figure, part_sign, depth) for part, part_sign in parts]
+                return answers[0] if answers else IMPOSSIBLE
+        elif isinstance(node, Apply) and node.op in RISING_OPERATORS:  # a cap or a rounding, say
+            parts = [(arg, sign) for arg in node.args]
+
+        moving_sum = sum_of(factors, moving_terms)
+        if is_sum and len(self.space.names_in(moving_sum)) <= FEW_SYMBOLS:
             # The terms of one criterion often move against each other, so their sum is asked first.
-            answer = self._solved(moved, figure, aggregates, sign)
+            answer = self._ask_solver(moving_sum, figure, aggregates, sign)
             if answer is not UNKNOWN:
                 return answer
         if parts and depth < MOST_DEPTH:
-            answers = [self.against(part, figure, way, depth) for part, way in parts]
+            answers = [self.find(part, figure, part_sign, depth) for part, part_sign in parts]
             if all(answer is IMPOSSIBLE for answer in answers):
                 return IMPOSSIBLE
-            for step in self._in_other_reports(answers):
-                if self.goes_against(moved, step, sign):
+            for step in self._in_other_reports(answers):  # a part's loss may show in the whole
+                if self.is_loss(moving_sum, step, sign):
                     return step
-        return self._solved(moved, figure, aggregates, sign)
+        return self._ask_solver(moving_sum, figure, aggregates, sign)
 
-    def goes_against(self, node: Node, step: Step, sign: int) -> bool:
+    def is_loss(self, node: Node, step: Step, sign: int) -> bool:
         """Say whether *step* lowers *node*, or raises it if *sign* is negative."""
         change = self.space.value(node, step.after) - self.space.value(node, step.figures)
         return sign * change < 0
@@ -137,41 +151,54 @@ class Losses:
                 for background in self._backgrounds():
                     yield Step({**background, **step.figures}, step.changes)
 
-    def _solved(
+    def _ask_solver(
         self, node: Node, figure: str, aggregates: Sequence[str], sign: int
     ) -> Step | NoFigures:
+        """Ask the solver for a loss in *node*, in which the *aggregates* move with *figure*.
+
+        The second report has symbols of its own, such as `late'`, for what changes. All others are shared.
+        """
         space = self.space
         changing = [figure, *aggregates]
         raised = {name: evolve(space.symbols[name], name=name + RAISED) for name in changing}
-        shares = [own for name in aggregates if (own := self._compared[name]) is not None]
-        names = space.tied_to(
-            [*changing, *(n for one in (node, *shares) for n in space.names_in(one))]
-        )
-        affected = space.conditions_on(changing)
-        # An aggregate that *node* lacks moves too, so the conditions on it say nothing here.
-        unseen = set(self._moved_with(figure)) - set(aggregates)
-        affected = [one for one in affected if unseen.isdisjoint(space.names_in(one))]
-        second = replaced([node, *affected, *shares], raised)
-
-        conditions = [
-            tree.apply(Op.MORE, raised[figure], space.symbols[figure]),
-            tree.apply(Op.MORE, *(node, second[node])[::sign]),
-            *space.conditions_on(names),
-            *(second[condition] for condition in affected),
+        shares = {name: share for name in aggregates if (share := self._shares[name]) is not None}
+        formulas = (node, *shares.values())
+        names_read = [name for formula in formulas for name in space.names_in(formula)]
+        names = space.tied_to([*changing, *names_read])
+        # The second report must keep the conditions too. But an aggregate that *node* lacks has no second symbol,
+        # although it moves, so the conditions on it say nothing here.
+        left_out = set(self._aggregates_moving_with(figure)) - set(aggregates)
+        affected = [
+            condition
+            for condition in space.conditions_on(changing)
+            if left_out.isdisjoint(space.names_in(condition))
         ]
-        for name in aggregates:
-            if (own := self._compared[name]) is not None:
-                gain = tree.subtract(second[own], own)
-                conditions += _following(space.symbols[name], raised[name], gain)
-        solved = space.solver.solve(conditions)
-        if isinstance(solved, NoFigures):
-            return solved
-        solved = self._in_round_figures(conditions) or solved
-        figures = {name: solved.get(name, space.plain[name]) for name in names}
-        return Step(figures, {name: solved.get(name + RAISED, figures[name]) for name in changing})
+        in_second = replaced([node, *affected, *shares.values()], raised)
+
+        greater, smaller = (node, in_second[node]) if sign > 0 else (in_second[node], node)
+        conditions = [
+            tree.apply(Op.MORE, raised[figure], space.symbols[figure]),  # the figure rises
+            tree.apply(Op.MORE, greater, smaller),  # the formula moves the wrong way
+            *space.conditions_on(names),
+            *(in_second[condition] for condition in affected),
+        ]
+        for name, share in shares.items():
+            share_change = tree.subtract(in_second[share], share)
+            conditions += _aggregate_follows(space.symbols[name], raised[name], share_change)
+
+        solution = space.solver.solve(conditions)
+        if isinstance(solution, NoFigures):
+            return solution
+        solution = self._in_round_figures(conditions) or solution
+        figures = {name: solution.get(name, space.plain[name]) for name in names}
+        changes = {name: solution.get(name + RAISED, figures[name]) for name in changing}
+        return Step(figures, changes)
 
     def _in_round_figures(self, conditions: Sequence[Node]) -> Figures | None:
-        """Return a solution in the steps that are tried, if those are coarser. That there is none proves nothing."""
+        """Return a solution in which figures that allow very many decimals have only a few.
+
+        It is None if there are no such figures, or no such solution was found, which proves nothing.
+        """
         coarser: dict[str, Node] = {}
         for symbol in tree.symbols(*conditions):
             step = step_to_try(symbol.quantity)
@@ -179,21 +206,23 @@ class Losses:
                 coarser[symbol.name] = Symbol(symbol.name, evolve(symbol.quantity, step=step))
         if not coarser:
             return None
-        asked = replaced(conditions, coarser)
-        solved = self.space.solver.solve([asked[one] for one in conditions], NARROWING_EFFORT)
-        return None if isinstance(solved, NoFigures) else solved
+        rewritten = replaced(conditions, coarser)
+        coarse_conditions = [rewritten[condition] for condition in conditions]
+        solution = self.space.solver.solve(coarse_conditions, NARROWING_EFFORT)
+        return None if isinstance(solution, NoFigures) else solution
 
     def narrowed(self, node: Node, figure: str, step: Step, sign: int) -> Step:
         """Return a part of *step* that goes the wrong way too, between neighbouring values if possible."""
-        if len(step.changes) > 1:
+        if len(step.changes) > 1:  # aggregates move too, and their values in between are not known
             return step
         quantity = self.space.symbols[figure].quantity
-        tried = step_to_try(quantity)
-        step = self._halved(node, figure, step, sign, tried)
-        if quantity.grain is None or quantity.grain == tried:
+        coarse_grain = step_to_try(quantity)
+        step = self._halved(node, figure, step, sign, coarse_grain)
+        if quantity.grain is None or quantity.grain == coarse_grain:
             return step
 
-        # Such a figure has no neighbours that anybody reports, so the fewest decimals that show the loss are taken.
+        # The figure allows more decimals than anybody reports. So the loss is located exactly, and then widened to
+        # whole numbers, to tenths and so on, until it shows with the fewest decimals.
         step = self._halved(node, figure, step, sign, quantity.grain)
         grain = Fraction(1)
         while grain % quantity.grain == 0:
@@ -204,7 +233,7 @@ class Losses:
                 quantity.range.contains(end[figure]) and self.space.allows(end, [figure])
                 for end in (wider.figures, wider.after)
             )
-            if is_allowed and self.goes_against(node, wider, sign):
+            if is_allowed and self.is_loss(node, wider, sign):
                 return self._halved(node, figure, wider, sign, grain)
             grain /= 10
         return step
@@ -220,25 +249,28 @@ class Losses:
             halfway = {**step.figures, figure: middle}
             if middle >= high or not self.space.allows(halfway, [figure]):
                 break
+            # If the lower half is no loss, the upper half must be one.
             lower = Step(step.figures, {figure: middle})
-            step = lower if self.goes_against(node, lower, sign) else Step(halfway, step.changes)
+            step = lower if self.is_loss(node, lower, sign) else Step(halfway, step.changes)
         return step
 
 
-def _following(before: Symbol, after: Symbol, gain: Node) -> list[Node]:
-    """Return what is known of the change in an aggregate when the unit's own share changes by *gain*."""
-    role, (aggregate, *_) = split_variable_name(before.name)
+def _aggregate_follows(before: Symbol, after: Symbol, share_change: Node) -> list[Node]:
+    """Return the conditions on how an aggregate changes when the unit's share in it changes by *share_change*."""
+    role, (kind, *_) = split_variable_name(before.name)  # the name is like `bloc:mean:late`
     assert role is Role.BLOC
     change = tree.subtract(after, before)
-    if aggregate in FOLLOWING:
+    if kind in FOLLOWING:  # a sum or a mean, say, changes by something from 0 to *share_change*
         return [
-            tree.at_least(change, tree.minimum(gain, tree.ZERO)),
-            tree.at_least(tree.maximum(gain, tree.ZERO), change),
+            tree.at_least(change, tree.minimum(share_change, tree.ZERO)),
+            tree.at_least(tree.maximum(share_change, tree.ZERO), change),
         ]
-    if aggregate in RANKS:
-        along = tree.multiply(tree.constant(RANKS[aggregate]), change)
+    if kind in RANKS:  # a rank never moves against the share
+        aligned_change = tree.multiply(tree.constant(RANKS[kind]), change)
+        share_falls = tree.apply(Op.MORE, tree.ZERO, share_change)
+        share_rises = tree.apply(Op.MORE, share_change, tree.ZERO)
         return [
-            tree.any_of(tree.apply(Op.MORE, tree.ZERO, gain), tree.at_least(along, tree.ZERO)),
-            tree.any_of(tree.apply(Op.MORE, gain, tree.ZERO), tree.at_least(tree.ZERO, along)),
+            tree.any_of(share_falls, tree.at_least(aligned_change, tree.ZERO)),
+            tree.any_of(share_rises, tree.at_least(tree.ZERO, aligned_change)),
         ]
     return []

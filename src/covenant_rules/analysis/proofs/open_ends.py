@@ -1,4 +1,8 @@
-"""The limits of figures that end a total where no cap does."""
+"""Finds the figures whose own limits end a total where no cap does.
+
+If each initiative earns 2 points without a cap, and at most 50 may be reported, the greatest total rests on that 50.
+The *sign* is 1 for the greatest total and -1 for the least.
+"""
 
 from __future__ import annotations
 
@@ -22,20 +26,20 @@ def ending_limits(reports: Reports, extreme: Figures, sign: int) -> dict[str, Fr
     for name, symbol in reports.figures.items():
         if name.partition("@")[0] not in measures:
             continue
-        for limit, beyond in _steps_beyond(symbol.quantity).items():
+        for limit, beyond in _values_beyond(symbol.quantity).items():
             if _goes_farther(reports, values, name, limit, beyond, sign):
                 limits[name] = limit
     return limits
 
 
 def _may_run_on(line: Line) -> bool:
-    """Say whether the standard points are no end to *line*."""
+    """Say whether *line* may give or take points outside the range from 0 to its standard points."""
     if line.effect is not Effect.AWARD or line.bound.get("exceed") == "continue":
         return True
     return not range_of(line.formula).within(Interval(Fraction(0), line.points))
 
 
-def _steps_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
+def _values_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
     """Return a value far beyond each limit that the covenant's author chose; 0 and a list of answers end by nature."""
     low = quantity.range.low
     high = quantity.range.high
@@ -43,17 +47,18 @@ def _steps_beyond(quantity: Quantity) -> dict[Fraction, Fraction]:
         return {}
     # One step would not do, since a line may count only every tenth case.
     width = max(abs(low or Fraction(0)), abs(high or Fraction(0)))
-    steps = {}
-    if low:
-        steps[low] = low - width if low < 0 or quantity.unit is Unit.DATE else Fraction(0)
+    beyond = {}
+    if low:  # an amount with a positive minimum is tried at 0, and not below
+        beyond[low] = low - width if low < 0 or quantity.unit is Unit.DATE else Fraction(0)
     if high:
-        steps[high] = high + width
-    return steps
+        beyond[high] = high + width
+    return beyond
 
 
 def _goes_farther(
     reports: Reports, values: Figures, name: str, limit: Fraction, beyond: Fraction, sign: int
 ) -> bool:
+    """Say whether the total would go farther than at *values* if the figure *name* could pass *limit* to *beyond*."""
     space = reports.space
     total = reports.fixed(reports.formula.total)
     widened = {**values, name: beyond}

@@ -1,4 +1,8 @@
-"""The opening of a proof's text: the verdict, and the figures that it does not cover."""
+"""Words the opening of a proof's text: the verdict, and the figures that it does not cover.
+
+A line's *claim* says whether more or less of a figure is better. A figure is *undirected* if its claims give no
+direction that could be examined.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +11,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from covenant_rules.analysis.proofs.claims import Claim, NoDirection, claimed_direction
 from covenant_rules.analysis.proofs.phrases import figure_title, indented, phrase
 from covenant_rules.analysis.proofs.results import Verdict
-from covenant_rules.analysis.proofs.summary import claims_by_measure, homes_of, is_plain_divisor
+from covenant_rules.analysis.proofs.summary import (
+    claims_by_measure,
+    covenant_by_measure,
+    is_plain_divisor,
+)
 from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.scoring.ceiling_ties import TIE_UNDER_CEILING
@@ -21,7 +29,8 @@ SHOWN_WARNINGS = (TABLE_OUT_OF_ORDER, ABOVE_EVERY_CLASS, TIE_UNDER_CEILING)
 def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
     """Yield the verdict, the warnings that it leaves standing, and each unexamined figure with the reason."""
     claims = claims_by_measure(bloc)
-    homes = homes_of(bloc)
+    covenants = covenant_by_measure(bloc)
+    # Nobody expects a direction of a mere divisor, so it leaves the proof complete.
     unexamined = [name for name in undirected if not is_plain_divisor(claims[name])]
     is_partial = verdict is Verdict.PROVED and unexamined
     yield phrase(
@@ -34,7 +43,7 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
     if unexamined:
         yield phrase("unexamined")
         for name in unexamined:
-            title = figure_title(name, homes[name])
+            title = figure_title(name, covenants[name])
             yield indented(Text.joined(": ", [title, _reason(claims[name])]))
         yield phrase("state_direction")
 
@@ -42,10 +51,11 @@ def opening(verdict: Verdict, undirected: Sequence[str], bloc: Bloc) -> Iterator
 def _reason(claims: Mapping[str, Claim]) -> Text:
     """Return why the *claims* of some lines give their figure no direction."""
     if claimed_direction(claims.values()) is not None:
+        # Samples suggested a direction, but the question about it was withdrawn.
         if stating := [line for line, claim in claims.items() if claim.is_beside_result]:
             return phrase("because_beside_result", lines=", ".join(stating))
         return phrase("because_unsettled", lines=", ".join(claims))
-    for reason in NoDirection:
+    for reason in NoDirection:  # the likeliest mistake comes first
         lines = [line for line, claim in claims.items() if claim.reason is reason]
         if lines:
             return phrase(f"because_{reason}", lines=", ".join(lines))

@@ -1,4 +1,9 @@
-"""The distinct registrations of a bloc, each set apart from the reports and results of its year."""
+"""Groups the units of a bloc into *parties* that registered alike, so that each proof is made once for a party.
+
+A party is set apart from the reports of its year. *Links* are figures that a unit takes from other results, such as
+last year's. A *witness* is a sample report, and its *peers* are the other units around it. A bloc is *open* while any
+unit may still join it. Where persons are scored, their *post* decides which criteria apply.
+"""
 
 from __future__ import annotations
 
@@ -70,8 +75,9 @@ def is_open_to_all(bloc: Bloc) -> bool:
     """
     reporting = {report.unit for report in bloc.reports}
     return all(
-        one.unit in reporting and one == Registration(one.unit, Text.same(one.unit))
-        for one in bloc.registrations
+        registration.unit in reporting
+        and registration == Registration(registration.unit, Text.same(registration.unit))
+        for registration in bloc.registrations
     )
 
 
@@ -79,33 +85,37 @@ def parties_of(bloc: Bloc, *, with_links: bool) -> list[Party]:
     """Return the parties of *bloc*. Without links, a figure from another year is as free as a reported one."""
     is_signed = bool(bloc.registrations)
     is_open = is_open_to_all(bloc)
-    if not is_signed:
+    if not is_signed:  # one made-up unit stands for whoever may sign
         bloc = evolve(bloc, registrations=(Registration(ANY_UNIT, word("standings.unit")),))
-    if is_open:
+    if is_open:  # a unit that joins may still fill every slot
         bloc = evolve(bloc, covenant=with_slots_kept_open(bloc.covenant))
     if not with_links:
         bloc = evolve(bloc, links=Links())
     stage = stage_of(bloc)
-    every = evidence_of(bloc, stage)
+    bloc_evidence = evidence_of(bloc, stage)
+    # Units may be registered in several named blocs, and are compared only within their own.
     sizes = Counter(name_key(registration.bloc or "") for registration in bloc.registrations)
 
-    firsts: dict[object, Party] = {}
+    parties: dict[object, Party] = {}  # each is built from its first unit
     units: dict[object, list[str]] = {}
     for registration in bloc.registrations:
-        members = every.members[every.bloc_of(registration)]
+        members = bloc_evidence.members[bloc_evidence.bloc_of(registration)]
         peers = (len(members) if is_signed else SUPPOSED_BLOC) - 1
         most_units = None if is_open else _most_units(registration, sizes)
-        blank = UnitEvidence(every, registration, Report(registration.unit, stage))
-        linked = settled_links(blank)
-        for signed in _with_posts(blank):
-            key = _likeness(UnitEvidence(every, signed, blank.report), linked, (peers, most_units))
-            if key not in firsts:
-                links = Links(figures={signed.unit: linked} if linked else {})
-                alone = Bloc(bloc.covenant, (signed,), links=links)
-                firsts[key] = Party(alone, stage, (), peers, most_units)
-            units.setdefault(key, []).append(signed.unit)
+        empty_report = Report(registration.unit, stage)
+        before_reporting = UnitEvidence(bloc_evidence, registration, empty_report)
+        linked = settled_links(before_reporting)
+        for with_post in _with_posts(before_reporting):
+            evidence = UnitEvidence(bloc_evidence, with_post, empty_report)
+            key = _party_key(evidence, linked, (peers, most_units))
+            if key not in parties:
+                links = Links(figures={with_post.unit: linked} if linked else {})
+                alone = Bloc(bloc.covenant, (with_post,), links=links)
+                parties[key] = Party(alone, stage, (), peers, most_units)
+            units.setdefault(key, []).append(with_post.unit)
     return [
-        evolve(party, units=tuple(units[key]) if is_signed else ()) for key, party in firsts.items()
+        evolve(party, units=tuple(units[key]) if is_signed else ())
+        for key, party in parties.items()
     ]
 
 
@@ -118,7 +128,7 @@ def _most_units(registration: Registration, sizes: Counter[str]) -> int:
 
 def settled_links(evidence: UnitEvidence) -> dict[str, LinkedValue]:
     """Return the figures that a unit takes from other results, as far as those are known."""
-    return {name: one for name, one in evidence.linked.items() if one.value.exact is not None}
+    return {name: link for name, link in evidence.linked.items() if link.value.exact is not None}
 
 
 def _with_posts(evidence: UnitEvidence) -> Iterator[Registration]:
@@ -132,20 +142,25 @@ def _with_posts(evidence: UnitEvidence) -> Iterator[Registration]:
         yield evolve(evidence.registration, posts=posts)
 
 
-def _likeness(evidence: UnitEvidence, linked: Mapping[str, LinkedValue], size: object) -> object:
-    """Return all about a registration that can change its points."""
+def _party_key(
+    evidence: UnitEvidence, linked: Mapping[str, LinkedValue], bloc_size: object
+) -> object:
+    """Return all about a registration that can change its points; units with equal keys form one party."""
     covenant = evidence.covenant
+    # Each symbol that the lines read is a role and a key: a plain figure is `(None, (id,))`.
     roles = {role for line in covenant.lines for role in line.roles}
+    # Lines may read facts of the registration itself, such as how many days late it was.
     facts = sorted(key[0] for role, key in roles if role is None and key[0] in BUILT_IN_MEASURES)
+    compares_with_bloc = any(role is Role.BLOC for role, _ in roles)
     unit = evidence.registration.unit
     return (
         tuple(evidence.registration.slots.items()),
         tuple(evidence.participation.in_force_by_name.items()),
-        evidence.participation.counting,
+        evidence.participation.counting,  # the periods in which it is assessed
         evidence.participation.exempt,
         frozenset(evidence.registration.targets.items()),
         tuple(evidence.measure_value(fact) for fact in facts),
         frozenset((name, figure.value) for name, figure in linked.items()),
-        unit if unit in covenant.jurors.values() else None,
-        size if any(role is Role.BLOC for role, _ in roles) else None,
+        unit if unit in covenant.jurors.values() else None,  # a juror does not judge itself
+        bloc_size if compares_with_bloc else None,
     )

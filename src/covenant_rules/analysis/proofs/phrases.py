@@ -8,7 +8,14 @@ from functools import partial
 
 from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.printed_numbers import format_number
-from covenant_rules.text.language import Text, decimal_places, key_for_count, spoken_text, word
+from covenant_rules.text.language import (
+    Language,
+    Text,
+    decimal_places,
+    key_for_count,
+    spoken_text,
+    word,
+)
 
 MOST_NAMED = 6
 INDENT = "  "
@@ -16,12 +23,16 @@ INDENT = "  "
 
 def phrase(key: str, **values: object) -> Text:
     """Return an entry of the catalogue of proofs with its gaps filled."""
-    text = word(f"proofs.{key}")
-    return Text.each(
-        lambda language: text.in_(language).format(
-            **{k: v.in_(language) if isinstance(v, Text) else v for k, v in values.items()}
-        )
-    )
+    template = word(f"proofs.{key}")
+
+    def in_language(language: Language) -> str:
+        translated = {
+            name: value.in_(language) if isinstance(value, Text) else value
+            for name, value in values.items()
+        }
+        return template.in_(language).format(**translated)
+
+    return Text.each(in_language)
 
 
 def number(value: Fraction | None) -> Text:

@@ -130,6 +130,7 @@ def prove(
     prover = Prover(load_as_bloc(covenant, registry), solver)
     answers = [*prover.extremes(), *prover.limits(limits_as_interval(total))]
     answers += [*prover.improvements(), *prover.reach()]
+    # A direction that only samples suggested may not stand. Its figure is then listed as not examined.
     withdrawn = prover.withdrawn(answers)
     answers = [answer for answer in answers if answer not in withdrawn]
     unsettled = (answer.figure.partition("@")[0] for answer in withdrawn if answer.figure)

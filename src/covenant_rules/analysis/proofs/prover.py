@@ -1,4 +1,10 @@
-"""All questions about one bloc, asked for each distinct registration."""
+"""Asks all questions of a proof about one bloc, and merges the answers of its parties.
+
+A *party* is a group of units that registered alike, and `Reports` stands for all that it can report. *Marks* are
+special rows, such as exemptions. A line's *claim* says whether more or less of a figure is better.
+An `Answer` is about a `subject`, which is a criterion, a class, or None for the total. Its *witnesses* are sample
+reports, and its `bound` is a proved limit. In a covenant with periods, a figure is named `measure@period`.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +68,9 @@ class Prover:
 
     def improvements(self) -> list[Answer]:
         """Return whether anybody loses by doing better."""
-        return self._ask(self.unlinked_parties, lambda one: improvement_answers(self.reports(one)))
+        return self._ask(
+            self.unlinked_parties, lambda party: improvement_answers(self.reports(party))
+        )
 
     def reach(self) -> list[Answer]:
         """Return whether all points and classes can be earned."""
@@ -84,16 +92,19 @@ class Prover:
         Those are the undecided ones, and the refuted ones beside a stated result. The covenant never made such a
         claim, so its figure is named as not examined and the verdict stands.
         """
-        void = set[tuple[str | None, str | None, Verdict]]()
+        # Each is a figure, a criterion or None for the total, and the verdict that cannot stand there.
+        unfounded = set[tuple[str | None, str | None, Verdict]]()
         for party in self.unlinked_parties:
             for figure, by_part in claims_by_figure(self.reports(party)).items():
                 for part, claims in by_part.items():
                     if any(claim.is_sampled for claim in claims):
-                        void.add((figure, part, Verdict.UNDECIDED))
+                        unfounded.add((figure, part, Verdict.UNDECIDED))
                     if not is_refutable(claims):
-                        void.add((figure, part, Verdict.REFUTED))
+                        unfounded.add((figure, part, Verdict.REFUTED))
         return [
-            answer for answer in answers if (answer.figure, answer.subject, answer.verdict) in void
+            answer
+            for answer in answers
+            if (answer.figure, answer.subject, answer.verdict) in unfounded
         ]
 
     def supposed(self) -> tuple[str, ...]:
@@ -102,13 +113,14 @@ class Prover:
         return tuple(dict.fromkeys(names))
 
     def _extreme_answers(self, party: Party) -> Iterator[Answer]:
-        reached: dict[object, Answer] = {}
+        """Yield the least and the greatest total of *party*, first without marks and then with them."""
+        proved: dict[object, Answer] = {}
         for answer in self._in_each_space(extreme_answers, party):
-            # A report without marks is a witness among those with marks too.
-            known = reached.get((answer.question, answer.bound))
-            yield answer if known is None else evolve(known, with_marks=answer.with_marks)
+            # If marks leave the bound as it is, the witness without marks proves it here too.
+            earlier = proved.get((answer.question, answer.bound))
+            yield answer if earlier is None else evolve(earlier, with_marks=answer.with_marks)
             if answer.verdict is Verdict.PROVED:
-                reached[answer.question, answer.bound] = answer
+                proved[answer.question, answer.bound] = answer
 
     def _reach_answers(self, party: Party) -> Iterator[Answer]:
         yield from criterion_answers(self.reports(party))
@@ -130,11 +142,12 @@ class Prover:
         for party in track_progress(parties, "proofs"):
             if not party.evidence.participation.counting:
                 continue  # not assessed in this year
-            is_void = self.reports(party).space.seems_empty
+            # If no valid report was found, any claim about all reports might hold, and would mean nothing.
+            has_no_reports = self.reports(party).space.seems_empty
             for answer in questions(party):
-                if is_void:
+                if has_no_reports:
                     answer = evolve(answer, verdict=Verdict.UNDECIDED, bound=None)  # noqa: PLW2901
-                key = _likeness(answer)
+                key = _merge_key(answer)
                 firsts.setdefault(key, answer)
                 units.setdefault(key, {}).update(dict.fromkeys(party.units))
         answers = [evolve(answer, units=tuple(units[key])) for key, answer in firsts.items()]
@@ -142,30 +155,36 @@ class Prover:
 
 
 def _without_outdone(answers: list[Answer]) -> list[Answer]:
-    """Return *answers* without those that another party denies for the same units, such as those of another post."""
-    rivals: dict[object, list[Answer]] = {}
+    """Return *answers* without those that another answer contradicts for the same units.
+
+    A person whose post is not known is examined once for each post, and only what holds for all may be promised.
+    """
+    by_question: dict[object, list[Answer]] = {}
     for answer in answers:
-        rivals.setdefault(_claim(answer), []).append(answer)
+        by_question.setdefault(_question_key(answer), []).append(answer)
     return [
         answer
         for answer in answers
-        if not any(_outdoes(rival, answer) for rival in rivals[_claim(answer)])
+        if not any(_outdoes(rival, answer) for rival in by_question[_question_key(answer)])
     ]
 
 
-def _claim(answer: Answer) -> object:
+def _question_key(answer: Answer) -> object:
+    """Return what was asked and for whom, whatever the period and the verdict."""
     measure = None if answer.figure is None else answer.figure.partition("@")[0]
     return answer.question, answer.subject, measure, answer.better, answer.limit, answer.units
 
 
 def _outdoes(rival: Answer, answer: Answer) -> bool:
-    """Say whether *rival* finds that *answer* promises too much of every report."""
-    if rival.with_marks and not answer.with_marks:
+    """Say whether *rival*, an answer to the same question, shows that *answer* promises too much."""
+    if rival.with_marks and not answer.with_marks:  # the rival is about more reports
         return False
     if answer.question in (Question.FULL_POINTS, Question.CLASS):
-        return False
+        return False  # these ask for one report, and promise nothing about all
     if answer.question not in (Question.LEAST, Question.GREATEST):
+        # A limit or a direction is proved only if it is proved in both.
         return answer.verdict is Verdict.PROVED and rival.verdict is not Verdict.PROVED
+    # Of two extremes the farther one holds, and having no bound is the farthest.
     if answer.bound is None:
         return False
     if rival.bound is None:
@@ -175,14 +194,18 @@ def _outdoes(rival: Answer, answer: Answer) -> bool:
     return rival.bound > answer.bound
 
 
-def _likeness(answer: Answer) -> object:
-    """Return what sets an answer apart; a witness of a refutation holds only for those who signed alike."""
+def _merge_key(answer: Answer) -> object:
+    """Return a key that is equal for answers that may be shown as one, even from other parties or periods.
+
+    It is the answer without its period and its witnesses, and then as much of the witnesses as must agree.
+    """
     measure = None if answer.figure is None else answer.figure.partition("@")[0]
-    shown: object = None
+    must_agree: object = None
     if answer.verdict is Verdict.REFUTED and answer.figure is not None:
-        shown = tuple(witness.figures.get(answer.figure) for witness in answer.witnesses)
+        # A loss by doing better: the two values of the figure between which it happens.
+        must_agree = tuple(witness.figures.get(answer.figure) for witness in answer.witnesses)
     elif answer.question in (Question.LEAST, Question.GREATEST):
-        shown = tuple(witness.points for witness in answer.witnesses)
-    elif answer.subject is None:
-        shown = answer.witnesses
-    return evolve(answer, figure=measure, witnesses=(), ended_by=FrozenDict()), shown
+        must_agree = tuple(witness.points for witness in answer.witnesses)
+    elif answer.subject is None:  # a limit of the total: the whole report that passes it
+        must_agree = answer.witnesses
+    return evolve(answer, figure=measure, witnesses=(), ended_by=FrozenDict()), must_agree

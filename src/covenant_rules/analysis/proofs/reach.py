@@ -1,4 +1,8 @@
-"""The questions whether the full points of each criterion, and the points of each class, can be earned."""
+"""Answers the questions whether the full points of each criterion, and the points of each class, can be earned.
+
+`Reports` stands for all reports that units with one registration can give. A *witness* is one such report, scored by
+the real engine, which proves a yes. It may also *suppose* values that are not registered yet, such as a target.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from covenant_rules.analysis.proofs.bands import figures_within
 from covenant_rules.analysis.proofs.extremes import UP
 from covenant_rules.analysis.proofs.replay import Replay, replay, witnesses_of
 from covenant_rules.analysis.proofs.reports import Reports
-from covenant_rules.analysis.proofs.results import Answer, Question, Verdict
+from covenant_rules.analysis.proofs.results import Answer, Question, Verdict, Witness
 from covenant_rules.analysis.proofs.solver import IMPOSSIBLE, NoFigures
 from covenant_rules.analysis.proofs.tidying import completed
 from covenant_rules.formula.table import Band
@@ -25,33 +29,45 @@ def criterion_answers(reports: Reports) -> Iterator[Answer]:
     """Yield for each criterion with standard points whether they can be earned."""
     participation = reports.party.evidence.participation
     # A criterion is the same in every period, so the first in which it applies stands for all.
-    periods = {
+    first_period = {
         criterion.id: period
         for period in reversed(participation.counting)
         for criterion in participation.applying[period]
     }
-    criteria = [one for one in reports.party.covenant.criteria if one.points and one.id in periods]
-    nodes = [reports.formula.periods[periods[one.id]].nodes[one.id].points for one in criteria]
+    criteria = [
+        criterion
+        for criterion in reports.party.covenant.criteria
+        if criterion.points and criterion.id in first_period
+    ]
+    nodes = [
+        reports.formula.periods[first_period[criterion.id]].nodes[criterion.id].points
+        for criterion in criteria
+    ]
     # Reading a report takes as long as the covenant is large, and one report answers for most criteria.
     best = _best_report(reports, track_progress(nodes, "reach"))
     for criterion, node in zip(criteria, nodes, strict=True):
-        asked = Answer(question=Question.FULL_POINTS, subject=criterion.id, limit=criterion.points)
+        undecided = Answer(
+            question=Question.FULL_POINTS, subject=criterion.id, limit=criterion.points
+        )
         witness = None if best is None else best.witness(node)
         if witness is not None and witness.points >= criterion.points:
-            bearing = completed(reports, node, {})
-            figures = {name: witness.figures[name] for name in bearing if name in witness.figures}
-            supposed = {
-                name: witness.supposed[name] for name in bearing if name in witness.supposed
-            }
-            witness = evolve(witness, figures=FrozenDict(figures), supposed=FrozenDict(supposed))
-            yield evolve(asked, verdict=Verdict.PROVED, witnesses=(witness,))
-        else:
-            yield _reaches(reports, asked, node, Band(low=criterion.points))
+            witnesses = (_limited_to(node, witness, reports),)
+            yield evolve(undecided, verdict=Verdict.PROVED, witnesses=witnesses)
+        else:  # this criterion needs a search of its own
+            yield _reach_answer(reports, undecided, node, Band(low=criterion.points))
+
+
+def _limited_to(node: Node, witness: Witness, reports: Reports) -> Witness:
+    """Return *witness* with only the values that bear on *node*."""
+    names = completed(reports, node, {})
+    figures = {name: witness.figures[name] for name in names if name in witness.figures}
+    supposed = {name: witness.supposed[name] for name in names if name in witness.supposed}
+    return evolve(witness, figures=FrozenDict(figures), supposed=FrozenDict(supposed))
 
 
 def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
     """Return a report in which each of *nodes* is at its best, unless it shares figures with a later one."""
-    if reports.aggregates:
+    if reports.aggregates:  # the points depend on the other units too
         return None
     figures: dict[str, Fraction] = {}
     for node in nodes:
@@ -60,28 +76,30 @@ def _best_report(reports: Reports, nodes: Iterable[Node]) -> Replay | None:
 
 
 def class_answers(spaces: Sequence[Reports], policy: Policy) -> Iterator[Answer]:
-    """Yield for each class whether its points can be earned, in the first of *spaces* or in a wider one."""
+    """Yield for each class whether its points can be earned in one of *spaces*: without special rows, or with them."""
     for rule in policy.classes:
         for reports in spaces:
             node = reports.formula.total if policy.rounded else reports.formula.overall.points
-            asked = Answer(question=Question.CLASS, subject=rule.id)
-            answer = _reaches(reports, asked, node, rule.points)
+            undecided = Answer(question=Question.CLASS, subject=rule.id)
+            answer = _reach_answer(reports, undecided, node, rule.points)
             if answer.verdict is Verdict.PROVED:
                 break
         yield answer
 
 
-def _reaches(reports: Reports, asked: Answer, node: Node, band: Band) -> Answer:
+def _reach_answer(reports: Reports, undecided: Answer, node: Node, band: Band) -> Answer:
+    """Return the answer *undecided* as proved if a witness has points in *band*, or as refuted if no report can."""
     fixed = reports.fixed(node)
     figures = figures_within(fixed, band, reports.extremes)
     if figures is IMPOSSIBLE:
+        # The most that can be earned is told only if it is the reason; points may also jump over a band.
         bound = reports.extremes.of(fixed, UP).bound
         is_too_low = bound is not None and band.low is not None and bound <= band.low
-        return evolve(asked, verdict=Verdict.REFUTED, bound=bound if is_too_low else None)
-    if isinstance(figures, NoFigures):
-        return asked
-    scope = None if asked.question is Question.CLASS else node
+        return evolve(undecided, verdict=Verdict.REFUTED, bound=bound if is_too_low else None)
+    if isinstance(figures, NoFigures):  # the solver gave up
+        return undecided
+    scope = None if undecided.question is Question.CLASS else node  # a class takes a whole report
     for witness in witnesses_of(reports, node, completed(reports, scope, figures)):
         if band.holds(witness.points):
-            return evolve(asked, verdict=Verdict.PROVED, witnesses=(witness,))
-    return asked
+            return evolve(undecided, verdict=Verdict.PROVED, witnesses=(witness,))
+    return undecided

@@ -1,4 +1,10 @@
-"""Solutions as real reports: read as a user's figures are, and scored by the exact engine."""
+"""Replays the solver's solutions as real reports, which are read as a user's are and scored by the exact engine.
+
+A report with its points is a *witness*. `Reports` describes all that one *party* of like units can report.
+A solution's *values* hold figures, *marks* (special rows such as exemptions, 1 if present), values that are
+*supposed* because they are not registered yet, and *aggregates* such as the bloc's mean. To bring an aggregate about,
+the unit gets *peers*: copies of itself that all give one other report.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +49,10 @@ class Replay:
 
 
 def replay(reports: Reports, values: Figures, others: Figures | None = None) -> Replay | None:
-    """Return the report of exactly these *values*, among units that report *others*; None if it is refused."""
+    """Return the report of exactly these *values*, or None if the reader refuses it or the unit is not assessed.
+
+    With *others*, the unit stands among peers that report those figures. Without, it is alone.
+    """
     party = reports.party
     marks = [reports.marks[name] for name in reports.marks if values.get(name)]
     missing = {subject for kind, subject in marks if kind is Mark.MISSING}
@@ -57,22 +66,23 @@ def replay(reports: Reports, values: Figures, others: Figures | None = None) -> 
 
     unit = party.registration.unit
     peers = [f"{unit}-{number}" for number in range(party.peers if others is not None else 0)]
-    linked = party.bloc.links.figures
+    # The peers share the figures that the unit takes from other years.
+    linked = party.bloc.links.figures.get(unit, {})
     bloc = evolve(
         party.bloc,
-        registrations=tuple(evolve(party.registration, unit=one) for one in (unit, *peers)),
+        registrations=tuple(evolve(party.registration, unit=id_) for id_ in (unit, *peers)),
         reports=(report, *(evolve(peer_report, unit=peer) for peer in peers)),
-        links=evolve(party.bloc.links, figures=dict.fromkeys((unit, *peers), linked.get(unit, {}))),
+        links=evolve(party.bloc.links, figures=dict.fromkeys((unit, *peers), linked)),
     )
     evidence = evidence_of(bloc, party.stage).of(unit)
     if evidence.participation.counting != party.evidence.participation.counting:
         return None  # exempt from everything, the unit is not assessed at all
     shown = Witness(
-        Fraction(0),
-        FrozenDict(figures),
-        tuple(f"{kind}:{subject}" for kind, subject in marks),
-        FrozenDict({name: values[name] for name in reports.supposed if name in values}),
-        FrozenDict(peer_figures if peers else {}),
+        points=Fraction(0),  # `Replay.witness` fills them in
+        figures=FrozenDict(figures),
+        marks=tuple(f"{kind}:{subject}" for kind, subject in marks),
+        supposed=FrozenDict({name: values[name] for name in reports.supposed if name in values}),
+        others=FrozenDict(peer_figures if peers else {}),
     )
     return Replay(evidence, shown)
 
@@ -126,43 +136,48 @@ def reported_value(value: Fraction, quantity: Quantity) -> Reported:
 
 
 def surroundings(reports: Reports, values: Figures) -> Iterator[Figures | None]:
-    """Yield figures for the other units that may bring about the aggregates in *values*."""
+    """Yield reports for the peers that may bring about the aggregates in *values*; just None if there are none."""
     space = reports.space
     if reports.aggregates.keys().isdisjoint(values):
         yield None
         return
     own = {**space.plain, **values}
-    yield _aimed_at(reports, own)
-    yield own
+    yield _aimed_at_aggregates(reports, own)
+    yield own  # all units report alike
     total = reports.fixed(reports.formula.total)
-    for sign in (DOWN, UP):
+    for sign in (DOWN, UP):  # the peers have the worst total, or the best
         yield {**space.plain, **reports.extremes.of(total, sign).figures}
-    for sign in (DOWN, UP):
+    for sign in (DOWN, UP):  # they differ only in what is compared, and have its least or its most
         yield own | _at_ends(reports, sign)
 
 
-def _aimed_at(reports: Reports, own: Figures) -> Figures:
-    """Return the figures with which all other units come nearest to the aggregates in *own*."""
+def _aimed_at_aggregates(reports: Reports, own: Figures) -> Figures:
+    """Return the figures with which the peers come nearest to the aggregates in *own*.
+
+    If the unit reports 10 and the mean is to be 6, each of four peers reports 5.
+    """
     others = dict(own)
     peers = reports.party.peers
     for name in reports.aggregates:
-        _, (kind, figure) = split_variable_name(name)
+        _, (kind, figure) = split_variable_name(name)  # the name is like `bloc:mean:late`
         if figure not in reports.figures or not peers:
             continue
-        wanted = own[name]
+        aggregate = own[name]
         if kind == "mean":
-            wanted = (wanted * (peers + 1) - own[figure]) / peers
+            wanted = (aggregate * (peers + 1) - own[figure]) / peers
         elif kind == "sum":
-            wanted = (wanted - own[figure]) / peers
-        elif kind.startswith("rank") or wanted == own[figure]:
-            continue
-        values = values_near(reports.figures[figure].quantity, frozenset([wanted]))
-        others[figure] = min(values, key=lambda value: abs(value - wanted))
+            wanted = (aggregate - own[figure]) / peers
+        elif kind.startswith("rank") or aggregate == own[figure]:
+            continue  # a rank tells no figure, and the unit's own figure is already there
+        else:  # a minimum, a maximum or a median is the peers' figure itself
+            wanted = aggregate
+        reportable = values_near(reports.figures[figure].quantity, frozenset([wanted]))
+        others[figure] = min(reportable, key=lambda value: abs(value - wanted))
     return others
 
 
 def _at_ends(reports: Reports, sign: int) -> dict[str, Fraction]:
-    """Return figures that put the other units ahead, or behind, in all that is compared."""
+    """Return figures that make each value that the bloc compares as great as possible, or as small for `DOWN`."""
     figures: dict[str, Fraction] = {}
     for share in reports.aggregates.values():
         if share is not None:

@@ -1,4 +1,15 @@
-"""All reports that one party can give, as a space of symbols, and its covenant's formulas over them."""
+"""Describes all reports that one *party* of like units can give, as symbols and the conditions on them.
+
+In the covenant's formula, what the party has signed becomes a constant, and the rest stays *open*:
+
+- *figures*, named `measure` or `measure@period`;
+- *supposed* values, which a registration has yet to give, such as a target or one of its `BUILT_IN_MEASURES`, like the days late;
+- *aggregates* over the bloc, such as `bloc:mean:late`; the unit's own value in one is its *share*;
+- *marks*, the special rows of a report, such as an exemption or a rejection. Each is a symbol that is 1 or 0.
+
+`split_variable_name` splits a symbol's name into its role and its key; a plain figure has the role None. A line is *absent* if a
+missing or rejected figure makes it give and take nothing.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +42,7 @@ from covenant_rules.formula.tree import Constant, Node, Op, Symbol, symbols
 from covenant_rules.model.caps import Parts
 from covenant_rules.model.terms import Unknown
 from covenant_rules.scoring.evidence import ON
-from covenant_rules.scoring.value_checks import MARK_IS_CUT, checks_of
+from covenant_rules.scoring.value_checks import MARK_IS_CUT, value_checks
 from covenant_rules.scoring.whole import Whole, build_whole_formula
 from covenant_rules.text.memo import once_per_value
 
@@ -71,17 +82,24 @@ class Reports:
         self.supposed: dict[str, Symbol] = {}
         self.aggregates: dict[str, Node | None] = {}
         self.marks: dict[str, tuple[Mark, str]] = {}
-        self._open: dict[str, Symbol] = {}
-        self._values: dict[str, Node] = {}
-        self._fixed: dict[Node, Node] = {}
+        self._open: dict[str, Symbol] = {}  # the symbols of all four kinds
+        self._values: dict[str, Node] = {}  # what each symbol of the covenant's formula becomes
+        self._fixed: dict[Node, Node] = {}  # and what each of its nodes becomes
 
         self._declare_figures()
+        # Fixing the formulas also opens the other symbols in them.
         numbers = (number for parts in self._criteria() for number in parts.numbers)
         self._fix(self.formula.total, self.formula.overall.sides.with_penalty, *numbers)
-        conditions = [*self._checks(), *self._assessed(), *self._bounds_of_aggregates()]
+        conditions = [
+            *self._checks(),
+            *self._something_is_assessed(),
+            *self._bounds_of_aggregates(),
+        ]
         limits = ranges(conditions)
         # What is true or false whatever is reported says nothing about reports.
-        binding = [one for one in dict.fromkeys(conditions) if holds(limits[one]) is None]
+        binding = [
+            condition for condition in dict.fromkeys(conditions) if holds(limits[condition]) is None
+        ]
         self.space = Space(self._open, binding, solver)
         self.extremes = Extremes(self.space)
 
@@ -93,7 +111,7 @@ class Reports:
 
     @cached_property
     def allows_marks(self) -> bool:
-        """Whether a mark could change the total."""
+        """Whether a mark could change the total: a rejection in an aggregate, a waiver, an absence or an exemption."""
         roles = (split_variable_name(symbol.name) for symbol in symbols(self.formula.total))
         return bool(self._compared) or any(
             role in (Role.WAIVED, Role.ABSENT) or (role is Role.APPLIES and _is_of_node(key[0]))
@@ -111,11 +129,13 @@ class Reports:
         return users
 
     def _criteria(self) -> Iterator[Parts]:
+        """Yield the formulas of each criterion whose points come from figures, in each period that counts."""
         for period, criteria in self.party.evidence.participation.derived.items():
             nodes = self.formula.periods[period].nodes
             yield from (nodes[criterion.id] for criterion in criteria)
 
     def _fix(self, *roots: Node) -> None:
+        """Store *roots* with the party's constants in place, and open the symbols that remain."""
         for symbol in symbols(*roots):
             if symbol.name not in self._values:
                 self._values[symbol.name] = self._value_of(symbol)
@@ -136,17 +156,19 @@ class Reports:
         return users
 
     def _declare_figures(self) -> None:
+        """Open a symbol for each figure that the party has to report, with the values that the reader accepts."""
         evidence = self.party.evidence
         measures = self.party.covenant.measures
+        # A line may demand that a figure keeps a step, such as half points.
         steps: dict[str, list[Fraction]] = {}
-        for check in checks_of(self.party.covenant)[0]:
+        for check in value_checks(self.party.covenant):
             if isinstance(check.node, Symbol) and check.step:
                 steps.setdefault(check.node.name, []).append(Fraction(*check.step))
         for name in self._users:
             measure, _, period = name.partition("@")
             if measure not in measures or name in evidence.linked:
-                continue
-            if not evidence.is_excused(measure, period or None):
+                continue  # it is a fact of the registration, or comes from another year
+            if not evidence.is_excused(measure, period or None):  # as an absent juror's grade is
                 quantity = _on_grid(measures[measure].quantity, steps.get(name, []))
                 self.figures[name] = self._opened(Symbol(name, quantity))
         self._values |= self.figures
@@ -156,24 +178,29 @@ class Reports:
         return symbol
 
     def _value_of(self, symbol: Symbol) -> Node:
-        """Return the constant that a symbol has for the party, or what stands for it while it is open."""
+        """Return what a symbol becomes for the party: a constant, or a formula of symbols that this opens."""
         role, key = split_variable_name(symbol.name)
         if role is Role.BLOC:
-            self.aggregates[symbol.name] = None
+            self.aggregates[symbol.name] = None  # the unit's share is filled in later
             return self._opened(symbol)
         if role is Role.ABSENT:
-            return tree.any_of(*self._gaps(symbol))
-        known = self.party.evidence.symbol_value(role, key)
-        if role is Role.WAIVED and self.with_marks:
-            return self._mark(Mark.WAIVER, key[0])
-        if role is Role.APPLIES and self.with_marks and known == ON and _is_of_node(key[0]):
-            return tree.apply(Op.NOT, self._mark(Mark.NOT_APPLICABLE, key[0]))
-        if known is not None and known.exact is not None:
-            return Constant(known.exact)
-        limits = known or symbol.quantity.range
-        if role is None and key[0].partition("@")[0] not in BUILT_IN_MEASURES:
-            # Only lines that do not count have it, so any value will do.
+            return tree.any_of(*self._causes_of_absence(symbol))
+
+        registered = self.party.evidence.symbol_value(role, key)  # a value, a range, or None
+        subject = key[0]
+        if role is Role.WAIVED and self.with_marks:  # a report may waive this penalty
+            return self._mark(Mark.WAIVER, subject)
+        if role is Role.APPLIES and self.with_marks and registered == ON and _is_of_node(subject):
+            # This content or criterion applies unless the report exempts it.
+            return tree.apply(Op.NOT, self._mark(Mark.NOT_APPLICABLE, subject))
+        if registered is not None and registered.exact is not None:
+            return Constant(registered.exact)
+        if role is None and subject.partition("@")[0] not in BUILT_IN_MEASURES:
+            # Only lines that do not count read this figure, so any value will do.
             return Constant(min(symbol.quantity.probes([Fraction(0)]), key=abs))
+
+        # What is left is not registered yet, and is supposed to be anything within its limits.
+        limits = registered or symbol.quantity.range
         quantity = _on_grid(symbol.quantity.within(limits.low, limits.high), [])
         self.supposed[symbol.name] = self._opened(Symbol(symbol.name, quantity))
         return self.supposed[symbol.name]
@@ -183,14 +210,18 @@ class Reports:
         self.marks[name] = (kind, subject)
         return self._opened(Symbol(name, SWITCH))
 
-    def _gaps(self, absent: Symbol) -> Iterator[Node]:
-        """Yield the conditions under which a line is *absent*; only gaps that leave no points open are tried."""
+    def _causes_of_absence(self, absent: Symbol) -> Iterator[Node]:
+        """Open and yield each symbol that can make a line absent; *absent* is named `absent:LINE`, perhaps `@period`.
+
+        A missing figure that would leave the points undecided is not tried.
+        """
         _, (line_in_period,) = split_variable_name(absent.name)
         line_id, _, period = line_in_period.partition("@")
         evidence = self.party.evidence
         line = evidence.participation.lines[line_id]
+        # A fact that the registration does not give, such as its date, may never be given.
         lacks_fact = any(
-            one in BUILT_IN_MEASURES and not evidence.measure_value(one) for one in line.measures
+            name in BUILT_IN_MEASURES and not evidence.measure_value(name) for name in line.measures
         )
         if lacks_fact and line.when_missing is Unknown.ZERO:
             self.supposed[absent.name] = self._opened(absent)
@@ -198,10 +229,10 @@ class Reports:
         if not self.with_marks:
             return
         for measure in line.measures:
-            name = id_at_period(measure, period or None)
-            for kind, lines in self._forfeits(name).items():
-                if line.id in lines:
-                    yield self._mark(kind, name)
+            figure = id_at_period(measure, period or None)
+            for kind, absent_lines in self._forfeits(figure).items():
+                if line.id in absent_lines:
+                    yield self._mark(kind, figure)
 
     def _forfeits(self, figure: str) -> dict[Mark, set[str]]:
         """Return the lines that give and take nothing if *figure* is missing, and if it is rejected.
@@ -211,7 +242,7 @@ class Reports:
         users = self._users.get(figure, [])
         missing = {line.id for line in users if line.when_missing is Unknown.ZERO}
         rejected = {line.id for line in users if _when_rejected(line) is Unknown.ZERO}
-        if figure in self.party.evidence.linked:
+        if figure in self.party.evidence.linked:  # from another year, so a report cannot omit it
             return {Mark.INVALID: rejected}
         if figure not in self.figures:
             return {}
@@ -227,11 +258,13 @@ class Reports:
         for figure in (*self.figures, *self.party.evidence.linked):
             measure = figure.partition("@")[0]
             for line in self._users.get(figure, []):
+                # The key of `bloc:mean:late` ends with the measure, which may be computed from others.
                 aggregated = (key[-1] for role, key in line.roles if role is Role.BLOC)
-                is_behind = any(
+                is_aggregated = any(
                     measure in underlying_measures(aggregate, covenant) for aggregate in aggregated
                 )
-                if is_behind and _when_rejected(line) is not Unknown.PENDING:
+                # A line that waits after a rejection has no points to examine.
+                if is_aggregated and _when_rejected(line) is not Unknown.PENDING:
                     compared.add(figure)
         return compared
 
@@ -242,28 +275,31 @@ class Reports:
             role, key = split_variable_name(symbol.name)
             measure, _, period = key[0].partition("@")
             if role is None and symbol.name not in self.figures:
+                # A figure that is not reported may still be linked, registered, or an absent juror's.
                 is_known = evidence.measure_value(symbol.name) or measure in BUILT_IN_MEASURES
                 if not (is_known or evidence.is_excused(measure, period or None)):
                     return False
         return True
 
     def _checks(self) -> Iterator[Node]:
-        """Yield what the reader of reports demands of several figures together."""
-        for check in checks_of(self.party.covenant)[0]:
-            if check.code == MARK_IS_CUT:  # such a report is possible, so a proof must cover it
+        """Yield what the reader of reports demands of computed values, such as that a rate is at most 100 %."""
+        for check in value_checks(self.party.covenant):
+            if check.code == MARK_IS_CUT:  # only a warning, so a proof must cover such a report
                 continue
+            # A single figure has its limits in its symbol, and a value with unreported figures is never checked.
             if isinstance(check.node, Symbol) or not self._is_reported(check.node):
                 continue
             value = self.fixed(check.node)
-            if check.low:
+            if check.low:  # limits and steps are pairs of numerator and denominator
                 yield tree.at_least(value, Constant(Fraction(*check.low)))
             if check.high:
                 yield tree.at_least(Constant(Fraction(*check.high)), value)
-            if check.step and all(one.name in self.figures for one in symbols(check.node)):
+            if check.step and all(symbol.name in self.figures for symbol in symbols(check.node)):
+                # The value must be a whole number of steps.
                 steps = tree.multiply(Constant(1 / Fraction(*check.step)), value)
                 yield tree.apply(Op.EQUAL, steps, tree.rounded(steps, 0, RoundingMode.FLOOR))
 
-    def _assessed(self) -> Iterator[Node]:
+    def _something_is_assessed(self) -> Iterator[Node]:
         """Yield that exemptions leave something to assess in each period; else the period would not count."""
         covenant = self.party.covenant
         if not self.with_marks:
@@ -280,9 +316,9 @@ class Reports:
                 yield self.fixed(tree.any_of(*applying))
 
     def _bounds_of_aggregates(self) -> Iterator[Node]:
-        """Yield what follows for the bloc from the unit being in it, and note the unit's own share."""
+        """Yield the conditions that tie each aggregate to the unit's share, and store that share in `aggregates`."""
         for name in list(self.aggregates):
-            _, (kind, figure) = split_variable_name(name)
+            _, (kind, figure) = split_variable_name(name)  # such as "mean" and "late"
             self.aggregates[name] = self._own_share(figure)
             rejections = self._rejections(figure)
             bound = self._bound_of_aggregate(name, kind)
@@ -291,25 +327,26 @@ class Reports:
             if kind.startswith("rank") and self.party.most_units != 1:
                 yield bound  # a rejected unit stands last, which is second only if it is alone
             else:
-                yield tree.any_of(bound, *rejections)
+                yield tree.any_of(bound, *rejections)  # a rejected figure is not in the aggregate
 
     def _bound_of_aggregate(self, name: str, kind: str) -> Node | None:
-        """Return the condition that an aggregate keeps while the unit counts in it."""
+        """Return the condition that an aggregate keeps while the unit counts in it; None if nothing is known."""
         aggregate = self._open[name]
-        own = self.aggregates[name]
-        most_units = self.party.most_units
+        share = self.aggregates[name]
+        most_units = self.party.most_units  # None for a bloc of any size
         if kind.startswith("rank") and most_units is not None:
             return tree.at_least(tree.constant(most_units), aggregate)
-        if own is None:
+        if share is None:
             return None
         least = aggregate.quantity.range.low
         is_never_negative = least is not None and least >= 0
         if kind == "maximum" or (kind == "sum" and is_never_negative):
-            return tree.at_least(aggregate, own)
+            return tree.at_least(aggregate, share)
         if kind == "minimum":
-            return tree.at_least(own, aggregate)
+            return tree.at_least(share, aggregate)
         if kind == "mean" and is_never_negative and most_units is not None:
-            return tree.at_least(tree.multiply(tree.constant(most_units), aggregate), own)
+            # The mean times the number of units is the sum, which includes the share.
+            return tree.at_least(tree.multiply(tree.constant(most_units), aggregate), share)
         return None
 
     def _rejections(self, figure: str) -> list[Node]:
@@ -322,6 +359,7 @@ class Reports:
         return [self._mark(Mark.INVALID, name) for name in names if name in self._compared]
 
     def _own_share(self, figure: str) -> Node | None:
+        """Return the unit's own value of *figure* as a formula; None if it needs an aggregate or what is unreported."""
         covenant = self.party.covenant
         measure, _, period = figure.partition("@")
         if measure in covenant.computed:
@@ -340,15 +378,16 @@ def _when_rejected(line: Line) -> Unknown:
     return line.when_invalid or line.when_missing
 
 
-def _is_of_node(mark: str) -> bool:
-    """Say whether *mark* names a content or criterion rather than a period, which a registration decides."""
-    return not mark.startswith("@")
+def _is_of_node(subject: str) -> bool:
+    """Say whether *subject* is a content or criterion, and not a period like `@h1`, which a registration decides."""
+    return not subject.startswith("@")
 
 
 def measures_of(line: Line, covenant: Covenant) -> list[str]:
     """Return every measure that *line* looks at, be it the unit's own figure or the bloc's."""
     names = (key[-1] for role, key in line.roles if role in (None, Role.BLOC))
-    return list(dict.fromkeys(one for name in names for one in underlying_measures(name, covenant)))
+    measures = (measure for name in names for measure in underlying_measures(name, covenant))
+    return list(dict.fromkeys(measures))
 
 
 def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:
@@ -360,8 +399,9 @@ def _on_grid(quantity: Quantity, steps: list[Fraction]) -> Quantity:
         grains.append(Fraction(1, 10**quantity.decimals))
     if not grains:
         return quantity
-    top = lcm(*(grain.numerator for grain in grains))
-    step = Fraction(top, gcd(*(grain.denominator for grain in grains)))
+    # The step is their least common multiple: 0.5 for one decimal and a step of 0.25.
+    numerator = lcm(*(grain.numerator for grain in grains))
+    step = Fraction(numerator, gcd(*(grain.denominator for grain in grains)))
     limits = quantity.range
     low = None if limits.low is None else ceil(limits.low / step) * step
     high = None if limits.high is None else floor(limits.high / step) * step

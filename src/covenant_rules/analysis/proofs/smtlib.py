@@ -1,7 +1,11 @@
-"""Formulas as SMT-LIB, the language of solvers.
+"""Writes formulas in SMT-LIB, the language of solvers, in which `(ite c a b)` is `a if c else b`.
 
 The text holds only numbers and numbered names. So no word of a covenant reaches the solver, and criteria of the
 same shape ask the same question.
+
+Solvers are quick at linear questions. So a factor with only a few possible values, its *cases*, is multiplied case by
+case. What is still too hard becomes a *free value*: a new unknown, of which little more than its range is stated.
+A *switch* is a variable that is 0 or 1. A figure's *grain* is the distance between its values.
 """
 
 from __future__ import annotations
@@ -21,9 +25,7 @@ from covenant_rules.formula.table import Band, Table
 from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol, arrange, compute
 
 MOST_CASES = 130  # a factor with so few values is multiplied case by case, which stays linear
-MOST_COMPARED = (
-    24  # roundings, quotients or roots of one question whose order is stated pair by pair
-)
+MOST_COMPARED = 24  # roundings, quotients or roots of one kind whose order is stated pair by pair
 
 _COMPARISONS = {Op.AT_LEAST: ">=", Op.MORE: ">", Op.EQUAL: "="}
 _CONNECTIVES = {Op.ALL: "and true", Op.ANY: "or false", Op.NOT: "not"}
@@ -81,9 +83,14 @@ def translate(conditions: Sequence[Node], precision: Precision = Precision.EXACT
 
 
 def _literal(value: Fraction | int) -> str:
-    top, bottom = value.as_integer_ratio()
-    size = f"{abs(top)}.0" if bottom == 1 else f"(/ {abs(top)}.0 {bottom}.0)"
-    return f"(- {size})" if top < 0 else size
+    """Return a number as a term.
+
+    >>> _literal(Fraction(-3, 2))
+    '(- (/ 3.0 2.0))'
+    """
+    numerator, denominator = value.as_integer_ratio()
+    size = f"{abs(numerator)}.0" if denominator == 1 else f"(/ {abs(numerator)}.0 {denominator}.0)"
+    return f"(- {size})" if numerator < 0 else size
 
 
 def _floor(value: str) -> str:
@@ -91,7 +98,7 @@ def _floor(value: str) -> str:
 
 
 def _whole_number(value: str, mode: RoundingMode) -> str:
-    """Return *value* rounded to a whole number."""
+    """Return the term for *value* rounded to a whole number; the language has only the floor to build it from."""
     negated = f"(- {value})"
     half_more = f"(+ {value} 0.5)"
     match mode:
@@ -99,12 +106,12 @@ def _whole_number(value: str, mode: RoundingMode) -> str:
             return _floor(value)
         case RoundingMode.CEILING:
             return f"(- {_floor(negated)})"
-        case RoundingMode.DOWN:
+        case RoundingMode.DOWN:  # towards zero
             return f"(ite (>= {value} 0.0) {_floor(value)} (- {_floor(negated)}))"
-        case RoundingMode.HALF_UP:
+        case RoundingMode.HALF_UP:  # a half goes away from zero
             below_zero = f"(- {_floor(f'(- 0.5 {value})')})"
             return f"(ite (>= {value} 0.0) {_floor(half_more)} {below_zero})"
-        case RoundingMode.HALF_EVEN:
+        case RoundingMode.HALF_EVEN:  # a half goes up, and one back if that gives an odd number
             above = _floor(half_more)
             is_odd_tie = f"(and (= {above} {half_more}) (= (mod (to_int {half_more}) 2) 1))"
             return f"(ite {is_odd_tie} (- {above} 1.0) {above})"
@@ -121,7 +128,15 @@ def _in_band(value: str, band: Band) -> str:
 
 
 class _Writer:
-    """Writes one definition for each node, its arguments first."""
+    """Writes one definition for each node, its arguments first, into `lines`.
+
+    Attributes:
+        numbers: the term for the value of each node.
+        truths: for a node that is a condition, also its term as true or false.
+        cases: all values of a node, if they are few.
+        switches: the nodes that are a switch or its negation.
+        ordered: roundings, roots, logarithms and quotients, in groups that apply the same function.
+    """
 
     def __init__(self, roots: Sequence[Node], precision: Precision) -> None:
         self.roots = roots
@@ -132,7 +147,7 @@ class _Writer:
         self.numbers: dict[Node, str] = {}
         self.truths: dict[Node, str] = {}
         self.cases: dict[Node, Sequence[Fraction]] = {}
-        self.switches: set[Node] = set()  # 0 or 1, and linear in a variable
+        self.switches: set[Node] = set()
         self.ordered: dict[object, list[Apply]] = {}
         self._limits: Mapping[Node, Interval] | None = None
 
@@ -144,12 +159,13 @@ class _Writer:
         return self.truths.get(node) or f"(not (= {self.numbers[node]} 0.0))"
 
     def define(self, node: Node) -> None:
+        """Write the term of *node*, whose arguments are defined already."""
         if isinstance(node, Constant):
             self.numbers[node] = _literal(node.value)
             self.cases[node] = [node.value]
         elif isinstance(node, Symbol):
             self.numbers[node] = self._variable(node)
-        elif node.op is Op.NOT and node.args[0] in self.switches:
+        elif node.op is Op.NOT and node.args[0] in self.switches:  # 1 - switch stays linear
             self.numbers[node] = f"(- 1.0 {self.numbers[node.args[0]]})"
             self.cases[node] = self.cases[node.args[0]]
             self.switches.add(node)
@@ -164,6 +180,7 @@ class _Writer:
             self._note_cases(node)
 
     def _named(self, term: str, sort: str = "Real") -> str:
+        """Define a new name for *term*, and return it."""
         name = f"n{len(self.lines)}"
         self.lines.append(f"(define-fun {name} () {sort} {term})")
         return name
@@ -174,6 +191,10 @@ class _Writer:
         self.cases[node] = [Fraction(0), Fraction(1)]
 
     def _variable(self, symbol: Symbol) -> str:
+        """Declare a variable within the limits of *symbol*, and return the term for its value.
+
+        With a grain it is an integer that counts grains: at a grain of 0.1, the variable is 925 for 92.5.
+        """
         name = f"v{len(self.symbols)}"
         self.symbols.append(symbol)
         limits = symbol.quantity.range
@@ -186,16 +207,17 @@ class _Writer:
         last = None if limits.high is None else Fraction(floor(limits.high / grain))
         self.lines.append(f"(declare-const {name} Int)")
         self.require(_in_band(f"(to_real {name})", Band(first, last)))
-        if first is not None and last == first + 1:
+        if first is not None and last == first + 1:  # it has only two values
             self.cases[symbol] = [first * grain, (first + 1) * grain]
             if first == 0 and grain == 1:
                 self.switches.add(symbol)
         return f"(* {_literal(grain)} (to_real {name}))"
 
     def _operator(self, node: Apply) -> str:  # noqa: C901  (one case for each operator)
+        """Return the term for an arithmetic operator, after writing the declarations that it needs."""
         args = [self.numbers[arg] for arg in node.args]
         match node.op:
-            case Op.LABEL:
+            case Op.LABEL:  # it only names its argument
                 return args[0]
             case Op.ADD:
                 return f"(+ 0.0 {' '.join(args)})"
@@ -205,14 +227,14 @@ class _Writer:
                 return self._product(node)
             case Op.DIVIDE:
                 return self._quotient(node, args[0], node.args[1])
-            case Op.RATIO:
+            case Op.RATIO:  # a division that gives its third argument where the divisor is 0
                 quotient = self._quotient(node, args[0], node.args[1])
                 return f"(ite (= {args[1]} 0.0) {args[2]} {quotient})"
             case Op.MINIMUM | Op.MAXIMUM:
                 return self._extreme(args, "<=" if node.op is Op.MINIMUM else ">=")
             case Op.WHEN:
                 return self._choice(node)
-            case Op.STEPS:
+            case Op.STEPS:  # max(floor((value - threshold) / step), 0)
                 count = self._quotient(None, f"(- {args[0]} {args[1]})", node.args[2])
                 return self._extreme([self._whole(count, RoundingMode.FLOOR), "0.0"], ">=")
             case Op.ROUND if isinstance(node.data, tuple):
@@ -229,6 +251,7 @@ class _Writer:
         raise UnknownOperatorError(node.op)
 
     def _whole(self, value: str, mode: RoundingMode) -> str:
+        """Return the term for *value* rounded to a whole number; at rough precision, a free value as near to it."""
         if self.precision is not Precision.ROUGH:
             return self._named(_whole_number(value, mode))
         whole = self._free_value(None)
@@ -236,11 +259,13 @@ class _Writer:
         return whole
 
     def _choice(self, node: Apply) -> str:
+        """Return the term for an if-then-else."""
         condition, then, otherwise = node.args
         choice = f"(ite {self.truth(condition)} {self.numbers[then]} {self.numbers[otherwise]})"
         if condition not in self.switches:
             return choice
         # Bounds that are linear in a switch spare the solver from trying all combinations of switches.
+        # Each is `off + (on - off) * switch`, for the least and for the greatest values of the two branches.
         choice = self._named(choice)
         switch = self.numbers[condition]
         on = self._range_of(then)
@@ -258,6 +283,7 @@ class _Writer:
         return best
 
     def _table(self, table: Table, args: Sequence[str]) -> str:
+        """Return the term for the points of the first row whose bands hold *args*."""
         points = self._free_value(None) if table.otherwise is None else _literal(table.otherwise)
         for row in reversed(table.rows):
             holds = " ".join(map(_in_band, args, row.bands))
@@ -265,34 +291,41 @@ class _Writer:
         return points
 
     def _product(self, node: Apply) -> str:
-        unknown = [arg for arg in node.args if arg not in self.cases]
-        result = f"(* 1.0 {' '.join(self.numbers[arg] for arg in unknown)})" if unknown else "1.0"
-        if len(unknown) > 1:
+        """Return the term for a product, which is linear if all factors but one have few cases."""
+        unknowns = [arg for arg in node.args if arg not in self.cases]
+        term = f"(* 1.0 {' '.join(self.numbers[arg] for arg in unknowns)})" if unknowns else "1.0"
+        if len(unknowns) > 1:
             self.is_linear = False
             if self.precision is not Precision.EXACT:
                 return self._free_value(node)
-        for factor in (arg for arg in node.args if arg in self.cases):
-            factors = {value: value for value in self.cases[factor]}
-            result = self._by_cases(factor, self._named(result), factors)
-        return result
+        for factor in node.args:
+            if factor in self.cases:
+                multipliers = {value: value for value in self.cases[factor]}
+                term = self._by_cases(factor, self._named(term), multipliers)
+        return term
 
     def _quotient(self, node: Apply | None, part: str, whole: Node) -> str:
-        """Return *part* / *whole* where that is not zero; *node* is the operator if this is its value."""
-        if whole in self.cases:
-            factors = {value: 1 / value if value else value for value in self.cases[whole]}
-            return self._by_cases(whole, part, factors)
+        """Return the term for *part* / *whole*, which means nothing where *whole* is zero.
+
+        *node* is the operator whose value this is; None for a division inside another operator.
+        """
+        if whole in self.cases:  # it is multiplied by the reciprocal of each case
+            reciprocals = {value: 1 / value if value else value for value in self.cases[whole]}
+            return self._by_cases(whole, part, reciprocals)
         self.is_linear = False
         if node is not None:
             self.ordered.setdefault(whole, []).append(node)
         divisor = self.numbers[whole]
         quotient = self._free_value(node)
-        if self.precision is Precision.EXACT:
+        if self.precision is Precision.EXACT:  # quotient × divisor = part
             self.require(f"(or (= {divisor} 0.0) (= (* {quotient} {divisor}) {part}))")
-        # What tells a share from an excess is linear, as a fraction and in per cent.
-        for mark in map(_literal, (0, 1, 100)):
+        # For a positive divisor, `quotient <= 100` is the same as `part <= 100 × divisor`, which is linear.
+        # So any precision can tell a share from an excess, as a fraction and in per cent.
+        for limit in map(_literal, (0, 1, 100)):
             for comparison in ("<=", ">="):
-                alike = f"(= ({comparison} {quotient} {mark}) ({comparison} {part} (* {mark} {divisor})))"
-                self.require(f"(=> (> {divisor} 0.0) {alike})")
+                of_quotient = f"({comparison} {quotient} {limit})"
+                of_part = f"({comparison} {part} (* {limit} {divisor}))"
+                self.require(f"(=> (> {divisor} 0.0) (= {of_quotient} {of_part}))")
         return quotient
 
     def _by_cases(self, chooser: Node, value: str, factors: Mapping[Fraction, Fraction]) -> str:
@@ -305,7 +338,7 @@ class _Writer:
         return result
 
     def _free_value(self, like: Node | None) -> str:
-        """Return a new unknown, within the range of a node."""
+        """Declare a new unknown and return its name. It keeps to the range of the node *like*, if there is one."""
         name = f"f{len(self.lines)}"
         self.lines.append(f"(declare-const {name} Real)")
         return name if like is None else self._within_range(like, name)
@@ -321,16 +354,17 @@ class _Writer:
         return self._limits[node]
 
     def _note_cases(self, node: Apply) -> None:
-        """Note all values of *node* if they are few."""
+        """Store all possible values of *node* in `cases`, if they can be listed and are few."""
         values: Iterable[Fraction]
-        inputs = node.args[1:] if node.op is Op.WHEN else node.args
+        inputs = node.args[1:] if node.op is Op.WHEN else node.args  # of a choice, its branches
         if isinstance(node.data, Table) and node.data.otherwise is not None:
+            # A table gives the points of one of its rows, whatever its inputs are.
             values = [*(row.points for row in node.data.rows), node.data.otherwise]
         elif not all(arg in self.cases for arg in inputs):
             return
         elif node.op is Op.WHEN:
             values = [value for arg in inputs for value in self.cases[arg]]
-        elif node.op is Op.ADD:
+        elif node.op is Op.ADD:  # term by term, since many combinations have the same sum
             values = {Fraction(0)}
             for arg in inputs:
                 values = {before + value for before in values for value in self.cases[arg]}
@@ -348,16 +382,19 @@ class _Writer:
             self.cases[node] = distinct
 
     def state_orders(self) -> None:
-        """State that roundings, roots, logarithms and quotients by one divisor keep the order of their arguments."""
+        """State that roundings, roots, logarithms and quotients by one divisor keep the order of their arguments.
+
+        From `a <= b` follows `f(a) <= f(b)`, which the solver cannot see where these are free values.
+        """
         for alike in self.ordered.values():
             for first, second in combinations(alike[:MOST_COMPARED], 2):
                 left = self.numbers[first.args[0]]
                 right = self.numbers[second.args[0]]
                 if first.op in (Op.ROOT, Op.ROUND):
                     provided = "true"
-                elif first.op is Op.LOGARITHM:
+                elif first.op is Op.LOGARITHM:  # of equal or of positive numbers
                     provided = f"(or (= {left} {right}) (and (> {left} 0.0) (> {right} 0.0)))"
-                else:
+                else:  # a quotient, by a positive divisor
                     provided = f"(> {self.numbers[first.args[1]]} 0.0)"
                 for comparison in ("<=", ">="):
                     follows = f"({comparison} {self.numbers[first]} {self.numbers[second]})"

@@ -1,4 +1,10 @@
-"""Whether conditions can hold together, asked of Z3. Every solution is checked in exact arithmetic."""
+"""Asks the solver Z3 whether conditions can hold together, and checks every solution in exact arithmetic.
+
+An answer is figures, or `IMPOSSIBLE`, which is a proof, or `UNKNOWN`. The *effort* limits Z3's steps.
+A *script* is a question in Z3's language, at one of three precisions: rough, linear or exact. The first two allow
+more than the truth. So their "impossible" is still a proof, but their solutions may fail the check.
+A figure's *grain* is the distance between its values, and Z3 counts such a figure in grains.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +71,7 @@ class Solver:
         """Return values of the symbols for which all *conditions* hold, or why there are none."""
         if not self.is_installed:
             return UNKNOWN
+        # A covenant on which the solver has often given up gets only a share of the effort.
         granted = effort if self._failures[effort] < PATIENCE else effort // SMALL_SHARE
         try:
             answer = self._solve(conditions, granted)
@@ -85,11 +92,11 @@ class Solver:
         # With its divisors fixed a question is mostly linear, and its figures are round.
         for fixed in _round_divisors(conditions):
             simpler = replaced(conditions, {name: Constant(fixed[name]) for name in fixed})
-            script = translate([simpler[one] for one in conditions], Precision.LINEAR)
+            script = translate([simpler[condition] for condition in conditions], Precision.LINEAR)
             figures = _checked(script, self._linear(script, effort // 2), conditions, fixed)
             if not isinstance(figures, NoFigures):
                 return figures
-        if answer is UNKNOWN:
+        if answer is UNKNOWN:  # the rough solution failed the check
             linear = translate(conditions, Precision.LINEAR)
             answer = _checked(linear, self._linear(linear, effort), conditions, {})
         if answer is UNKNOWN and not rough.is_linear:
@@ -99,6 +106,7 @@ class Solver:
         return answer
 
     def _linear(self, script: Script, effort: int) -> Sequence[Fraction] | NoFigures:
+        """Ask a linear question of each of Z3's engines for arithmetic, until one decides it."""
         for arithmetic in ARITHMETICS:
             values = self._answer(script, effort, arithmetic)
             if values is not UNKNOWN:
@@ -114,6 +122,7 @@ class Solver:
         return self._answers[key]
 
     def _ask(self, script: Script, effort: int, arithmetic: int) -> Sequence[Fraction] | NoFigures:
+        """Run Z3 on *script*, and return the value of each of its variables, or why there are none."""
         z3 = self._z3
         # In a context of its own, an answer does not depend on the questions before it.
         context = z3.Context()
@@ -132,7 +141,7 @@ class Solver:
         for number, symbol in enumerate(script.symbols):
             variable = z3.Real if symbol.quantity.grain is None else z3.Int
             value = model.eval(variable(f"v{number}", context), model_completion=True)
-            if z3.is_algebraic_value(value):
+            if z3.is_algebraic_value(value):  # an irrational number, such as a root
                 value = value.approx()
             values.append(Fraction(value.as_string()))
         return values
@@ -144,7 +153,7 @@ def _checked(
     conditions: Sequence[Node],
     fixed: Figures,
 ) -> Figures | NoFigures:
-    """Return the solver's *values* as figures; a solution that the exact arithmetic denies is none."""
+    """Return the solver's *values* as figures, with the *fixed* ones; `UNKNOWN` if they fail the *conditions*."""
     if isinstance(values, NoFigures):
         return values
     figures = dict(fixed)
@@ -159,14 +168,16 @@ def _checked(
 
 
 def _round_divisors(conditions: Sequence[Node]) -> Iterator[Figures]:
-    """Yield values for all symbols by which *conditions* divide: round ones, then the greatest."""
-    quotients = (node for node in arrange(conditions) if isinstance(node, Apply))
-    divisors = symbols(*(node.args[1] for node in quotients if node.op in (Op.DIVIDE, Op.RATIO)))
+    """Yield values for all symbols by which *conditions* divide: those nearest to 100, to 1,000, then the greatest."""
+    operators = (node for node in arrange(conditions) if isinstance(node, Apply))
+    divisors = symbols(*(node.args[1] for node in operators if node.op in (Op.DIVIDE, Op.RATIO)))
     if not divisors:
         return
+    # `probes` gives, in rising order, the allowed values around a number and at the ends of the range.
     for wanted in map(Fraction, ROUND_DIVISORS):
         yield {
             symbol.name: min(symbol.quantity.probes([wanted]), key=lambda x: abs(x - wanted))
             for symbol in divisors
         }
-    yield {symbol.name: symbol.quantity.probes([wanted])[-1] for symbol in divisors}
+    largest = Fraction(ROUND_DIVISORS[-1])
+    yield {symbol.name: symbol.quantity.probes([largest])[-1] for symbol in divisors}

@@ -1,4 +1,8 @@
-"""The space of reports: the values that figures may take, and the conditions that tie some together."""
+"""The space of reports: the values that figures may take, and the conditions that tie some together.
+
+A figure's *grain* is the distance between its values; None if it may have any. A *plain* value is easy to read:
+it has few digits and is small.
+"""
 
 from __future__ import annotations
 
@@ -28,15 +32,20 @@ MOST_CANDIDATES = 60
 
 
 def simplicity_key(value: Fraction) -> tuple[int, Fraction]:
-    """Return the key that sorts numbers for a reader: few digits first, then small ones."""
+    """Return the key that sorts numbers for a reader: few digits first, then small ones.
+
+    >>> [str(value) for value in sorted(map(Fraction, ["2.25", "87", "100", "5"]), key=simplicity_key)]
+    ['5', '100', '87', '9/4']
+    """
     digits = str(abs(value.numerator)).rstrip("0")
     return len(digits) + value.denominator - 1, abs(value)
 
 
 def step_to_try(quantity: Quantity) -> Fraction:
-    """Return the distance between the values of *quantity* that are tried.
+    """Return the distance between the values of *quantity* that are tried: its grain, unless that is too fine.
 
     A figure without a declared measure has 15 decimals, of which the reader takes the last for noise.
+    It is tried in hundredths, or finer if its whole range is narrower than that.
     """
     grain = quantity.grain
     if grain is None:
@@ -48,25 +57,29 @@ def step_to_try(quantity: Quantity) -> Fraction:
     if limits.low is not None and limits.high is not None:
         while step > max(limits.high - limits.low, grain):
             step /= 10
-    return ceil(step / grain) * grain
+    return ceil(step / grain) * grain  # a multiple of the grain, so that the values are allowed
 
 
 @lru_cache(maxsize=1024)
-def values_near(quantity: Quantity, marks: frozenset[Fraction] = frozenset()) -> Sequence[Fraction]:
-    """Return the ends of *quantity*, round numbers, and the values at and beside *marks*; plain ones first."""
+def values_near(
+    quantity: Quantity, thresholds: frozenset[Fraction] = frozenset()
+) -> Sequence[Fraction]:
+    """Return the ends of *quantity*, round numbers, and the values at and beside *thresholds*; plain ones first."""
     limits = quantity.range
-    grain = step_to_try(quantity)
+    step = step_to_try(quantity)
     ends = {
         Fraction(-FAR) if limits.low is None else limits.low,
         Fraction(FAR) if limits.high is None else limits.high,
     }
-    values = {floor(Fraction(number) / grain) * grain for number in ROUND_NUMBERS}
-    for mark in marks:
-        below = floor(mark / grain)
-        above = ceil(mark / grain)
-        values |= {count * grain for count in (above - 1, below, above, below + 1)}
-        if quantity.grain not in (None, grain):  # or the next round value would be its far end
-            values.add(floor(10 ** len(str(ceil(abs(mark)))) / grain) * grain)
+    values = {floor(Fraction(number) / step) * step for number in ROUND_NUMBERS}
+    for threshold in thresholds:
+        below = floor(threshold / step)
+        above = ceil(threshold / step)
+        values |= {count * step for count in (above - 1, below, above, below + 1)}
+        if quantity.grain not in (None, step):
+            # An undeclared figure has a huge range. So the next power of ten is tried too: 10,000 after 4,500.
+            power_of_ten = 10 ** len(str(ceil(abs(threshold))))
+            values.add(floor(power_of_ten / step) * step)
     inside = sorted(filter(limits.contains, values - ends), key=simplicity_key)[:MOST_CANDIDATES]
     return sorted([*inside, *filter(limits.contains, ends)], key=simplicity_key)
 
@@ -100,6 +113,7 @@ class Space:
         self._conditions: dict[str, list[Node]] = {}
         self._clusters: dict[str, tuple[str, ...]] = {name: (name,) for name in symbols}
         for condition in conditions:
+            # A condition merges the clusters of all its symbols.
             cluster = self.tied_to(self.names_in(condition))
             for name in cluster:
                 self._clusters[name] = cluster
@@ -110,7 +124,7 @@ class Space:
         """Return the names of the symbols under *node*."""
         if node not in self._names:
             below = arrange([node])
-            self._names[node] = tuple(one.name for one in below if isinstance(one, Symbol))
+            self._names[node] = tuple(part.name for part in below if isinstance(part, Symbol))
         return self._names[node]
 
     def tied_to(self, names: Iterable[str]) -> tuple[str, ...]:
@@ -119,20 +133,24 @@ class Space:
 
     def conditions_on(self, names: Iterable[str]) -> list[Node]:
         """Return the conditions in which one of *names* occurs."""
-        return list(dict.fromkeys(one for name in names for one in self._conditions.get(name, ())))
+        conditions = (condition for name in names for condition in self._conditions.get(name, ()))
+        return list(dict.fromkeys(conditions))
 
     def independent(self, nodes: Iterable[Node]) -> list[list[Node]]:
         """Return *nodes* in groups that have no cluster in common."""
-        groups: dict[Node, list[Node]] = {}  # by their last node
-        leaders: dict[Node, Node] = {}
-        users: dict[str, Node] = {}
+        groups: dict[Node, list[Node]] = {}  # by their leader, which is their latest node
+        leader_of: dict[Node, Node] = {}
+        last_user_of: dict[str, Node] = {}  # for each symbol
         for node in nodes:
+            # The node leads a new group, which absorbs all groups that use one of its clusters.
             names = self.tied_to(self.names_in(node))
-            joined = dict.fromkeys(leaders[users[name]] for name in names if name in users)
-            groups[node] = [member for leader in joined for member in groups.pop(leader)]
+            absorbed = dict.fromkeys(
+                leader_of[last_user_of[name]] for name in names if name in last_user_of
+            )
+            groups[node] = [member for leader in absorbed for member in groups.pop(leader)]
             groups[node].append(node)
-            leaders |= dict.fromkeys(groups[node], node)
-            users |= dict.fromkeys(names, node)
+            leader_of |= dict.fromkeys(groups[node], node)
+            last_user_of |= dict.fromkeys(names, node)
         return list(groups.values())
 
     def value(self, node: Node, figures: Figures) -> Fraction:
@@ -165,13 +183,13 @@ class Space:
         free = {name for cluster in freed for name in cluster}
         fixed = {name: Constant(value) for name, value in start.items() if name not in free}
         simpler = replaced(wanted, fixed)
-        solved = self.solve(*(simpler[one] for one in wanted), effort=NARROWING_EFFORT)
+        solved = self.solve(*(simpler[node] for node in wanted), effort=NARROWING_EFFORT)
         return None if isinstance(solved, NoFigures) else start | dict(solved)
 
     def values_to_try(self, name: str, nodes: Iterable[Node]) -> Sequence[Fraction]:
         """Return the values of a symbol at which something may happen in *nodes*, plain ones first."""
-        marks = frozenset(mark for node in nodes for mark in thresholds_in(node))
-        return values_near(self.symbols[name].quantity, marks)
+        thresholds = frozenset(threshold for node in nodes for threshold in thresholds_in(node))
+        return values_near(self.symbols[name].quantity, thresholds)
 
     @cached_property
     def plain(self) -> Figures:
@@ -187,6 +205,7 @@ class Space:
         return plain
 
     def _any_allowed(self, cluster: Sequence[str], conditions: Sequence[Node]) -> Figures:
+        """Return values for *cluster* that keep its *conditions*: all near one round number, or else the solver's."""
         for number in ROUND_NUMBERS:
             alike = {
                 name: min(values_near(self.symbols[name].quantity), key=lambda x: abs(x - number))

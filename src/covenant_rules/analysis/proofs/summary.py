@@ -1,4 +1,9 @@
-"""The close of a proof's text: the proved claims, the direction of each figure, and the reports that are meant."""
+"""Words the close of a proof's text: what is proved, the direction of each figure, and which reports are meant.
+
+*Marks* are special rows, such as exemptions, and some questions are asked both with and without them.
+A line's `Claim` says whether more (sign 1) or less (-1) of a figure is better, or gives a `reason` why neither is.
+A *signed covenant* is the covenant with its slots as some unit filled them. `phrase` gives a sentence of the catalogue.
+"""
 
 from __future__ import annotations
 
@@ -29,9 +34,10 @@ def proved_claims(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
         if Verdict.PROVED not in verdicts:
             continue
         claim = phrase(f"every_{question}")
+        # Directions are examined only without marks, which is worth saying where the covenant allows any.
         if question is Question.BETTER and any(answer.with_marks for answer in answers):
             claim = phrase("without_marks", sentence=claim)
-        if verdicts != {Verdict.PROVED}:
+        if verdicts != {Verdict.PROVED}:  # the exceptions stand earlier in the text
             claim = phrase("but_for_those_above", sentence=claim)
         claims.append(claim)
     if claims:
@@ -40,6 +46,7 @@ def proved_claims(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
 
 
 def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
+    """Yield one sentence for each proved limit of the total, which says for which reports and units it holds."""
     titles = {registration.unit: registration.title for registration in bloc.registrations}
     assessed = {unit for answer in answers for unit in answer.units}
     proved = [
@@ -47,15 +54,15 @@ def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
         for answer in answers
         if answer.question in LIMITS and answer.verdict is Verdict.PROVED
     ]
-    with_marks = {
+    proved_with_marks = {
         (answer.question, answer.limit, answer.units) for answer in proved if answer.with_marks
     }
     claims = []
     for answer in proved:
         claim = phrase(str(answer.question), limit=number(answer.limit))
-        if (answer.question, answer.limit, answer.units) in with_marks:
+        if (answer.question, answer.limit, answer.units) in proved_with_marks:
             claim = phrase("with_marks", sentence=claim)
-        elif any(answer.with_marks for answer in answers):
+        elif any(other.with_marks for other in answers):  # marks are possible, but not covered
             claim = phrase("without_marks", sentence=claim)
         if len(answer.units) < len(assessed):
             units = listed([titles[unit] for unit in answer.units])
@@ -65,32 +72,36 @@ def _proved_limits(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
 
 
 def directions(answers: Sequence[Answer], undirected: Sequence[str], bloc: Bloc) -> Iterator[Text]:
-    """Yield which way each figure was taken as better. No list is cut short, since a reader is to check each."""
-    homes = homes_of(bloc)
+    """Yield which way each figure was taken as better, then those on which lines disagree, then mere divisors.
+
+    The first two lists are never cut short, since a reader is to check each entry.
+    """
+    covenants = covenant_by_measure(bloc)
     disputed = _disputed(_signed_covenants(bloc))
 
-    for way, parts in sorted(_parts_by_way(answers, homes).items()):
-        yield phrase(way)
-        for measure, subjects in parts.items():
-            title = figure_title(measure, homes[measure])
-            if None not in subjects:
+    for heading, by_measure in sorted(_subjects_by_heading(answers, covenants).items()):
+        yield phrase(heading)
+        for measure, subjects in by_measure.items():
+            title = figure_title(measure, covenants[measure])
+            if None not in subjects:  # it has this direction in some criteria, but not in the total
                 title = phrase("only_within", figure=title, criteria=", ".join(map(str, subjects)))
             yield indented(title)
 
     if disputed:
         yield phrase("disputed")
     for measure, (rising, falling) in disputed.items():
-        title = figure_title(measure, homes[measure])
+        title = figure_title(measure, covenants[measure])
         sides = phrase("sides", figure=title, more=", ".join(rising), less=", ".join(falling))
         yield indented(sides)
+
     claims = claims_by_measure(bloc)
     divisors = [name for name in undirected if is_plain_divisor(claims[name])]
     if divisors:
-        titles = [figure_title(name, homes[name]) for name in divisors]
+        titles = [figure_title(name, covenants[name]) for name in divisors]
         yield phrase("divisors", figures=listed(titles))
 
 
-def homes_of(bloc: Bloc) -> dict[str, Covenant]:
+def covenant_by_measure(bloc: Bloc) -> dict[str, Covenant]:
     """Return, for each measure, a signed covenant that has it."""
     return {
         measure: covenant for covenant in _signed_covenants(bloc) for measure in covenant.measures
@@ -98,15 +109,19 @@ def homes_of(bloc: Bloc) -> dict[str, Covenant]:
 
 
 def claims_by_measure(bloc: Bloc) -> dict[str, dict[str, Claim]]:
-    """Return the claims on each measure, by line. Where units filled a slot differently, a doubt counts."""
-    found: dict[str, dict[str, Claim]] = {}
+    """Return the claims on each measure, by line.
+
+    Where units filled a slot differently, a claim that leaves the figure unexamined replaces the others.
+    """
+    by_measure: dict[str, dict[str, Claim]] = {}
     for covenant in _signed_covenants(bloc):
         for line, claims in claims_by_line(covenant).items():
             for measure, claim in claims.items():
-                by_line = found.setdefault(measure, {})
-                if line not in by_line or claim.reason not in (None, NoDirection.DIVISOR):
+                by_line = by_measure.setdefault(measure, {})
+                leaves_unexamined = claim.reason not in (None, NoDirection.DIVISOR)
+                if line not in by_line or leaves_unexamined:
                     by_line[line] = claim
-    return found
+    return by_measure
 
 
 def is_plain_divisor(claims: Mapping[str, Claim]) -> bool:
@@ -114,23 +129,27 @@ def is_plain_divisor(claims: Mapping[str, Claim]) -> bool:
     return all(claim.reason is NoDirection.DIVISOR for claim in claims.values())
 
 
-def _parts_by_way(
-    answers: Sequence[Answer], homes: Mapping[str, Covenant]
+def _subjects_by_heading(
+    answers: Sequence[Answer], covenants: Mapping[str, Covenant]
 ) -> dict[str, dict[str, list[str | None]]]:
-    """Return, by heading and measure, the criteria in which a direction was asked about; None is the total."""
-    ways: dict[str, dict[str, list[str | None]]] = {}
+    """Return, by heading and measure, the criteria in which a direction was asked about; None is the total.
+
+    An example is `{"taken_lower": {"late": ["1.2", None]}}`.
+    """
+    by_heading: dict[str, dict[str, list[str | None]]] = {}
     for answer in answers:
-        if answer.figure is None or answer.better is None:
+        if answer.figure is None or answer.better is None:  # it is about no direction
             continue
-        measure = answer.figure.partition("@")[0]
-        way = _way(answer.better, measure, homes[measure])
-        subjects = ways.setdefault(way, {}).setdefault(measure, [])
+        measure = answer.figure.partition("@")[0]  # without its period
+        heading = _heading_key(answer.better, measure, covenants[measure])
+        subjects = by_heading.setdefault(heading, {}).setdefault(measure, [])
         if answer.subject not in subjects:
             subjects.append(answer.subject)
-    return ways
+    return by_heading
 
 
-def _way(better: Better, measure: str, covenant: Covenant) -> str:
+def _heading_key(better: Better, measure: str, covenant: Covenant) -> str:
+    """Return the key of a heading such as "More is taken to be better in", or "A later day is…" for a date."""
     unit = covenant.measures[measure].quantity.unit
     return f"taken_{better}_{unit}" if unit in UNITS_WITH_OWN_WORDS else f"taken_{better}"
 
@@ -152,22 +171,22 @@ def _disputed(covenants: Sequence[Covenant]) -> dict[str, tuple[list[str], list[
 
 
 def reports_meant(answers: Sequence[Answer], bloc: Bloc) -> Iterator[Text]:
-    """Yield which reports and which blocs the answers are about."""
+    """Yield which reports and which blocs the answers are about, with a caveat for each case that was not examined."""
     covenants = _signed_covenants(bloc)
     yield phrase("reports_meant")
     if any(covenant.jurors for covenant in covenants):
         yield phrase("absent_jurors")
-    if bloc.covenant.periods:
+    if bloc.covenant.periods:  # a report that exempts a whole period was not examined
         yield phrase("struck_periods")
     lines = [line for covenant in covenants for line in covenant.lines]
     dates = [line.valid for line in lines] + [period.valid for period in bloc.covenant.periods]
     if any(valid != ALWAYS for valid in dates) and is_open_to_all(bloc):
-        yield phrase("whole_year")
-    is_compared = any(role is Role.BLOC for line in lines for role, _ in line.roles)
-    if is_compared and is_open_to_all(bloc):
-        yield phrase("any_bloc")
-    has_others = any(witness.others for answer in answers for witness in answer.witnesses)
-    if has_others and not bloc.registrations:
+        yield phrase("whole_year")  # nor was a unit that may join for only a part of the year
+    compares_with_bloc = any(role is Role.BLOC for line in lines for role, _ in line.roles)
+    if compares_with_bloc and is_open_to_all(bloc):
+        yield phrase("any_bloc")  # the limits were examined for any number of units
+    examples_have_peers = any(witness.others for answer in answers for witness in answer.witnesses)
+    if examples_have_peers and not bloc.registrations:
         yield phrase("supposed_bloc", count=SUPPOSED_BLOC)
 
 
@@ -176,6 +195,5 @@ def _signed_covenants(bloc: Bloc) -> list[Covenant]:
     fillings = {
         tuple(registration.slots.items()): registration for registration in bloc.registrations
     }
-    return [fill(bloc.covenant, registration) for registration in fillings.values()] or [
-        bloc.covenant
-    ]
+    signed = [fill(bloc.covenant, registration) for registration in fillings.values()]
+    return signed or [bloc.covenant]

@@ -14,7 +14,10 @@ RISING_OPERATORS = frozenset({Op.MINIMUM, Op.MAXIMUM, Op.ROUND, Op.ROOT})
 
 
 def terms_of(root: Node) -> dict[Node, Fraction]:
-    """Return the factor of each term of *root*; no term is a constant, a sum or a multiple."""
+    """Return the factor of each term of *root*: `{a: 2, min(b, 5): -1}` for `2 * a - min(b, 5) + 10`.
+
+    No term is a constant, a sum or a multiple.
+    """
     factors: dict[Node, Fraction] = {}
     waiting = [(root, ONE)]
     while waiting:
@@ -30,7 +33,7 @@ def terms_of(root: Node) -> dict[Node, Fraction]:
 def _summands(node: Node) -> list[tuple[Node, Fraction]] | None:
     """Return what *node* adds up, each with its factor, or None if it is no sum."""
     match node:
-        case Constant():
+        case Constant():  # it adds nothing that varies
             return []
         case Apply(Op.ADD | Op.LABEL, args):
             return [(arg, ONE) for arg in args]
@@ -50,19 +53,19 @@ def sum_of(factors: Mapping[Node, Fraction], terms: Iterable[Node]) -> Node:
 
 def replaced(roots: Iterable[Node], values: Mapping[str, Node]) -> dict[Node, Node]:
     """Return what each node under *roots* becomes with other formulas for some symbols; constants are folded."""
-    done: dict[Node, Node] = {}
-    for node in tree.arrange(roots):
+    rewritten: dict[Node, Node] = {}
+    for node in tree.arrange(roots):  # arguments come before their operator
         if isinstance(node, Apply):
-            done[node] = _simplified(node, [done[arg] for arg in node.args])
+            rewritten[node] = _simplified(node, [rewritten[arg] for arg in node.args])
         elif isinstance(node, Symbol):
-            done[node] = values.get(node.name, node)
+            rewritten[node] = values.get(node.name, node)
         else:
-            done[node] = node
-    return done
+            rewritten[node] = node
+    return rewritten
 
 
 def _simplified(node: Apply, args: Sequence[Node]) -> Node:
-    """Return the operator of *node* applied to *args*, without what constants among them decide."""
+    """Return the operator of *node* applied to *args*, simplified where they are constants: `x * 1` is `x`."""
     match node.op, args:
         case Op.ADD, _:
             return tree.add(*args)
@@ -71,10 +74,11 @@ def _simplified(node: Apply, args: Sequence[Node]) -> Node:
         case Op.SUBTRACT, (left, right):
             return tree.subtract(left, right)
         case Op.WHEN, (Apply(Op.AT_LEAST, compared), *branches) if compared == tuple(branches):
-            return tree.maximum(*branches)  # the best of two criteria
+            return tree.maximum(*branches)  # `a if a >= b else b`, as for the best of two criteria
         case Op.WHEN, _:
             return tree.when(*args)
         case Op.ALL | Op.ANY, _:
+            # One true constant decides an "any", and one false constant an "all". Other constants change nothing.
             deciding = node.op is Op.ANY
             if any(isinstance(arg, Constant) and bool(arg.value) == deciding for arg in args):
                 return tree.constant(int(deciding))

@@ -1,4 +1,8 @@
-"""Witnesses made easy to read: round figures, and no mark that is not needed."""
+"""Makes the sample reports of a proof easy to read: round figures, and no special row that is not needed.
+
+The *space* holds all possible reports. Its *plain* values are near zero, and checks *tie* some figures together, such
+as a part and its whole. A *mark* is a special row, such as an exemption, as a value of 1 or 0.
+"""
 
 from __future__ import annotations
 
@@ -13,19 +17,20 @@ from covenant_rules.formula.tree import Node
 
 
 def completed(reports: Reports, node: Node | None, values: Figures) -> dict[str, Fraction]:
-    """Return *values* for all symbols of a *node* of the covenant's formula, or for a whole report if it is None."""
+    """Return *values* for just the symbols that bear on *node*, or for all if it is None; plain where one lacks."""
     space = reports.space
     if node is None:
         return {**space.plain, **values}
     # A figure that a target of zero makes irrelevant must still be reported.
     names = [name for name in space.names_in(node) if name in space.symbols]
+    # For the bloc's mean or the like, the unit must report its own share in it.
     for name in list(names):
         if (share := reports.aggregates.get(name)) is not None:
             names += space.names_in(share)
     return {name: values.get(name, space.plain[name]) for name in space.tied_to(names)}
 
 
-def without_idle_marks(
+def without_needless_marks(
     reports: Reports, node: Node, values: Figures, suffices: Callable[[Fraction], bool]
 ) -> Figures:
     """Return *values* with only those marks that *node* needs for a value that *suffices*."""
@@ -39,26 +44,30 @@ def without_idle_marks(
 
 def rounded_off(
     reports: Reports,
-    several: Sequence[Figures],
+    samples: Sequence[Figures],
     still_shows: Callable[[Sequence[Figures]], bool] | None = None,
 ) -> list[dict[str, Fraction]]:
-    """Return *several* reports with the figures that they share made as plain as *still_shows* accepts.
+    """Return the reports *samples* with each figure that they share as round as the test *still_shows* accepts.
 
     By default every criterion must keep its points, which is quick to check however large the covenant is.
     """
     space = reports.space
-    tidy = [dict(values) for values in several]
-    for name, start in several[0].items():
-        if not start or name in reports.marks or any(one[name] != start for one in several):
+    tidy = [dict(values) for values in samples]
+    for name, original in samples[0].items():
+        # Zeros, marks, and the figures in which the samples differ stay as they are.
+        if (
+            not original
+            or name in reports.marks
+            or any(sample[name] != original for sample in samples)
+        ):
             continue
-        nodes = reports.numbers_using.get(name, [])
+        nodes = reports.numbers_using.get(name, [])  # the points of the criteria that read it
         accepts = still_shows or partial(_has_points, space, nodes, _points(space, nodes, tidy))
-        plainer = (
-            one
-            for one in space.values_to_try(name, nodes)
-            if simplicity_key(one) < simplicity_key(start)
+        candidates = space.values_to_try(name, nodes)  # the roundest first
+        rounder = (
+            value for value in candidates if simplicity_key(value) < simplicity_key(original)
         )
-        for value in (*plainer, start):
+        for value in (*rounder, original):  # if none is accepted, the original is put back
             for values in tidy:
                 values[name] = value
             if all(space.allows(values, [name]) for values in tidy) and accepts(tidy):
@@ -66,11 +75,11 @@ def rounded_off(
     return tidy
 
 
-def _points(space: Space, nodes: Sequence[Node], several: Sequence[Figures]) -> list[Fraction]:
-    return [space.value(node, values) for values in several for node in nodes]
+def _points(space: Space, nodes: Sequence[Node], samples: Sequence[Figures]) -> list[Fraction]:
+    return [space.value(node, values) for values in samples for node in nodes]
 
 
 def _has_points(
-    space: Space, nodes: Sequence[Node], points: list[Fraction], several: Sequence[Figures]
+    space: Space, nodes: Sequence[Node], points: list[Fraction], samples: Sequence[Figures]
 ) -> bool:
-    return _points(space, nodes, several) == points
+    return _points(space, nodes, samples) == points

@@ -1,4 +1,10 @@
-"""Answers in plain sentences, for somebody who is about to sign the covenant."""
+"""Words the answers of a proof in plain sentences, for somebody who is about to sign the covenant.
+
+An answer's `subject` is a criterion, a class, or None for the total. Its *witnesses* are sample reports, and its
+`bound` is a proved limit. The *extremes* are the least and the greatest total. *Marks* are special rows, such as
+exemptions. *Supposed* values are not registered yet. A line's *claim* says whether more or less of a figure is better.
+`phrase` gives a sentence of the catalogue, and a figure in one period is named `measure@period`.
+"""
 
 from __future__ import annotations
 
@@ -42,8 +48,9 @@ def proof_text(
 ) -> Text:
     """Return the verdict, what is refuted, undecided and proved, the totals, and how the covenant was understood."""
     covenant = bloc.covenant
-    totals = [answer_text(answer, bloc) for answer in _telling_extremes(answers)]
+    totals = [answer_text(answer, bloc) for answer in _distinct_extremes(answers)]
     shown = unproved_answers(answers)
+    # Refutations that only repeat a shown one are just counted.
     refuted = sum(answer.verdict is Verdict.REFUTED for answer in answers)
     repeated = refuted - sum(answer.verdict is Verdict.REFUTED for answer in shown)
 
@@ -62,16 +69,17 @@ def proof_text(
     return Text.joined("\n\n", (Text.joined("\n", lines) for lines in paragraphs if lines))
 
 
-def _telling_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
-    """Yield the extremes, but not those that marks are proved to leave as they are."""
+def _distinct_extremes(answers: Sequence[Answer]) -> Iterator[Answer]:
+    """Yield the extremes, but not those with marks that are proved to be the same as without."""
     extremes = [answer for answer in answers if answer.question in EXTREMES]
-    usual: dict[object, set[str]] = {}
+    units_without_marks: dict[object, set[str]] = {}
     for answer in extremes:
         if not answer.with_marks:
-            usual.setdefault((answer.question, answer.bound), set()).update(answer.units)
+            key = (answer.question, answer.bound)
+            units_without_marks.setdefault(key, set()).update(answer.units)
     for answer in extremes:
-        alike = usual.get((answer.question, answer.bound))
-        is_repeated = answer.with_marks and alike is not None and alike.issuperset(answer.units)
+        units = units_without_marks.get((answer.question, answer.bound))
+        is_repeated = answer.with_marks and units is not None and units.issuperset(answer.units)
         if not is_repeated or answer.verdict is Verdict.UNDECIDED:
             yield answer
 
@@ -83,7 +91,7 @@ def unproved_answers(answers: Sequence[Answer]) -> list[Answer]:
     return [
         answer
         for answer in (*refuted, *undecided)
-        if answer.question not in EXTREMES and not any(_repeats(answer, one) for one in refuted)
+        if answer.question not in EXTREMES and not any(_repeats(answer, other) for other in refuted)
     ]
 
 
@@ -101,12 +109,12 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
     """Return one answer as a sentence; the figures of a refutation stand on further lines."""
     registrations = roster_of(bloc).registrations
     covenant = bloc.covenant
-    if answer.units:
+    if answer.units:  # titles come from the slots as the first of them filled them
         covenant = fill(covenant, registrations[answer.units[0]])
     sentence = _sentence(answer, covenant, bloc)
     if answer.with_marks:
         sentence = phrase("with_marks", sentence=sentence)
-    if 0 < len(answer.units) < len(registrations):
+    if 0 < len(answer.units) < len(registrations):  # it holds only for some units
         units = listed([registrations[unit].title for unit in answer.units])
         sentence = phrase("for_units", sentence=sentence, units=units)
     if answer.question in EXTREMES:
@@ -116,6 +124,7 @@ def answer_text(answer: Answer, bloc: Bloc) -> Text:
     if answer.verdict is Verdict.REFUTED and answer.witnesses:
         lines += _report_lines(answer.witnesses[0], covenant, answer.figure)
         if guessing := _guessing_lines(answer, covenant):
+            # No rule states that this way is better, so the reader is told how to state it.
             lines.append(phrase(f"guessed_{answer.better}", lines=", ".join(guessing)))
             lines.append(phrase("state_result"))
     return Text.joined(f"\n{INDENT}", lines)
@@ -153,12 +162,14 @@ def _endless_figures(answer: Answer) -> list[str]:
 
 
 def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
+    """Return what an answer says, worded by the kind of its question."""
     if answer.question in EXTREMES:
         return _extreme(answer)
     if answer.question is Question.BETTER:
         return _improvement(answer, covenant)
     if answer.question in (Question.FULL_POINTS, Question.CLASS):
         return _reach(answer, covenant, bloc)
+    # The other questions are about a limit of the total, which the covenant or the caller set.
     limit = number(answer.limit)
     if answer.verdict is not Verdict.REFUTED:
         return phrase(str(answer.question), limit=limit)
@@ -168,6 +179,7 @@ def _sentence(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
 
 
 def _extreme(answer: Answer) -> Text:
+    """Word the least or greatest total: that there is none, its proved value, or how far it is narrowed down."""
     name = phrase(str(answer.question))
     is_endless = any(abs(witness.points) >= UNBOUNDED_POINTS for witness in answer.witnesses)
     if is_endless or _endless_figures(answer):
@@ -185,6 +197,7 @@ def _extreme(answer: Answer) -> Text:
 
 
 def _improvement(answer: Answer, covenant: Covenant) -> Text:
+    """Word that doing better in a figure never loses points; or, if refuted, between which two values it does."""
     assert answer.figure is not None
     figure = figure_title(answer.figure, covenant)
     part = phrase("the_total") if answer.subject is None else _node_title(answer.subject, covenant)
@@ -204,6 +217,7 @@ def _improvement(answer: Answer, covenant: Covenant) -> Text:
 
 
 def _reach(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
+    """Word whether a class, or a criterion's full points, can be earned; if not, also the most that can."""
     assert answer.subject is not None
     if answer.question is Question.CLASS:
         assert bloc.awards is not None
@@ -219,16 +233,16 @@ def _reach(answer: Answer, covenant: Covenant, bloc: Bloc) -> Text:
 
 
 def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) -> Iterator[Text]:
-    """Yield what a report says, but for the figure that the sentence names."""
+    """Yield the figures of a witness but the *changing* one, then its marks, what it supposes, and the other units."""
     figures = {name: value for name, value in witness.figures.items() if name != changing}
     yield from _figure_lines(figures, covenant)
     for mark in witness.marks:
-        kind, _, subject = mark.partition(":")
+        kind, _, subject = mark.partition(":")  # as in `waiver:late`
         yield phrase(f"mark_{kind}", subject=_subject_title(subject, covenant))
     for name, value in witness.supposed.items():
         title = _supposed_title(name, covenant, in_full=True)
         yield phrase("if", name=title, value=_supposed_value(name, value, covenant))
-    if witness.others:
+    if witness.others:  # all other units give one report, of which only the differences are shown
         differing = {
             name: value
             for name, value in witness.others.items()
@@ -240,6 +254,7 @@ def _report_lines(witness: Witness, covenant: Covenant, changing: str | None) ->
 
 
 def _figure_lines(figures: Mapping[str, Reported], covenant: Covenant) -> Iterable[Text]:
+    """Yield a line for each figure; if many are zero, one line tells them all."""
     zeros = [name for name, value in figures.items() if isinstance(value, Fraction) and not value]
     left_out = set(zeros) if len(zeros) > MOST_NAMED else set()
     for name, value in figures.items():
@@ -278,12 +293,13 @@ def _subject_title(subject: str, covenant: Covenant) -> Text:
 
 
 def _supposed_title(name: str, covenant: Covenant, *, in_full: bool = False) -> Text:
+    """Return the title of a supposed value; *in_full* also says which part of a slot it is."""
     role, key = split_variable_name(name)
-    if role is Role.TARGET:
+    if role is Role.TARGET:  # `target:LINE:SETTING`
         return phrase("target", line=key[0], setting=key[1])
-    if role is Role.SLOT:
+    if role is Role.SLOT:  # `slot:CRITERION:PART`, such as the bonus of an unfilled slot
         return phrase(f"slot_{key[1]}" if in_full else "slot", id=key[0])
-    if role is Role.ABSENT:
+    if role is Role.ABSENT:  # `absent:LINE`: whether the line lacks the day of registration
         return phrase("undated", id=key[0])
     fact = all_measures_of(covenant).get(name.partition("@")[0])
     return Text.same(name) if fact is None else fact.title
