@@ -1,6 +1,11 @@
-"""All in a sector that bears on results, besides its formulas.
+"""The definitions of a sector: all that bears on results, besides its formulas.
 
-`verify` compares this list with that of a record, and the conformance kit with that of the last release.
+`verify` compares them with those of a record, and the conformance kit with those of the last release.
+A definition's name tells its kind:
+
+- `police.clearance@1` is an edition of a rule, and `police.offences` a measure.
+- `profile: police.NAME` is a profile.
+- `use: police.clearance` is a ready definition, and `indicator: police.clearance` its indicator.
 """
 
 from __future__ import annotations
@@ -52,7 +57,7 @@ def definitions_of(sector: LoadedSector) -> dict[str, Definition]:
     for name in sector.ready:
         names += [USE + name, INDICATOR + name]
     definitions = {name: definition_of(sector, name) for name in names}
-    return {name: one for name, one in definitions.items() if one is not None}
+    return {name: definition for name, definition in definitions.items() if definition is not None}
 
 
 def definition_of(sector: LoadedSector, name: str) -> Definition | None:
@@ -63,7 +68,7 @@ def definition_of(sector: LoadedSector, name: str) -> Definition | None:
         return _measure_definition(sector.measures[name])
     profile = sector.profiles.get(name.removeprefix(f"{PROFILE}{sector.id}."))
     if profile is not None:
-        return Definition("profile", _without_caps(with_scalars_as_text(profile.slots)))
+        return Definition("profile", _without_capped_key(with_scalars_as_text(profile.slots)))
     ready = sector.ready.get(definition_id(name))
     if ready is not None and name.startswith(USE):
         return _ready_definition(ready)
@@ -116,11 +121,12 @@ def _quantity_parts(quantity: Quantity) -> list[object]:
 
 
 def _measure_definition(measure: Measure) -> Definition:
+    """Return the definition of *measure*. Its limits stand apart, since a later release may widen them."""
     unlimited = measure.quantity.within(None, None)
     parts = [_quantity_parts(unlimited), measure.merge, measure.computed]
-    written = _without_caps(with_scalars_as_text(parts))
+    parts_as_text = _without_capped_key(with_scalars_as_text(parts))
     scale = title_scale(measure.title.vi)
-    return Definition("measure", written, measure.quantity.range, scale=scale)
+    return Definition("measure", parts_as_text, measure.quantity.range, scale=scale)
 
 
 def _ready_definition(ready: Ready) -> Definition:
@@ -132,8 +138,8 @@ def _ready_definition(ready: Ready) -> Definition:
         ready.points,
     ]
     source = ready.source
-    cited = (str(source), source.read, source.since, source.until)
-    return Definition("ready", _without_caps(with_scalars_as_text(parts)), notes=cited)
+    citation = (str(source), source.read, source.since, source.until)
+    return Definition("ready", _without_capped_key(with_scalars_as_text(parts)), notes=citation)
 
 
 def with_scalars_as_text(value: object) -> Any:
@@ -145,8 +151,13 @@ def with_scalars_as_text(value: object) -> Any:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _without_caps(written: object) -> object:
-    """Return a definition without `capped`, which `percent_of` has written since 0.4, in older plugins too."""
-    if isinstance(written, Mapping):
-        return {key: _without_caps(inner) for key, inner in written.items() if key != "capped"}
-    return [_without_caps(inner) for inner in written] if isinstance(written, list) else written
+def _without_capped_key(part: object) -> object:
+    """Return *part* of a definition without the key `capped`.
+
+    `percent_of` has written that key since 0.4, for older plugins too, which must not count as changed.
+    """
+    if isinstance(part, Mapping):
+        return {key: _without_capped_key(inner) for key, inner in part.items() if key != "capped"}
+    if isinstance(part, list):
+        return [_without_capped_key(inner) for inner in part]
+    return part

@@ -27,11 +27,11 @@ def bare_names(editions: Iterable[tuple[str, int]]) -> dict[str, str]:
     >>> bare_names([("core.a", 1), ("core.a", 2), ("parks.b", 1), ("parks.b", 2)])
     {'core.a': 'core.a@1', 'parks.b': 'parks.b@2'}
     """
-    meant: dict[str, int] = {}
+    chosen: dict[str, int] = {}
     for rule_id, edition in editions:
         choose = max if follows_newest(rule_id) else min
-        meant[rule_id] = choose(edition, meant.get(rule_id, edition))
-    return {rule_id: f"{rule_id}@{edition}" for rule_id, edition in meant.items()}
+        chosen[rule_id] = choose(edition, chosen.get(rule_id, edition))
+    return {rule_id: f"{rule_id}@{edition}" for rule_id, edition in chosen.items()}
 
 
 def may_have_meant_earlier_edition(name: str, rule: Rule) -> bool:

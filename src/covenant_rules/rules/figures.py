@@ -1,4 +1,4 @@
-"""Rules that give a figure instead of points: what is proved of their result."""
+"""Proves that a rule which computes a figure, instead of points, keeps to the quantity that it declares."""
 
 from __future__ import annotations
 
@@ -41,6 +41,7 @@ def check_figure(rule_id: str, formula: Node, quantity: Quantity, at: Span) -> D
 
 
 def _awaits_table(formula: Node) -> bool:
+    """Say whether *formula* uses a table that a covenant has yet to give; its node then holds the setting's name."""
     return any(
         isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str)
         for node in arrange([formula])

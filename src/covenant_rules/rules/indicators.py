@@ -1,7 +1,14 @@
-"""The one way from a sector's indicator to points: the settings that a covenant may give to every ready criterion.
+"""Builds the scoring line and the bonus line of a ready criterion from its indicator.
 
 A ready criterion keeps its own lines while a covenant gives only their settings. With any other of `SETTINGS` the
-lines are made here, from the indicator.
+lines are made here. Every indicator takes these settings:
+
+- `target`, or `against` to compare with the bloc: its `best` figure, its `mean`, or the excess of its `leader`.
+- `below`: what a missed target earns.
+- `each`: the bonus for every `per` of excess, up to `most`. `counted` says whether the excess is a difference or
+  relative to the target, and `steps_of` whether part of a step counts.
+
+A line is a dict, as a file writes it. In it `"$target"` stands for the value of the setting `target`.
 """
 
 from __future__ import annotations
@@ -83,13 +90,18 @@ class Indicator:
 
     @classmethod
     def of_line(cls, line: Mapping[str, Any]) -> Indicator | None:
-        """Return the indicator that a line scores by a rule of `core`, if that rule has one."""
+        """Return the indicator that a scoring line implies, or None if it implies none.
+
+        The line must score one figure by one of the core rules below. `core.percentage`, for example, scores like
+        a target of 100 whose miss earns points in proportion.
+        """
         settings = line.get("with", {})
-        evidence = list(line.get("from", {}).values())
-        if len(evidence) != 1 or not line.keys() <= {"award", "with", "from"}:
+        figures = list(line.get("from", {}).values())
+        if len(figures) != 1 or not line.keys() <= {"award", "with", "from"}:
             return None
         better = settings.get("better", "higher")
-        match str(line.get("award")).partition("@")[0]:
+        rule_id = str(line.get("award")).partition("@")[0]
+        match rule_id:
             case "core.target_met":
                 defaults = {TARGET: settings.get(TARGET)}
             case "core.achievement":
@@ -109,29 +121,31 @@ class Indicator:
             return None
         names = {}
         if str(defaults.get(TARGET)).startswith("$"):
-            names[str(defaults.pop(TARGET)).removeprefix("$")] = TARGET
-        return cls(evidence[0], better, USUAL | defaults, names=names)
+            # A target such as "$ceiling" is no default, but the line's own name for the setting.
+            own_name = str(defaults.pop(TARGET)).removeprefix("$")
+            names[own_name] = TARGET
+        return cls(figures[0], better, USUAL | defaults, names=names)
 
-    def award(self, words: Mapping[str, str]) -> Line:
-        """Return the scoring line of the indicator, as a file writes it; *words* are the covenant's settings."""
-        if words.get(AGAINST) == LEADER:
+    def award(self, settings: Mapping[str, str]) -> Line:
+        """Return the scoring line of the indicator, for the *settings* that a covenant gives."""
+        if settings.get(AGAINST) == LEADER:
             evidence = {"actual": self.achieved}
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
-        usual = "proportion" if AGAINST in words else self.defaults["below"]
+        default_below = "proportion" if AGAINST in settings else self.defaults["below"]
         return {
-            "award": RULE_BY_BELOW.get(words.get("below", usual), TARGET_MET_RULE),
-            "with": {TARGET: self._target(words), "better": self.better},
+            "award": RULE_BY_BELOW.get(settings.get("below", default_below), TARGET_MET_RULE),
+            "with": {TARGET: self._target(settings), "better": self.better},
             "from": {"actual": self.figure},
         }
 
-    def bonus(self, words: Mapping[str, str], *, is_capped: bool) -> Line:
+    def bonus(self, settings: Mapping[str, str], *, is_capped: bool) -> Line:
         """Return the bonus line for exceeding the target, as a file writes it."""
-        is_relative = words.get("counted", self.defaults["counted"]) == "relative"
+        is_relative = settings.get("counted", self.defaults["counted"]) == "relative"
         line = {
             "bonus": RELATIVE_EXCESS_RULE if is_relative else EXCESS_RULE,
             "only_if": "full",
             "with": {
-                TARGET: self._target(words),
+                TARGET: self._target(settings),
                 "per": "$per",
                 EACH: "$each",
                 "better": self.better,
@@ -143,13 +157,14 @@ class Indicator:
             line["at_most"] = "$most"
         return line
 
-    def _target(self, words: Mapping[str, str]) -> object:
-        if AGAINST not in words:
+    def _target(self, settings: Mapping[str, str]) -> object:
+        """Return what a line compares the figure with: the setting `target`, or the bloc's best or mean figure."""
+        if AGAINST not in settings:
             return "$target"
-        best = "maximum" if self.better == "higher" else "minimum"
-        aggregate = best if words[AGAINST] == "best" else "mean"
-        figure = self.achieved if words[AGAINST] == "best" else self.figure
-        return {"from": {"bloc": aggregate, "of": figure}}
+        if settings[AGAINST] == "best":
+            best = "maximum" if self.better == "higher" else "minimum"
+            return {"from": {"bloc": best, "of": self.achieved}}
+        return {"from": {"bloc": "mean", "of": self.figure}}
 
     @property
     def achieved(self) -> Any:
@@ -163,19 +178,19 @@ class Indicator:
 
 
 def with_default_settings(rule: Mapping[str, str]) -> dict[str, str]:
-    """Return the settings of a slot's rule, completed with their defaults."""
+    """Return the settings of a slot's rule with their defaults; without `each`, it has none for a bonus."""
     settings = {name: str(value) for name, value in USUAL.items()} | dict(rule)
     if EACH in rule:
         return settings
     return {name: text for name, text in settings.items() if name not in BONUS_SETTINGS}
 
 
-def is_well_written(written: Mapping[str, Any], lines: int) -> bool:
-    """Say whether an author wrote an indicator rightly, for a criterion of so many own *lines*."""
+def is_well_written(written: Mapping[str, Any], line_count: int) -> bool:
+    """Say whether an author's `indicator` has a figure, only known keys and choices, and names an existing line."""
     if "figure" not in written or not written.keys() <= set(KEYS):
         return False
-    if written.get("line", 0) not in range(max(lines, 1)):
+    if written.get("line", 0) not in range(max(line_count, 1)):
         return False
     choices = {**CHOICES, "better": ("higher", "lower")}
-    chosen = {"better": None, **written}
+    chosen = {"better": None, **written}  # `better` must be given, so None fails below
     return all(chosen[name] in words for name, words in choices.items() if name in chosen)

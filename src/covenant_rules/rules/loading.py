@@ -1,8 +1,8 @@
 """Finding installed plugins, and importing each one safely.
 
-A plugin is imported for a limited time: one that raises, exits, blocks or never ends is named with its own
-fault, and the engine and the others go on. Its prints are left alone: stdout belongs to the program, which
-may have other threads.
+A package *claims* a sector by an entry point of that name. Its plugin is imported for a limited time: one that
+raises, exits, blocks or never ends is named with its own fault, and the engine and the others go on.
+Its prints are left alone: stdout belongs to the program, which may have other threads.
 """
 
 from __future__ import annotations
@@ -36,9 +36,9 @@ from covenant_rules.text.frozen import FrozenDict
 
 ENTRY_POINT_GROUP = "covenant_rules"
 FINGERPRINTS = "fingerprints.json"
-PATIENCE = "COVENANT_RULES_PLUGIN_SECONDS"
+PATIENCE = "COVENANT_RULES_PLUGIN_SECONDS"  # the environment variable that sets the time limit
 DEFAULT_SECONDS = 20
-LONGEST = 300
+MAX_ERROR_LENGTH = 300
 
 
 class PluginStatus(StrEnum):
@@ -104,7 +104,8 @@ class Plugin(AddedFields):
         sector = self.outcome.sector
         if sector is None or not isinstance(sector.editions, LazyRules):
             return self.outcome
-        return self._run(partial(_guarded, partial(_sound_rules, sector), self.origin))
+        prove_rules = partial(_sound_rules, sector)
+        return self._run(partial(_with_time_limit, prove_rules, self.origin))
 
     def _run(self, work: Callable[[], Outcome]) -> Outcome:
         if not self.quiet:
@@ -154,7 +155,7 @@ class Claim:
 
     def plugin(self) -> Plugin:
         """Return the plugin that is imported when it is first needed."""
-        read = partial(_guarded, partial(_outcome, self), self.origin, self.target)
+        read = partial(_with_time_limit, partial(_outcome, self), self.origin, self.target)
         return Plugin(self.name, self.origin, read)
 
 
@@ -164,47 +165,54 @@ def find_entry_points(group: str = ENTRY_POINT_GROUP) -> tuple[list[Claim], list
     One package with broken metadata is named, if it speaks of the group, and hides no other package. The
     packages are looked through again when a folder of the path has changed, as it does when one is installed.
     """
-    claims, broken = _found(group, tuple((place, _changed(place)) for place in sys.path))
+    path_state = tuple((folder, _modified_time(folder)) for folder in sys.path)
+    claims, broken = _scan_entry_points(group, path_state)
     return [*claims], [*broken]
 
 
-def _changed(place: str) -> int:
+def _modified_time(folder: str) -> int:
     try:
-        return Path(place).stat().st_mtime_ns
+        return Path(folder).stat().st_mtime_ns
     except OSError:
         return 0
 
 
 @lru_cache(maxsize=8)
-def _found(
-    group: str, _path: tuple[tuple[str, int], ...]
+def _scan_entry_points(
+    group: str, _path_state: tuple[tuple[str, int], ...]
 ) -> tuple[tuple[Claim, ...], tuple[Plugin, ...]]:
+    """Return the sorted claims of *group*, and the broken packages. *_path_state* only serves as the cache's key."""
+    broken: list[Plugin] = []
     try:
-        points, broken = list(entry_points(group=group)), list[Plugin]()
+        points = list(entry_points(group=group))
     except Exception:  # noqa: BLE001  (any file of any package may be broken in any way)
-        points, broken = _one_by_one(group)
-    claims = {Claim.of(point) for point in points}  # a package may say a line twice
+        points, broken = _scan_each_package(group)
+    claims = {Claim.of(point) for point in points}  # a package may list an entry point twice
     return tuple(sorted(claims, key=lambda claim: (claim.name, claim.target))), tuple(broken)
 
 
-def _one_by_one(group: str) -> tuple[list[EntryPoint], list[Plugin]]:
-    points, broken, seen = list[EntryPoint](), list[Plugin](), set[str]()
+def _scan_each_package(group: str) -> tuple[list[EntryPoint], list[Plugin]]:
+    """Return the entry points of the readable packages, and a failed plugin for each broken one that may have some."""
+    points: list[EntryPoint] = []
+    broken: list[Plugin] = []
+    seen: set[str] = set()
     for package in distributions():
         try:
             # Of several versions on the path the first one counts, however each spells its name.
             name = re.sub(r"[-_.]+", "-", package.name or "").lower()
-            points += [] if name in seen else package.entry_points.select(group=group)
+            if name not in seen:
+                points += package.entry_points.select(group=group)
             seen.add(name)
         except Exception as error:  # noqa: BLE001
             path = getattr(package, "_path", None)  # all that is known where a name cannot be read
             origin = Origin("?" if path is None else path.name, "?")
-            if _speaks_of(group, package):
-                told = plugin_load_error(origin, error)
-                broken.append(Plugin.refused("?", origin, PluginStatus.FAILED, told))
+            if _may_mention_group(group, package):
+                reason = plugin_load_error(origin, error)
+                broken.append(Plugin.refused("?", origin, PluginStatus.FAILED, reason))
     return points, broken
 
 
-def _speaks_of(group: str, package: Distribution) -> bool:
+def _may_mention_group(group: str, package: Distribution) -> bool:
     """Say whether the entry points of a package are, or may be, about *group*."""
     try:
         return group in (package.read_text("entry_points.txt") or "")
@@ -214,21 +222,25 @@ def _speaks_of(group: str, package: Distribution) -> bool:
 
 def plugin_load_error(origin: Origin, error: BaseException) -> Diagnostic:
     """Return the diagnostic for a package that raised *error* while it was loaded."""
-    told = type(error).__name__
+    text = type(error).__name__
     with suppress(Exception):  # its text is made by code of the package, too
-        told = f"{told}: {error}"
-    return diagnostic("P143", _place_in_plugin(error), package=origin.package, error=told[:LONGEST])
+        text = f"{text}: {error}"
+    place = _place_in_plugin(error)
+    return diagnostic("P143", place, package=origin.package, error=text[:MAX_ERROR_LENGTH])
 
 
 def _place_in_plugin(error: BaseException) -> Span | None:
-    """Return the innermost place in a plugin's own package through which *error* passed."""
+    """Return the innermost place in a plugin's own package through which *error* passed.
+
+    That package is the first in the traceback that is neither this library, nor pluggy, nor part of Python.
+    """
     plugin_package = None
     place = None
     entry = error.__traceback__
     while entry is not None:
         package = str(entry.tb_frame.f_globals.get("__name__")).partition(".")[0]
-        is_callers = package in ("covenant_rules", "pluggy") or package in sys.stdlib_module_names
-        if plugin_package is None and not is_callers:
+        is_loader = package in ("covenant_rules", "pluggy") or package in sys.stdlib_module_names
+        if plugin_package is None and not is_loader:
             plugin_package = package
         if package == plugin_package:
             place = instruction_place(entry.tb_frame.f_code, entry.tb_lasti)
@@ -240,7 +252,7 @@ class _TimeIsUp(BaseException):
     """Ends a plugin's import at the time limit. It is no `Exception`, so that the plugin does not catch it."""
 
 
-def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> Outcome:
+def _with_time_limit(work: Callable[[], Outcome], origin: Origin, target: str = "") -> Outcome:
     """Run the code of one plugin for a limited time; raises nothing but what Ctrl-C does.
 
     *target* is the entry point that *work* imports, if any.
@@ -252,15 +264,16 @@ def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> O
         return work()
     text = os.environ.get(PATIENCE, "")
     seconds = int(text) if text.isdecimal() and int(text) > 0 else DEFAULT_SECONDS
-    load = _by_alarm if _is_alarm_free() else _in_thread
-    here = _folder()
-    found = load(work, seconds)
-    if here is not None and _folder() != here:  # from where names of files are meant
-        os.chdir(here)
-    if found is not None:
-        return found
-    blocked = diagnostic("P148", package=origin.package, seconds=seconds)
-    return Outcome(PluginStatus.FAILED, reasons=(blocked,))
+    run = _by_alarm if _is_alarm_free() else _in_thread
+    folder = _working_directory()
+    outcome = run(work, seconds)
+    if folder is not None and _working_directory() != folder:
+        # The plugin has changed it, and the program's relative paths would then name other files.
+        os.chdir(folder)
+    if outcome is not None:
+        return outcome
+    timeout = diagnostic("P148", package=origin.package, seconds=seconds)
+    return Outcome(PluginStatus.FAILED, reasons=(timeout,))
 
 
 def _is_importing(target: str) -> bool:
@@ -281,8 +294,8 @@ def _is_alarm_free() -> bool:
     return not has_timer and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
 
 
-def _folder() -> str | None:
-    """Return the folder in which the program stands, or None where it was deleted."""
+def _working_directory() -> str | None:
+    """Return the working directory, or None if it was deleted."""
     try:
         return os.getcwd()  # noqa: PTH109  (to be compared and gone back to)
     except OSError:
@@ -294,21 +307,22 @@ def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
     alarms: list[int] = []
 
     def stop(alarm: int, frame: FrameType | None) -> None:
-        at = None if frame is None else frame.f_code
-        if at is _by_alarm.__code__:
+        interrupted = None if frame is None else frame.f_code
+        if interrupted is _by_alarm.__code__:
             return  # the plugin has ended
         alarms.append(alarm)
         if len(alarms) > 1:
-            # A loop that passes over any error is ended between two of its turns: the time to the next
-            # alarm differs, so that one of them meets that moment.
+            # The plugin has caught the first `_TimeIsUp`, perhaps in a loop around a bare `except`.
+            # Alarms now come at short, varying intervals, so that one strikes outside its `try`.
             microseconds = 1 + len(alarms) % 50
             signal.setitimer(signal.ITIMER_REAL, microseconds / 1_000_000, 1)
-            if at is not None and at.co_filename.startswith("<frozen importlib"):
-                return  # on its way out, with locks to be let go
+            if interrupted is not None and interrupted.co_filename.startswith("<frozen importlib"):
+                return  # the import is ending, and must release its locks
         raise _TimeIsUp
 
     signal.signal(signal.SIGALRM, stop)
-    signal.setitimer(signal.ITIMER_REAL, seconds, 1)  # again, for a plugin that passes over it
+    # The alarm repeats every second, in case the plugin catches it.
+    signal.setitimer(signal.ITIMER_REAL, seconds, 1)
     try:
         return work()
     except _TimeIsUp:
@@ -320,11 +334,11 @@ def _by_alarm(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
 
 def _in_thread(work: Callable[[], Outcome], seconds: int) -> Outcome | None:
     """Run *work* in a thread, where SIGALRM cannot be used; after *seconds* abandon it and return None."""
-    found: list[Outcome] = []
-    thread = Thread(target=lambda: found.append(work()), daemon=True, name=ENTRY_POINT_GROUP)
+    outcomes: list[Outcome] = []
+    thread = Thread(target=lambda: outcomes.append(work()), daemon=True, name=ENTRY_POINT_GROUP)
     thread.start()
     thread.join(seconds)
-    return found[0] if found else None
+    return outcomes[0] if outcomes else None
 
 
 class IncompatibleError(CovenantError):
@@ -332,6 +346,7 @@ class IncompatibleError(CovenantError):
 
 
 def _outcome(claim: Claim) -> Outcome:
+    """Load the plugin of *claim*, and turn whatever it raises into a status with reasons."""
     try:
         return _load(claim)
     except IncompatibleError as error:
@@ -373,14 +388,15 @@ def _load(claim: Claim) -> Outcome:
         IncompatibleError: it speaks another API.
         CovenantError: it returns no sector, or one that is wrong.
     """
-    package, sector = claim.origin.package, call_plugin_hook(claim)
+    package = claim.origin.package
+    sector = call_plugin_hook(claim)
     if not isinstance(sector, Sector):
         raise CovenantError(diagnostic("P144", package=package, found=type(sector).__name__))
     if sector.api != API:
         raise IncompatibleError(diagnostic("P145", package=package, api=sector.api, engine=API))
     if sector.id != claim.name:
         raise CovenantError(diagnostic("P146", package=package, sector=sector.id, entry=claim.name))
-    loaded = _proved(sector, claim.origin, lazy=sector.lazy)
+    loaded = _load_sector_once(sector, claim.origin, lazy=sector.lazy)
     return Outcome(PluginStatus.LOADED, loaded, committed=_committed(sector, claim.target))
 
 
@@ -404,10 +420,10 @@ def read_fingerprints(file: Path) -> dict[str, Any] | None:
         return None
 
 
-_proved = lru_cache(maxsize=100)(load_sector)  # a process reads and proves each plugin once
+_load_sector_once = lru_cache(maxsize=100)(load_sector)
 
 
 def call_plugin_hook(claim: Claim) -> object:
-    """Import one plugin and call its hook."""
+    """Import one plugin and return its hook's answer; a list if there are none or several."""
     answers = sectors_of(claim.load(), claim.name)
     return answers[0] if len(answers) == 1 else answers

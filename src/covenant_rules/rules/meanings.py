@@ -1,4 +1,7 @@
-"""What `fingerprints.json` keeps of a definition: its meaning, whatever its titles and the names of its rules."""
+"""What a plugin's `fingerprints.json` keeps of a definition, so that a later release can be compared with it.
+
+That is its *meaning*: a hash of all but its titles and the names of its rules, and beside it what may still change.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +18,9 @@ from covenant_rules.rules.definitions import Definition
 from covenant_rules.rules.editions import NAMING_A_RULE, bare_names, edition_name
 from covenant_rules.rules.registry import Registry
 
-_FOR_PEOPLE = ("title", "source", "wording")
+_DISPLAY_KEYS = ("title", "source", "wording")
 # The keys under these are the author's own names, which may be `source` or `bonus`.
-_BY_NAME = ("from", "measures")
+_KEYS_OF_NAMED_PARTS = ("from", "measures")
 
 
 @frozen
@@ -69,23 +72,29 @@ def pinned_rule_name(name: str, registry: Registry) -> str:
 
 
 def _edition_of(name: str, registry: Registry) -> str | None:
-    """Return the edition that *name* finds. A covenant may leave it unused, so only a renamed rule is traced."""
+    """Return the `sector.rule@edition` that *name* finds, or None if it finds no rule.
+
+    A covenant may leave the rule unused, so it is looked up by name where possible, without being traced.
+    """
     sector = registry.sector(name.partition(".")[0])
     editions = [] if sector is None else list(sector.editions)
-    if name in editions:
+    if name in editions:  # already pinned
         return name
     prefix = f"{name}@"
-    numbers = [int(one.removeprefix(prefix)) for one in editions if one.startswith(prefix)]
-    if numbers:
+    numbers = [int(pinned.removeprefix(prefix)) for pinned in editions if pinned.startswith(prefix)]
+    if numbers:  # a name without an edition
         return bare_names((name, number) for number in numbers)[name]
-    if name in registry:
+    if name in registry:  # the former name of a renamed rule
         return edition_name(registry[name])
     return None
 
 
 @frozen
 class _EssenceReader:
-    """Reads a definition without its words for people, and takes out the *rules* that it names."""
+    """Reduces a definition to what is hashed: keys are sorted, and titles, sources and wordings left out.
+
+    The name of each known rule is replaced by None, and collected in *rules*.
+    """
 
     registry: Registry
     rules: list[str] = field(factory=list)
@@ -94,18 +103,18 @@ class _EssenceReader:
         if isinstance(part, list):
             return [self.read(inner) for inner in part]
         if isinstance(part, dict):
-            keys = sorted(part.keys() - _FOR_PEOPLE)
+            keys = sorted(part.keys() - _DISPLAY_KEYS)
             return {key: self._read_value(key, part[key]) for key in keys}
         return part
 
     def _read_value(self, key: str, value: object) -> object:
         if isinstance(value, dict) and key == "with":
-            # The rows of a table keep their order, since the first that fits counts.
+            # Only the settings' names are sorted. In a table, the first row that fits counts.
             return dict(sorted(value.items()))
-        if isinstance(value, dict) and key in _BY_NAME:
+        if isinstance(value, dict) and key in _KEYS_OF_NAMED_PARTS:
             return {name: self.read(value[name]) for name in sorted(value)}
-        is_name = key in NAMING_A_RULE and isinstance(value, str) and "." in value
-        if is_name and _edition_of(str(value), self.registry):
+        may_name_rule = key in NAMING_A_RULE and isinstance(value, str) and "." in value
+        if may_name_rule and _edition_of(str(value), self.registry):
             self.rules.append(str(value))
             return None
         return self.read(value)

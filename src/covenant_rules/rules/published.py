@@ -1,4 +1,9 @@
-"""The comparison of a sector with its `fingerprints.json`, which loading and the conformance kit share."""
+"""Compares a sector with its `fingerprints.json`, to find definitions whose published meaning has changed.
+
+Loading and the conformance kit share this. The file holds the fingerprint of a rule's formula under the rule's name,
+and the meaning of any definition under `published NAME`. A ready criterion is named `use: ID`, and its indicator
+`indicator: ID`.
+"""
 
 from __future__ import annotations
 
@@ -45,20 +50,22 @@ class Comparison:
         return definition_of(self.sector, name)
 
     def change(self, name: str) -> str | None:
-        """Return how the definition *name* has lost its published meaning, in words for its author."""
+        """Return a message for the author if the definition *name* has lost its published meaning, else None."""
         if self._is_late_indicator(name):
             return f"`{name}` is new, and changes its criterion: give it to one with another id"
         if not self.is_published(name):
             return None
         definition = self.definition(name)
         if definition is None:
-            return _gone(name)
+            return _removed_message(name)
+        # The fingerprint of a rule's formula is stored apart from its meaning.
         has_formula = definition.kind == "rule" and name in self.committed
         if has_formula and self.registry[name].fingerprint != self.committed[name]:
             return changed_formula(name)
         return self._change_of_meaning(name, definition)
 
     def _change_of_meaning(self, name: str, definition: Definition) -> str | None:
+        """Return the message for the first difference: in the hash, the rules applied, the scale or the limits."""
         before = Meaning.from_json(self.committed[PUBLISHED + name])
         now = Meaning.of(definition, self.registry)
         if now.fingerprint != before.fingerprint:
@@ -70,6 +77,7 @@ class Comparison:
             new_rule = pinned_rule_name(new_name, self.registry)
             if old_rule != new_rule:
                 return f'`{name}` now applies `{new_rule}`: write "{old_rule}" in its place'
+        # The scale is the multiplier in a measure's title, such as millions. Older files lack it.
         if before.scale not in (None, now.scale):
             return f"the title of `{name}` states another scale: {NEW_ID}"
         if before.limits is None or now.limits is None:
@@ -77,7 +85,10 @@ class Comparison:
         return _change_of_limits(name, before.limits, now.limits)
 
     def _is_late_indicator(self, name: str) -> bool:
-        """Say whether a published criterion got an indicator that replaces its line's, or steers its bonus."""
+        """Say whether *name* is a new indicator that changes how an already published criterion scores.
+
+        It does so if the criterion's line implied an indicator already, or if the criterion has a bonus under `each`.
+        """
         if not name.startswith(INDICATOR) or self.is_published(name):
             return False
         ready_id = name.removeprefix(INDICATOR)
@@ -92,8 +103,8 @@ def changed_formula(name: str) -> str:
     return f"the formula or the quantities of `{name}` changed: {_NEW_EDITION}"
 
 
-def _gone(name: str) -> str:
-    if "@" in name:
+def _removed_message(name: str) -> str:
+    if "@" in name:  # an edition of a rule
         remedy = "declare that edition again, or name its id under `formerly` of the renamed rule"
     elif name.startswith(USE):
         remedy = "declare it again, and retire it with `until` in its source"

@@ -1,7 +1,11 @@
 """What a sector ships ready for use: whole criteria, conditions, quotas and scorecards, each with its source.
 
-They are plain data in the shape of the files. The compiler writes them out where a covenant names them, so
-nothing after it has to know of them, and a record can hold them.
+They are plain data in the shape of the files, with a *placeholder* such as `"$target"` where a setting belongs.
+The compiler writes them out where a covenant names them, so nothing after it has to know of them, and a record can
+hold them.
+
+A ready criterion is scored by its *own lines*, or by lines built from its indicator. All indicators take the same
+*common settings*, such as `target`, `below` (what a miss earns) and `each` (the bonus for an excess).
 """
 
 from __future__ import annotations
@@ -120,6 +124,7 @@ class Citation(AddedFields):
             return True
         if self.successor.since is not None:
             return self.successor.since <= day
+        # The later text has no date, so it counts once this one is no longer known to be current.
         return (self.until or self.copied or date.min) < day
 
     def applies_on(self, day: date | None) -> bool:
@@ -183,20 +188,20 @@ class Ready(AddedFields):
     @property
     def settings(self) -> tuple[str, ...]:
         """The names of the settings of its own lines; one without lines has those of every indicator."""
-        if self._is_bare:
+        if self._has_only_indicator:
             return indicators.SETTINGS
         return tuple(dict.fromkeys(placeholders([self.definition, self.optional])))
 
     @property
     def required(self) -> tuple[str, ...]:
         """The names of the settings that every covenant must give."""
-        if self._is_bare:
+        if self._has_only_indicator:
             return with_indicator_lines(self, {}).required
         names = dict.fromkeys(placeholders(self.definition))
         return tuple(name for name in names if name not in self.defaults)
 
     @property
-    def _is_bare(self) -> bool:
+    def _has_only_indicator(self) -> bool:
         return bool(self.indicator) and not self.definition.get("lines")
 
     @property
@@ -215,6 +220,7 @@ class Ready(AddedFields):
 
     @property
     def _who_decides(self) -> Text:
+        """The note on how much of a criterion its source fixes: the points too, nothing, or only what is measured."""
         if self.points is not None:
             return word("ready.fixes_points")
         if not self.source.is_law:
@@ -241,14 +247,13 @@ class Ready(AddedFields):
         ready = with_bonus_for_work(self)
         if is_scored_from_indicator(self, settings):
             settings = {common_setting_name(self, name): value for name, value in settings.items()}
-            ready = with_indicator_lines(
-                self, {name: str(value) for name, value in settings.items()}
-            )
+            settings_as_text = {name: str(value) for name, value in settings.items()}
+            ready = with_indicator_lines(self, settings_as_text)
         values = {**ready.defaults, **settings}
         template = ready.template(settings)
-        is_whole = set(placeholders(template)) <= values.keys()
+        missing = set(placeholders(template)) - values.keys()
         unknown = settings.keys() - {*ready.settings, *rule_selecting_settings(ready, settings)}
-        if not is_whole or unknown:
+        if missing or unknown:
             known = ", ".join(all_settings(self))
             raise RuleError(diagnostic("P200", name=self.id, settings=known))
         title = {"vi": self.title.vi, "en": self.title.en}
@@ -292,24 +297,27 @@ def common_setting_name(ready: Ready, setting: str) -> str:
 
 
 def is_scored_from_indicator(
-    ready: Ready, given: Mapping[str, object], points: object = None
+    ready: Ready, settings: Mapping[str, object], points: object = None
 ) -> bool:
-    """Say whether *ready* is scored from its indicator, as its own lines cannot take these settings or *points*."""
+    """Say whether *ready* is scored from its indicator, as its own lines cannot take these *settings* or *points*."""
     indicator = indicator_of(ready)
     if indicator is None:
         return False
     if not ready.definition.get("lines"):
         return True
+    # The source fixes the standard points, and the covenant gives others.
     has_other_points = None not in (points, ready.points) and points != ready.points
     if has_other_points and TARGET in indicator.defaults:
         return True
-    return any(name in indicators.SETTINGS and name not in ready.settings for name in given)
+    # The covenant gives a common setting that the own lines do not have.
+    return any(name in indicators.SETTINGS and name not in ready.settings for name in settings)
 
 
-def with_indicator_lines(ready: Ready, words: Mapping[str, str]) -> Ready:
+def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
     """Return *ready* with a scoring line and a bonus that are built from its indicator.
 
-    *words* has the text of each setting that the covenant gives.
+    *settings* has the text of each setting that the covenant gives. The criterion's other lines stay, but their
+    settings get the common names: `$ceiling` becomes `$target`.
     """
     indicator = indicator_of(ready)
     assert indicator is not None
@@ -318,13 +326,18 @@ def with_indicator_lines(ready: Ready, words: Mapping[str, str]) -> Ready:
     }
     indicator = evolve(indicator, defaults={**indicator.defaults, **own_defaults})
     renamed = {name: PLACEHOLDER + common_setting_name(ready, name) for name in ready.settings}
+
+    # A criterion without lines gets an empty one, for the scoring line to replace.
     lines = _filled(ready.definition.get("lines") or [{}], renamed)
-    lines[indicator.line] = indicator.award(words)
+    lines[indicator.line] = indicator.award(settings)
+
     optional = _filled(ready.optional, renamed)
-    if words.get(AGAINST) == indicators.LEADER:  # the excess is part of its standard points
+    if settings.get(AGAINST) == indicators.LEADER:
+        # Against the bloc's leader, an excess earns part of the standard points, and no bonus.
         optional.pop(EACH, None)
     elif indicator.is_declared or EACH not in optional:
-        optional[EACH] = indicator.bonus(words, is_capped="most" in words)
+        # An own bonus line stays only beside an indicator that was inferred from the scoring line.
+        optional[EACH] = indicator.bonus(settings, is_capped="most" in settings)
     return evolve(
         ready,
         definition=FrozenDict({**ready.definition, "lines": lines}),
@@ -348,14 +361,14 @@ def with_bonus_for_work(ready: Ready) -> Ready:
     return evolve(ready, optional=FrozenDict(optional))
 
 
-def rule_selecting_settings(ready: Ready, given: Mapping[str, object]) -> set[str]:
-    """Return the *given* settings that only selected a rule for the lines of *ready*, such as `below`."""
+def rule_selecting_settings(ready: Ready, settings: Mapping[str, object]) -> set[str]:
+    """Return those *settings* that have no placeholder, but chose a rule of *ready*, as `below` does."""
     rules = {line.get("award") for line in ready.definition["lines"]}
-    rules |= {line.get("bonus") for name, line in ready.optional.items() if name in given}
+    rules |= {line.get("bonus") for name, line in ready.optional.items() if name in settings}
     return {
         name
-        for name, chosen in indicators.CHOOSING.items()
-        if name in given and not rules.isdisjoint(chosen)
+        for name, candidate_rules in indicators.CHOOSING.items()
+        if name in settings and not rules.isdisjoint(candidate_rules)
     }
 
 
@@ -384,6 +397,7 @@ def placeholders(value: object) -> Iterator[str]:
 
 
 def _filled(value: Any, settings: Mapping[str, object]) -> Any:
+    """Return a copy of *value* in which each placeholder is replaced by its setting."""
     if isinstance(value, Mapping):
         return {key: _filled(inner, settings) for key, inner in value.items()}
     if isinstance(value, list | tuple):

@@ -1,7 +1,7 @@
-"""Sectors: what one plugin supplies.
+"""Sectors: the rules, measures, profiles and ready definitions that one plugin supplies.
 
-An author's `Sector` collects, and the hook returns it; the engine reads and proves it as a whole. Only the
-package that made a sector declares anything on it.
+An author declares them on a `Sector`, which the plugin's hook returns. `load_sector` then checks it, and traces and
+proves its rules. Only the package that made a sector may declare anything on it.
 """
 
 from __future__ import annotations
@@ -124,10 +124,27 @@ def name_of_rule(rule: Rule) -> str:
 
 
 def _build(rule_id: str, functions: tuple[Callable[..., object], ...], **declared: Any) -> Rule:
-    """Build a rule from the one of *functions* that its module holds, since a pickle finds it by name."""
-    written = functions[0]
-    named = getattr(sys.modules.get(written.__module__), written.__name__, None)
-    return build_rule(rule_id, written if named is written else functions[-1], **declared)
+    """Build a rule from the author's function or from the wrapper that `Sector.rule` returned for it.
+
+    It takes the one that the module holds under that name, since a pickle finds a function by its name.
+    """
+    original = functions[0]
+    wrapper = functions[-1]
+    in_module = getattr(sys.modules.get(original.__module__), original.__name__, None)
+    return build_rule(rule_id, original if in_module is original else wrapper, **declared)
+
+
+def _mark_as_rule(function: object, wrapper: object, name: DeclaredName) -> None:
+    """Store a rule's *name* on its *function* and *wrapper*, so that a covenant can give either for the name.
+
+    A function that is declared again keeps its first name. One that wraps another may only have copied that name
+    through `functools.wraps`, so it gets the new one.
+    """
+    if not hasattr(function, DECLARED_AS) or hasattr(function, "__wrapped__"):
+        attributes = getattr(function, "__dict__", {})
+        attributes[DECLARED_AS] = name
+    if hasattr(function, DECLARED_AS):
+        setattr(wrapper, DECLARED_AS, getattr(function, DECLARED_AS))
 
 
 def _with_names(value: Any) -> Any:
@@ -149,10 +166,15 @@ def _dated(title: Text, until: date | None) -> Text:
 
 
 def _caller() -> str:
-    """Return the package whose code calls a method of `Sector`: the outermost that is not a mere namespace."""
+    """Return the package whose code calls a method of `Sector`.
+
+    For the module `a.b.c`, that is the first of `a`, `a.b` and `a.b.c` that has a file, and so is no mere namespace.
+    """
     module = sys._getframe(2).f_globals.get("__name__", "")  # noqa: SLF001  (as `enum` and `typing` ask)
-    names = accumulate(module.split("."), "{}.{}".format)
-    return next((n for n in names if getattr(sys.modules.get(n), "__file__", None)), module)
+    for name in accumulate(module.split("."), "{}.{}".format):
+        if getattr(sys.modules.get(name), "__file__", None):
+            return name
+    return str(module)
 
 
 @frozen(eq=False)
@@ -205,11 +227,11 @@ class Sector:
 
         def declare(function: Callable[P, R]) -> Callable[P, R]:
             if not is_of_the_library(function):
-                keep_source(function)
-            declared = as_meant(function)
+                keep_source(function)  # its file may change before the rule is read
+            wrapper = as_meant(function)  # which computes exactly, as the engine does
             read = partial(
                 _build,
-                functions=(function, declared),
+                functions=(function, wrapper),
                 title=Text(vi=vi, en=en),
                 better=None if better is None else Better(better),
                 edition=edition,
@@ -219,12 +241,8 @@ class Sector:
             )
             name = function.__name__.rstrip("_")
             self.drafts.append(RuleDraft(name, edition, read))
-            declarations = getattr(function, "__dict__", {})
-            if not hasattr(function, DECLARED_AS) or hasattr(function, "__wrapped__"):
-                declarations[DECLARED_AS] = DeclaredName(f"{self.id}.{name}@{edition}", self)
-            if hasattr(function, DECLARED_AS):
-                setattr(declared, DECLARED_AS, getattr(function, DECLARED_AS))
-            return declared
+            _mark_as_rule(function, wrapper, DeclaredName(f"{self.id}.{name}@{edition}", self))
+            return wrapper
 
         return declare
 
@@ -261,17 +279,17 @@ class Sector:
         if isinstance(part_of, Measure | str):
             part_of = [part_of]
         wholes = [_with_names(whole) for whole in part_of]
-        written = {"rule": rule, "with": with_, "from": from_}
-        found = Measure(
+        computed = {"rule": rule, "with": with_, "from": from_}
+        measure = Measure(
             f"{self.id}.{name}",
             Text(vi=vi, en=en),
             quantity,
             merge,
             part_of=tuple(whole if "." in whole else f"{self.id}.{whole}" for whole in wholes),
-            computed=FrozenDict({key: _with_names(one) for key, one in written.items() if one}),
+            computed=FrozenDict({key: _with_names(part) for key, part in computed.items() if part}),
         )
-        self.measures.append(found)
-        return found
+        self.measures.append(measure)
+        return measure
 
     def profile(
         self,
@@ -288,9 +306,9 @@ class Sector:
         if any(has(type(slot)) and not isinstance(slot, Mapping) for slot in slots):
             raise TypeError("a slot of a profile is a dict; write `model.to_dict(filling)`")
         until = until or self.until
-        found = Profile(name, _dated(Text(vi=vi, en=en), until), _with_names(slots), until)
-        self.profiles.append(found)
-        return found
+        profile = Profile(name, _dated(Text(vi=vi, en=en), until), _with_names(slots), until)
+        self.profiles.append(profile)
+        return profile
 
     def criterion(  # noqa: PLR0913  (all that an author declares)
         self,
@@ -493,20 +511,21 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
     for draft in sector.drafts:
         rule_id = f"{sector.id}.{draft.name}"
         name = f"{rule_id}@{draft.edition}"
-        if name in editions:
+        if name in editions:  # declared twice
             problems.append(diagnostic("P102", name=rule_id))
             continue
         editions[name] = partial(draft.rule, rule_id, origin)
         if lazy:
             continue
         try:
-            editions[name]()
+            editions[name]()  # traces and proves the rule, which the draft then remembers
         except CovenantError as error:
             problems += error.diagnostics
     if problems:
         raise RuleError(problems)
-    meant = bare_names((f"{sector.id}.{draft.name}", draft.edition) for draft in sector.drafts)
-    rules = {rule_id: editions[name] for rule_id, name in meant.items()}
+    # The edition that each id means when a covenant writes it without `@`.
+    pinned = bare_names((f"{sector.id}.{draft.name}", draft.edition) for draft in sector.drafts)
+    rules = {rule_id: editions[name] for rule_id, name in pinned.items()}
     return LoadedSector(
         sector.id,
         _dated(Text(vi=sector.vi, en=sector.en), sector.until),
@@ -521,12 +540,12 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
 
 
 def _check_names(sector: Sector) -> list[Diagnostic]:
-    """Return what is wrong with the ids that a sector gives: each plain, and given once."""
+    """Return an error for each invalid id, and for each measure, profile or ready definition declared twice."""
     measures = [measure.id.removeprefix(f"{sector.id}.") for measure in sector.measures]
     profiles = [profile.id for profile in sector.profiles]
-    ready = [one.id.removeprefix(f"{sector.id}.") for one in sector.ready]
+    ready = [definition.id.removeprefix(f"{sector.id}.") for definition in sector.ready]
     names = [sector.id, *(draft.name for draft in sector.drafts), *measures, *profiles, *ready]
-    found = [diagnostic("P101", name=name) for name in names if not IDENTIFIER.fullmatch(name)]
-    for given in (measures, profiles, ready):
-        found += [diagnostic("P102", name=name) for name in set(given) if given.count(name) > 1]
-    return found
+    errors = [diagnostic("P101", name=name) for name in names if not IDENTIFIER.fullmatch(name)]
+    for ids in (measures, profiles, ready):
+        errors += [diagnostic("P102", name=name) for name in set(ids) if ids.count(name) > 1]
+    return errors

@@ -1,4 +1,4 @@
-"""Measures that are parts of others: which declarations make sense, and what follows from them."""
+"""Checks `part_of`, by which a measure is a part of another, its *whole*, as solved offences are of all offences."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def wholes_above(part: str, wholes_of: Callable[[str], Iterable[str]]) -> dict[s
     """
     below: dict[str, str] = {}
     reached = [part]
-    for name in reached:
+    for name in reached:  # the list grows as wholes are found
         for whole in wholes_of(name):
             if whole not in below:
                 below[whole] = name
@@ -66,5 +66,5 @@ def check_wholes(sector_id: str, measures: Sequence[Measure]) -> Iterator[Diagno
             if whole in known:
                 yield from check_units(part.id, part.quantity, whole, known[whole].quantity, None)
             elif whole.startswith(f"{sector_id}."):
-                meant = did_you_mean(whole, known)
-                yield diagnostic(UNKNOWN_MEASURE, measure=whole, suggestion=meant)
+                suggestion = did_you_mean(whole, known)
+                yield diagnostic(UNKNOWN_MEASURE, measure=whole, suggestion=suggestion)
