@@ -1,6 +1,7 @@
-"""Compares a rule's function, run on exact numbers, with the formula that its trace gave.
+"""Compares a rule's function, run on sample numbers, with the formula that tracing it on symbols gave.
 
-Samples prove nothing, but they show what no symbol can notice, and they tell a harmless doubt from a wrong rule.
+Samples prove nothing, but they reveal what no symbol can notice, such as a test by `is`.
+A table that a covenant has yet to give is only a name in the formula, so a sample table takes its place.
 """
 
 from __future__ import annotations
@@ -51,9 +52,9 @@ class Trial:
     quantities: Mapping[str, Quantity]
 
     def disagreement(self, *, thorough: bool) -> Disagreement | None:
-        """Return the first sample on which the two differ.
+        """Return the first sample on which the function and the formula differ, or None.
 
-        With *thorough* there are many, and an exception counts.
+        With *thorough* there are many samples, and an exception of the function counts as a difference.
 
         Raises:
             FormulaError: the function has kept a symbol from its trace.
@@ -72,13 +73,14 @@ class Trial:
             try:
                 (expected,) = calculation(values)
             except (ZeroDivisionError, CovenantError):
-                continue  # the proofs speak of this
+                continue  # a fault of the formula itself, which its proofs report
             result = self._result(values, table)
             if _differs(result, expected) or (thorough and isinstance(result, BaseException)):
                 return Disagreement(values, result, expected)
         return None
 
     def _result(self, values: Mapping[str, Fraction], table: Callable[[str], Table]) -> object:
+        """Return the function's result, or its exception; only the use of a leftover symbol is raised."""
         try:
             return self.call(values, table)
         except (Exception, SystemExit) as error:
@@ -87,18 +89,22 @@ class Trial:
             return error
 
     def _samples(self, *, thorough: bool) -> Iterator[dict[str, Fraction]]:
-        """Yield values at the numbers of the rule, the same in every process; *thorough* goes beside them too."""
+        """Yield random values for the parameters, the same in every process.
+
+        They are drawn from the numbers that the rule mentions and some round ones; *thorough* adds their neighbours.
+        """
         numbers = {node.value for node in arrange([self.formula]) if isinstance(node, Constant)}
         numbers.update(map(Fraction, (*_USUAL_NUMBERS, *_integers_in(self.function.__code__))))
         limits = sorted(numbers)
-        pool = _values_around if thorough else _values_among
-        pools = {name: pool(quantity, limits) for name, quantity in self.quantities.items()}
-        chance = Random(0)  # noqa: S311  (no secret)
+        candidates = _values_around if thorough else _values_among
+        pools = {name: candidates(quantity, limits) for name, quantity in self.quantities.items()}
+        generator = Random(0)  # noqa: S311  (no secret)
         for _ in range(MANY_SAMPLES if thorough else FEW_SAMPLES):
-            yield {name: chance.choice(values) for name, values in pools.items()}
+            yield {name: generator.choice(values) for name, values in pools.items()}
 
 
 def _values_among(quantity: Quantity, limits: list[Fraction]) -> Sequence[Fraction]:
+    """Return the ends of *quantity* and the *limits* that it allows; only the ends of a date, level or yes/no."""
     allowed = quantity.range
     ends = [end for end in (allowed.low, allowed.high) if end is not None]
     if quantity.unit in UNITS_IN_WORDS:
@@ -107,12 +113,14 @@ def _values_among(quantity: Quantity, limits: list[Fraction]) -> Sequence[Fracti
 
 
 def _values_around(quantity: Quantity, limits: list[Fraction]) -> Sequence[Fraction]:
+    """Return values of *quantity* at, beside and between the *limits*."""
     between = [(low + high) / 2 for low, high in pairwise(limits)]
     closed = quantity.within(quantity.range.low, quantity.range.high)
     return closed.probes([*limits, *between]) or _values_among(quantity, limits)
 
 
 def _integers_in(constant: object) -> Iterator[int]:
+    """Yield the integers among the constants of a code object, at any depth."""
     if isinstance(constant, CodeType):
         constant = constant.co_consts
     if isinstance(constant, tuple | frozenset):
@@ -125,6 +133,7 @@ def _integers_in(constant: object) -> Iterator[int]:
 
 
 def _sample_table(width: int) -> Table:
+    """Return an arbitrary table: 2 points where every column is from 5 up, and otherwise 1."""
     columns = tuple(f"column_{number}" for number in range(width))
     return Table(columns, (Row((Band(low=Fraction(5)),) * width, Fraction(2)),), Fraction(1))
 
@@ -136,6 +145,7 @@ def _with_table(node: Node, tables: Mapping[str, Table]) -> Node:
 
 
 def _differs(result: object, expected: Fraction) -> bool:
+    """Say whether a function's *result* is another value than *expected*. An exception is left to the caller."""
     if isinstance(result, float):  # `(a + b) / 2` of two truths, without a source file
         return not math.isclose(result, expected, abs_tol=1 / 10**9)
     if isinstance(result, int | Fraction | Decimal):

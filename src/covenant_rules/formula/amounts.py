@@ -1,9 +1,14 @@
-"""The grammar of amounts as people write them: `1.500,5`, `12 vụ`, `₫15,000`, `18 tỷ 500 triệu`, `1 giờ 30 phút`."""
+"""The grammar of amounts as people write them: `1.500,5`, `12 vụ` (cases), `₫15,000`.
+
+An amount may have several *parts*, each of digits and a unit: `18 tỷ 500 triệu` (18 billion 500 million),
+or `1 giờ 30 phút` (1 hour 30 minutes).
+"""
 
 from __future__ import annotations
 
 import re
 from fractions import Fraction
+from typing import NamedTuple
 
 from covenant_rules.formula.quantity import LONGEST_NUMBER
 from covenant_rules.formula.units_of_measure import multiplier_of, seconds_in, split_multiplier
@@ -23,6 +28,11 @@ _HALF = re.compile(r"([0-9]{1,3}) ?(\w+) rưỡi(?: (\w+))?")
 _HOUR = 3_600
 
 
+class _Part(NamedTuple):
+    digits: str
+    unit: str
+
+
 def split_amount(text: str) -> tuple[str, str]:
     """Return the digits of a number and its unit of measure; both empty if it is none.
 
@@ -31,13 +41,18 @@ def split_amount(text: str) -> tuple[str, str]:
     """
     text = _cleaned(text)
     if match := _CURRENCY_FIRST.fullmatch(text):
-        return match[1] + match[3], match[2]
+        sign, currency, digits = match.groups()
+        return sign + digits, currency
     match = _NUMBER_AND_UNIT.fullmatch(text)
     return (match[1], match[2] or "") if match else ("", "")
 
 
 def numbers_by_decimal_mark(digits: str) -> dict[str, Fraction]:
-    """Return the number that *digits* write, under each decimal mark that makes them one."""
+    """Return the number that *digits* write, for each decimal mark under which they are well formed.
+
+    >>> numbers_by_decimal_mark("1.500"), numbers_by_decimal_mark("1,5")
+    ({'.': Fraction(3, 2), ',': Fraction(1500, 1)}, {',': Fraction(3, 2)})
+    """
     readings = {}
     for mark, spelling in _SPELLINGS.items():
         if spelling.fullmatch(digits):
@@ -57,52 +72,63 @@ def compound_amount(text: str) -> tuple[Fraction, str] | None:
     ((Fraction(18500, 1), 'triệu đồng'), (Fraction(90, 1), 'phút'))
     """
     text = _cleaned(text).casefold()
-    if clock := _CLOCK.fullmatch(text):
+    if clock := _CLOCK.fullmatch(text):  # 1:30:00
         text = "{} giờ {} phút {} giây".format(*clock.groups())
     elif half := _HALF.fullmatch(text):
-        has_half = multiplier_of(half[2]) > 1 or seconds_in(half[2])
-        unit = f"{half[2]} {half[3] or ''}".strip()
-        return (int(half[1]) + Fraction(1, 2), unit) if has_half else None
+        # "2 tỷ rưỡi" is two and a half billion. Only a multiplier or a time has such a half.
+        whole, halved_unit, noun = half.groups()
+        can_be_halved = multiplier_of(halved_unit) > 1 or seconds_in(halved_unit)
+        unit = f"{halved_unit} {noun or ''}".strip()
+        return (int(whole) + Fraction(1, 2), unit) if can_be_halved else None
     sign = -1 if text.startswith("-") else 1
     text = text.removeprefix("-")
     matches = list(_PART.finditer(text))
     if len(matches) <= 1 or "".join(match[0] for match in matches) != text:
         return None
-    parts = [(match[1], match[2]) for match in matches]
-    if seconds_in(parts[-2][1]) == _HOUR and not parts[-1][1] and len(parts[-1][0]) > 1:
-        parts[-1] = (parts[-1][0], "phút")  # 1h30
+    parts = [_Part(*match.groups()) for match in matches]
+    before_last, last = parts[-2:]
+    if seconds_in(before_last.unit) == _HOUR and not last.unit and len(last.digits) > 1:
+        parts[-1] = _Part(last.digits, "phút")  # in "1h30" the last digits are minutes
     total = _total(parts)
-    return None if total is None else (sign * total, parts[-1][1])
+    return None if total is None else (sign * total, parts[-1].unit)
 
 
-def _total(parts: list[tuple[str, str]]) -> Fraction | None:
-    """Return the sum of parts in the unit of the last, if each is less than one of the unit before it."""
-    sizes = [seconds_in(unit) for _, unit in parts]
+def _total(parts: list[_Part]) -> Fraction | None:
+    """Return the sum of *parts* in the unit of the last, or None if they do not clearly form one amount."""
+    # The size of a unit is its seconds, or else its multiplier.
+    sizes = [seconds_in(part.unit) for part in parts]
     is_duration = all(sizes)
     if not is_duration:
-        if any(split_multiplier(unit)[1] for _, unit in parts[:-1]):
+        nouns = (split_multiplier(part.unit)[1] for part in parts[:-1])
+        if any(nouns):  # only the last part may name what is counted, such as đồng
             return None
-        sizes = [multiplier_of(unit) for _, unit in parts]
+        sizes = [multiplier_of(part.unit) for part in parts]
     total = Fraction(0)
-    for index, (digits, _) in enumerate(parts):
-        readings = set(numbers_by_decimal_mark(digits).values())
-        if len(readings) > 1 and sizes[index] == 1:  # nobody parts a đồng in thousandths
-            readings = {max(readings)}
-        if len(readings) != 1:
+    for index, (part, size) in enumerate(zip(parts, sizes, strict=True)):
+        number = _number_of_part(part.digits, size)
+        if number is None:
             return None
-        number = readings.pop()
-        if number.denominator > 1 and index < len(parts) - 1:
+        if number.denominator > 1 and index < len(parts) - 1:  # only the last may have decimals
             return None
-        if index and (
-            sizes[index] >= sizes[index - 1] or number * sizes[index] >= sizes[index - 1]
-        ):
+        # Each part is less than one of the unit before it, so "1 giờ 90 phút" is refused.
+        if index and (size >= sizes[index - 1] or number * size >= sizes[index - 1]):
             return None
-        total += number * sizes[index]
-    # A last number without a multiplier must reach up to the part before it: `1 triệu 200` may be 1.2 million.
-    last = total % sizes[-2]
-    if not is_duration and sizes[-1] == 1 and (not parts[-1][1] or last * 1000 < sizes[-2]):
+        total += number * size
+    # A last number without a multiplier needs a noun, and at least a thousandth of the unit before it.
+    # In speech, "1 triệu 200" may be 1.2 million.
+    last_amount = total % sizes[-2]
+    lacks_multiplier = not is_duration and sizes[-1] == 1
+    if lacks_multiplier and (not parts[-1].unit or last_amount * 1000 < sizes[-2]):
         return None
     return total / sizes[-1]
+
+
+def _number_of_part(digits: str, unit_size: int) -> Fraction | None:
+    """Return the number that *digits* write, or None if they have no reading or two."""
+    readings = set(numbers_by_decimal_mark(digits).values())
+    if len(readings) > 1 and unit_size == 1:  # nobody parts a đồng in thousandths
+        return max(readings)
+    return readings.pop() if len(readings) == 1 else None
 
 
 def _cleaned(text: str) -> str:

@@ -1,7 +1,8 @@
-"""What a symbol cannot notice for itself, read from the bytecode of a rule.
+"""Reads a rule's bytecode for what tracing it on symbols cannot notice.
 
 That is state, chance and `type(x)`; and for a function without a source file, `x is True` and the set in which a
-figure is looked up. Instructions change with every Python, so one that is not known here refuses nothing.
+figure is looked up. A *hazard* is the diagnostic for such a thing, which may make the formula differ from the function.
+Instructions change with every Python, so one that is not known here refuses nothing, and its value is `_UNKNOWN`.
 """
 
 from __future__ import annotations
@@ -40,31 +41,36 @@ _CHANCE_MODULES = ("random", "secrets", "uuid", "numpy.random")
 
 @lru_cache(maxsize=256)  # every path of a rule asks again
 def _instructions(code: CodeType) -> list[dis.Instruction]:
-    return [one for one in dis.get_instructions(code) if one.opname != "EXTENDED_ARG"]
+    return [op for op in dis.get_instructions(code) if op.opname != "EXTENDED_ARG"]
 
 
 def _loaded(
-    before: Sequence[dis.Instruction], names: Mapping[str, object], own: Mapping[str, object]
+    instructions: Sequence[dis.Instruction],
+    global_names: Mapping[str, object],
+    variables: Mapping[str, object],
 ) -> tuple[object, int]:
-    """Return the constant or variable that the last of *before* loads, and how many instructions that takes."""
-    last = before[-1]
+    """Return the value that the last of *instructions* loads, and how many instructions that takes.
+
+    A constant or a variable takes one, and `math.pi` takes two.
+    """
+    last = instructions[-1]
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
         return last.argval, 1
     if last.opname == "LOAD_COMMON_CONSTANT":
         # Python 3.14 gives only the number of the constant, which is never a number or a text there.
         return (None if last.argval == last.arg else last.argval), 1
     if last.opname in _GLOBAL_LOADS:
-        return names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
+        return global_names.get(last.argval, vars(builtins).get(last.argval, _UNKNOWN)), 1
     if last.opname == "LOAD_DEREF" or last.opname.startswith("LOAD_FAST"):
         # Since Python 3.13 one instruction may load two variables.
         name = last.argval if isinstance(last.argval, str) else last.argval[-1]
-        return own.get(name, _UNKNOWN), 1
+        return variables.get(name, _UNKNOWN), 1
+    # After a jump, the attribute's owner need not come from the instruction before.
     if last.opname in _ATTRIBUTE_LOADS and not last.is_jump_target:
-        owner, length = _loaded(before[:-1], names, own)
+        owner, length = _loaded(instructions[:-1], global_names, variables)
         if isinstance(owner, ModuleType):
-            return vars(vars(owner).get("__wrapped__", owner)).get(
-                last.argval, _UNKNOWN
-            ), length + 1
+            module = vars(owner).get("__wrapped__", owner)  # a rule's copy sees a proxy of it
+            return vars(module).get(last.argval, _UNKNOWN), length + 1
         if isinstance(owner, type) and issubclass(owner, Enum):
             return owner.__members__.get(last.argval, _UNKNOWN), length + 1
         if isinstance(owner, type):
@@ -76,7 +82,7 @@ def searched_constants(frame: FrameType | None) -> set[object] | None:
     """Return the members of the set or the keys of the dict, where *frame* is at `x in CONSTANTS`."""
     if frame is None:
         return None
-    *before, current = [one for one in _instructions(frame.f_code) if one.offset <= frame.f_lasti]
+    *before, current = [op for op in _instructions(frame.f_code) if op.offset <= frame.f_lasti]
     if current.opname != "CONTAINS_OP" or current.is_jump_target:
         return None
     container, _ = _loaded(before, frame.f_globals, frame.f_locals)
@@ -106,45 +112,49 @@ class IdentityTest:
     """
 
     code: CodeType
-    doubt: Diagnostic
+    hazard: Diagnostic
     other: object
 
 
 @frozen
 class Survey:
-    """What a function and the helpers that it names do that may depend on more than the values of figures.
+    """The findings in a rule's function and its helpers: all that may depend on more than the values of figures.
 
     Attributes:
         clocks: a warning for each reading of the clock, which no sample shows while the day lasts.
         containers: the lists, dicts, sets and objects that they name, each with what it held before any call.
     """
 
-    doubts: tuple[Diagnostic, ...]
+    hazards: tuple[Diagnostic, ...]
     clocks: tuple[Diagnostic, ...]
     identity_tests: tuple[IdentityTest, ...]
     containers: tuple[tuple[object, Sequence[object]], ...]
 
     @classmethod
     def of(cls, function: Callable[..., object], copies: Collection[object] = ()) -> Survey:
-        """Look at *function* without calling it; it gets *copies* in place of some containers."""
+        """Survey *function* and every helper that it can reach, without calling any.
+
+        *copies* are the containers that the traced copy of the function uses; they are watched for changes too.
+        """
         waiting: list[object] = [function]
         seen: dict[int, object] = {}
-        found: list[Diagnostic | IdentityTest] = []
+        findings: list[Diagnostic | IdentityTest] = []
         while waiting and len(seen) < MAX_VISITED:
             value = waiting.pop()
             if id(value) in seen:
                 continue
             seen[id(value)] = value
             if isinstance(value, FunctionType) and _is_authors(value):
-                found += _doubts_in_code(value.__code__, value.__globals__, _cells(value), waiting)
+                # This also adds the values that the code names to `waiting`.
+                findings += _scan_code(value.__code__, value.__globals__, _cells(value), waiting)
             waiting += filter(_may_hold_code, _parts(value))
-        contents = ((value, _contents(value)) for value in (*seen.values(), *copies))
-        problems = [finding for finding in found if isinstance(finding, Diagnostic)]
+        snapshots = ((value, _contents(value)) for value in (*seen.values(), *copies))
+        problems = [finding for finding in findings if isinstance(finding, Diagnostic)]
         return cls(
-            tuple(problem for problem in problems if problem.code != READS_CLOCK),
-            tuple(problem for problem in problems if problem.code == READS_CLOCK),
-            tuple(one for one in found if isinstance(one, IdentityTest)),
-            tuple((value, held) for value, held in contents if held is not None),
+            hazards=tuple(problem for problem in problems if problem.code != READS_CLOCK),
+            clocks=tuple(problem for problem in problems if problem.code == READS_CLOCK),
+            identity_tests=tuple(test for test in findings if isinstance(test, IdentityTest)),
+            containers=tuple((value, items) for value, items in snapshots if items is not None),
         )
 
     def changed(self) -> object | None:
@@ -161,6 +171,7 @@ def _is_authors(function: FunctionType) -> bool:
 
 
 def _contents(value: object) -> Sequence[object] | None:
+    """Return a snapshot of a list, set or dict, or of the attributes of an author's object; else None."""
     if isinstance(value, list | set):
         return list(value)
     if isinstance(value, dict):
@@ -203,51 +214,59 @@ def _parts(value: object) -> Sequence[object]:
     return [v for name, v in vars(owner).items() if name == "__call__" or name[:2] != "__"]
 
 
-def _doubts_in_code(
-    code: CodeType, names: Mapping[str, object], cells: Mapping[str, object], named: list[object]
+def _scan_code(
+    code: CodeType,
+    global_names: Mapping[str, object],
+    cells: Mapping[str, object],
+    to_visit: list[object],
 ) -> Iterator[Diagnostic | IdentityTest]:
-    """Yield the doubts in *code* and its inner functions, and add to *named* what they name."""
+    """Yield the findings in *code* and its inner functions, and append to *to_visit* what may lead to a helper.
+
+    *cells* are the variables of its closure.
+    """
     cells = {name: value for name, value in cells.items() if name in code.co_freevars}
     instructions = _instructions(code)
-    for number, instruction in enumerate(instructions):
-        value, _ = _loaded(instructions[: number + 1], names, cells)
-        problem = None
-        if isinstance(value, CodeType):
-            yield from _doubts_in_code(value, names, cells, named)
+    for index, instruction in enumerate(instructions):
+        value, _ = _loaded(instructions[: index + 1], global_names, cells)
+        name = instruction.argval
+        assigns_outer_variable = instruction.opname == "STORE_GLOBAL" or (
+            instruction.opname == "STORE_DEREF" and name in cells
+        )
+        if isinstance(value, CodeType):  # an inner function
+            yield from _scan_code(value, global_names, cells, to_visit)
         elif instruction.opname == "IS_OP":
-            unknown, other = _operands(instructions[:number], names, cells)
-            if instruction.is_jump_target or unknown:
+            may_test_figure, other = _operands(instructions[:index], global_names, cells)
+            if instruction.is_jump_target or may_test_figure:
                 place = instruction_place(code, instruction.offset)
                 yield IdentityTest(code, diagnostic(IDENTITY_TEST, place, used="is"), other)
-        elif instruction.opname == "STORE_GLOBAL" or (
-            instruction.opname == "STORE_DEREF" and instruction.argval in cells
-        ):
-            problem = (CHANGING_STATE, instruction.argval)
-        elif (code_of_doubt := _doubt_about(value, instruction.argval)) is not None:
-            problem = (
-                code_of_doubt,
-                f"{instruction.argval}()" if callable(value) else instruction.argval,
-            )
-        elif value is not _UNKNOWN and _may_hold_code(value):
-            named.append(value)
-        if problem is not None:
+        elif assigns_outer_variable:
+            yield diagnostic(CHANGING_STATE, instruction_place(code, instruction.offset), used=name)
+        elif (hazard_code := _hazard_code(value, name)) is not None:
             place = instruction_place(code, instruction.offset)
-            yield diagnostic(problem[0], place, used=problem[1])
-            if _is_clock(value, instruction.argval):
-                yield diagnostic(READS_CLOCK, place, used=problem[1])
+            used = f"{name}()" if callable(value) else name
+            yield diagnostic(hazard_code, place, used=used)
+            if _is_clock(value, name):
+                yield diagnostic(READS_CLOCK, place, used=used)
+        elif value is not _UNKNOWN and _may_hold_code(value):
+            to_visit.append(value)
 
 
 def _operands(
-    before: Sequence[dis.Instruction], names: Mapping[str, object], cells: Mapping[str, object]
+    before: Sequence[dis.Instruction],
+    global_names: Mapping[str, object],
+    cells: Mapping[str, object],
 ) -> tuple[bool, object]:
-    """Return whether a figure may be an operand of `is`, and the other operand where that is a constant."""
-    right, length = _loaded(before, names, cells)
+    """Return whether a figure may be an operand of `is`, and the other operand where that is a constant.
+
+    *before* are the instructions up to the `is`. Any operand that is `_UNKNOWN` may be a figure.
+    """
+    right, length = _loaded(before, global_names, cells)
     if right is _UNKNOWN:
-        left, _ = _loaded(before[:-1], names, cells)
+        left, _ = _loaded(before[:-1], global_names, cells)
         return True, None if left is _UNKNOWN else left
-    if not isinstance(right, Number | str | Enum):
+    if not isinstance(right, Number | str | Enum):  # such as None, which no figure ever is
         return False, right
-    left, _ = _loaded(before[:-length], names, cells)
+    left, _ = _loaded(before[:-length], global_names, cells)
     return left is _UNKNOWN or before[-length].is_jump_target, right
 
 
@@ -263,8 +282,8 @@ def _is_clock(value: object, name: object) -> bool:
     return callable(value) and name in _CLOCKS
 
 
-def _doubt_about(value: object, name: object) -> str | None:
-    """Return the code of the doubt that naming *value* raises, if any."""
+def _hazard_code(value: object, name: object) -> str | None:
+    """Return the diagnostic code for a rule that uses *value* under *name*, or None if that is harmless."""
     if value is type or value is id:
         return TYPE_TEST
     if value is operator.is_ or value is operator.is_not:

@@ -66,7 +66,11 @@ RELEASED_WITHOUT_BRANCHES = frozenset(
 
 
 def as_called(function: Callable[..., Any]) -> Callable[..., Any]:
-    """Return the function that runs when another rule calls the rule *function*."""
+    """Return the function that runs when another rule calls the rule *function*.
+
+    For a rule that was released without branches, that is a wrapper which traces it apart and returns one formula.
+    The caller's trace then does not fork. Any other rule is returned as it is.
+    """
     if getattr(function, DECLARED_AS, None) not in RELEASED_WITHOUT_BRANCHES:
         return function
 

@@ -1,4 +1,9 @@
-"""Calling a declared rule directly, as a unit test does: it computes what the engine has read from it."""
+"""Lets a unit test call a declared rule directly, and get the result that the engine would compute.
+
+The call runs a *copy* of the function in which decimals are exact. Its arguments are converted as the engine has
+them: a number to a `Written` (an exact fraction), a yes/no to a bool, and a level to its number or name.
+A `Reader` traces a rule, and thereby learns which of those two the rule uses.
+"""
 
 from __future__ import annotations
 
@@ -44,8 +49,8 @@ def as_meant(function: Callable[P, R]) -> Callable[P, R]:
     >>> as_meant(names["most"])(points=1)
     Fraction(9, 10)
     """
-    is_plain = hasattr(function, "__code__") and as_declared(function) is function
-    if not is_plain or is_of_the_library(function):
+    is_unwrapped_function = hasattr(function, "__code__") and as_declared(function) is function
+    if not is_unwrapped_function or is_of_the_library(function):
         return function
     caller = _Caller(function)
 
@@ -68,32 +73,35 @@ class _Caller:
         return _Caller, (self._function,)
 
     def call(self, args: tuple[object, ...], kwargs: Mapping[str, Any]) -> object:
+        """Convert the arguments, run the exact copy of the rule, and return its result as a plain Python value."""
         if any(isinstance(value, Expression) for value in (*args, *kwargs.values())):
             return as_called(self._function)(*args, **kwargs)  # another rule is being traced
         reader = self._reader(kwargs)
         copier = Copier(self._function)
-        every = [p for p in reader.parameters if p.kind is ParameterKind.EVERY_EVIDENCE]
+        variadic = [p for p in reader.parameters if p.kind is ParameterKind.EVERY_EVIDENCE]
         evidence = [p for p in reader.parameters if p.kind is ParameterKind.EVIDENCE]
-        positional = chain(evidence, repeat(every[0] if every else None))
+        # Arguments beyond the named evidence belong to `*values`, if the rule has that.
+        positional = chain(evidence, repeat(variadic[0] if variadic else None))
         by_name = {parameter.name: parameter for parameter in reader.parameters}
-        # With its source a rule divides integers exactly, so they can stay what they are.
+        # A rule that was compiled again from its source divides integers exactly, so they can stay.
         keeps_ints = self._function.__code__ in copier.rewritten
 
-        def figure(value: object, parameter: Parameter | None) -> object:
-            given = _argument(value, parameter, reader)
-            is_plain_int = type(value) is int and type(given) is Written and type_of(given) is None
-            return value if keeps_ints and is_plain_int else given
+        def convert(value: object, parameter: Parameter | None) -> object:
+            converted = _argument(value, parameter, reader)
+            is_number = type(converted) is Written and type_of(converted) is None  # and no date
+            return value if keeps_ints and type(value) is int and is_number else converted
 
-        figures = list(map(figure, args, positional))
-        settings = {name: figure(value, by_name.get(name)) for name, value in kwargs.items()}
+        figures = list(map(convert, args, positional))
+        settings = {name: convert(value, by_name.get(name)) for name, value in kwargs.items()}
         try:
             return _plain(copier.function(*figures, **settings))
         except Exception:
             if not self._is_read_literally:
                 raise
+            # The engine cannot use the copy of this rule either, and reads the function itself.
             return self._function(*args, **kwargs)
         finally:
-            copier.write_back()
+            copier.write_back()  # the globals that the copy has assigned
 
     def _reader(self, kwargs: Mapping[str, Any]) -> Reader:
         """Return the reader for the choices in *kwargs*, which knows how the rule spells its levels."""
@@ -119,6 +127,7 @@ class _Caller:
 
     @cached_property
     def _is_read_literally(self) -> bool:
+        """Whether the rule's copy is refused, while the function itself can be read."""
         try:
             read(self._function)
         except CovenantError as refusal:
@@ -147,6 +156,7 @@ def _argument(value: object, parameter: Parameter | None, reader: Reader) -> obj
     elif quantity.names and isinstance(value, str | Enum) and not isinstance(value, int):
         raise FormulaError(no_such_level(value, quantity.names, None))
     elif isinstance(value, date) and (quantity.unit is Unit.DATE or parameter.like):
+        # A setting that is `like` some evidence has that evidence's unit, which may be a date.
         value = value.toordinal()
     elif isinstance(value, str) and quantity.unit in (Unit.YES_NO, Unit.DATE):
         value = quantity.read(value)
@@ -158,7 +168,7 @@ def _argument(value: object, parameter: Parameter | None, reader: Reader) -> obj
 
 
 def _plain(result: object) -> object:
-    """Return *result* as an object of Python's own."""
+    """Return a level as a `str` and an exact number as a `Fraction`, so that no class of the tracer escapes."""
     if isinstance(result, Level):
         return str(result)
     result = as_written(result)

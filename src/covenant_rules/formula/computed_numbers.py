@@ -1,4 +1,8 @@
-"""The one rule for what a figure or a target means if a program computed it."""
+"""Recovers the exact number that a program meant by a float, such as 4/5 from 0.7999999999999989.
+
+*Noise* is the small error that arithmetic on floats leaves. A *simple* fraction has a denominator of at most
+`MAX_DIVISOR`. A number with at most `TYPED_DECIMALS` counts as *typed* by a person, and so as exact.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +53,8 @@ def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction
     nearest = _exact_rate(number) if is_exact_rate else _simple_fraction(top, bottom)
     if nearest is None:
         return number
-    # Typed numbers stay where they are, so passing one would put a better result behind a worse one.
+    # The result stops at the first typed number on the way to `nearest`. Typed numbers are never
+    # moved, so passing one could put a better result behind a worse one.
     typed_below = top * scale // bottom
     below_nearest = nearest.numerator * scale // nearest.denominator
     if below_nearest < typed_below:
@@ -62,8 +67,8 @@ def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction
 def _simple_fraction(top: int, bottom: int) -> Fraction | None:
     """Return the simple fraction within the noise of *top* over *bottom*, if there is one.
 
-    So near a fraction is always among those of Euclid's algorithm, which is several times faster in
-    integers than `limit_denominator`.
+    Such a fraction is always a convergent of the continued fraction. Euclid's algorithm gives their denominators
+    one by one, and is several times faster in integers than `limit_denominator`.
     """
     earlier_divisor = 0
     divisor = 1

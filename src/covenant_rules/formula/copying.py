@@ -1,7 +1,8 @@
-"""The copy of a rule's function that means what is written.
+"""Copies a rule's function so that it computes exactly, and can run on symbols.
 
-In the copy a decimal is exact, and `int`, `float` and their like are stand-ins. So it is in the helpers, constants
-and tables that the function names. The author's own objects are never changed.
+In the copy a decimal such as 0.1 is an exact number (a `Written`), and `int`, `float` and their like are replaced by
+*stand-ins* that accept symbols. The helpers, constants and tables that the function names are copied likewise.
+The author's own objects are never changed.
 """
 
 from __future__ import annotations
@@ -80,13 +81,15 @@ class Copier:
         self.enums: list[type[Enum]] = []
         self.texts: set[str] = set()
         self._package = _package_of(getattr(function, "__globals__", {}))
-        self._copies: dict[int, tuple[object, object]] = {}  # the original keeps its id taken
+        # The original and its copy, by the original's id. Holding it keeps that id from being reused.
+        self._copies: dict[int, tuple[object, object]] = {}
         self._modules: dict[int, _Globals] = {}
         self._sources: dict[str, str] = {}  # by file, as the rules that were met have kept them
         self._builtins = self._own_builtins()
         self.function: Callable[..., object] = self.copy(function)
 
     def _own_builtins(self) -> dict[str, object]:
+        """Return the builtins of the copy: with stand-ins, copied imports, and what recompiled code calls."""
         names = dict(vars(builtins))
         names |= {name: stand_ins.stand_in(names[name]) for name in _BUILTINS_WITH_STAND_INS}
         names["__import__"] = lambda *args, **kwargs: self.copy(__import__(*args, **kwargs))
@@ -105,14 +108,17 @@ class Copier:
         return names
 
     def copy(self, value: Any) -> Any:
-        """Return *value* as the rule means it; *value* itself where that is no different."""
+        """Return what the rule's copy gets in place of *value*, which may be *value* itself.
+
+        Texts and enums are also recorded, since they may be how the rule spells its levels.
+        """
         kind = type(value)
         if kind in _UNCHANGING:
             return value
         if kind is str:
             self.texts.add(value)
             return value
-        if kind in (Expression, Level, FigureText):
+        if kind in (Expression, Level, FigureText):  # the tracer's own values
             return value
         if issubclass(kind, Enum) or (isinstance(value, type) and issubclass(value, Enum)):
             enum = kind if issubclass(kind, Enum) else value
@@ -124,24 +130,28 @@ class Copier:
         if kind is MethodType:
             return MethodType(self.copy(value.__func__), value.__self__)
         if kind is BuiltinMethodType and not isinstance(value.__self__, ModuleType):
-            is_get = type(value.__self__) is dict and value.__name__ == "get"
-            return stand_ins.getter(value.__self__) if is_get else value
+            # The real `dict.get` would need the hash of a figure, which a symbol may not have.
+            is_dict_get = type(value.__self__) is dict and value.__name__ == "get"
+            return stand_ins.getter(value.__self__) if is_dict_get else value
         if id(value) not in self._copies:
             self._copies[id(value)] = (value, value)  # a container may hold itself
             self._copies[id(value)] = (value, self._new_copy(value))
-        return self._copies[id(value)][1]
+        _, copy = self._copies[id(value)]
+        return copy
 
     def _member(self, value: Any) -> Any:
-        """Return an attribute or an item as the rule means it.
+        """Return the copy of an attribute or an item that the rule has just read.
 
         A container that the rule has just made is left as it is, since other names may lead to it.
         """
         if isinstance(value, _CONTAINERS):
-            return self._copies.get(id(value), (value, value))[1]
+            _, copy = self._copies.get(id(value), (value, value))
+            return copy
         is_number_or_word = isinstance(value, float | Decimal | Fraction | str | Enum)
         return self.copy(value) if is_number_or_word or callable(value) else value
 
     def _new_copy(self, value: Any) -> object:
+        """Return the stand-in for *value*, or else a copy by its kind. Any other object stays itself."""
         kind: type = type(value)
         replacement: Any = stand_ins.stand_in(value)
         if replacement is not value:
@@ -150,13 +160,14 @@ class Copier:
             return self._function(value)
         if kind is ModuleType:
             package = _package_of(vars(value))
-            is_wanted = package in _MODULES_WITH_STAND_INS or self._is_authors(vars(value))
-            return _Module(value, self.copy) if is_wanted else value
+            needs_proxy = package in _MODULES_WITH_STAND_INS or self._is_authors(vars(value))
+            return _Module(value, self.copy) if needs_proxy else value
         if kind is partial:
             return partial(
                 self.copy(value.func), *self.copy(value.args), **self.copy(value.keywords)
             )
-        if kind is type(_decimal):  # a cache must not keep a symbol
+        if kind is _CACHED_FUNCTION:
+            # A cache must not keep a symbol, so a call with arguments goes around it.
             helper = self.copy(value.__wrapped__)
             return lambda *args, **kwargs: (
                 helper(*args, **kwargs) if args or kwargs else self.copy(value())
@@ -179,23 +190,28 @@ class Copier:
                     self.copy(attribute)
 
     def _container(self, value: Any) -> object:
+        """Return a container with copies of the items of *value*; *value* itself if none of them needs one."""
         kind = type(value)
         is_mapping = kind in (dict, OrderedDict, defaultdict, MappingProxyType)
         is_named_tuple = issubclass(kind, tuple) and hasattr(kind, "_make")
         if not (is_mapping or is_named_tuple or kind in (list, tuple, set, frozenset)):
-            return value
-        parts = [*value, *value.values()] if is_mapping else list(value)
-        copies = [self.copy(part) for part in parts]
-        if all(new is old or type(old) is Fraction for new, old in zip(copies, parts, strict=True)):
+            return value  # another subclass, whose constructor is not known
+        items = [*value, *value.values()] if is_mapping else list(value)
+        copies = [self.copy(item) for item in items]
+        # A `Fraction` is exact already, so it is no reason to copy.
+        if all(new is old or type(old) is Fraction for new, old in zip(copies, items, strict=True)):
             return value
         if is_mapping:
-            made = {} if kind is MappingProxyType else value.copy()
-            made.clear()
-            made.update(zip(copies[: len(value)], copies[len(value) :], strict=True))
+            keys = copies[: len(value)]
+            values = copies[len(value) :]
+            # `copy` keeps the class, and the factory of a `defaultdict`.
+            container = {} if kind is MappingProxyType else value.copy()
+            container.clear()
+            container.update(zip(keys, values, strict=True))
         else:
-            made = kind._make(copies) if is_named_tuple else kind(copies)
-        self.containers.append(made)
-        return made
+            container = kind._make(copies) if is_named_tuple else kind(copies)
+        self.containers.append(container)
+        return container
 
     def _is_authors(self, module_names: dict[str, Any]) -> bool:
         """Say whether a module belongs to the rule's own program or to a sector, and not to a library."""
@@ -208,9 +224,10 @@ class Copier:
         return "site-packages" not in file and "dist-packages" not in file
 
     def _function(self, function: FunctionType) -> object:
-        declared = as_declared(function)
-        if declared is not function:
-            return as_called(self.copy(declared))
+        """Return the copy of an author's function; one of a library stays as it is."""
+        original = as_declared(function)
+        if original is not function:  # another declared rule, which this one calls
+            return as_called(self.copy(original))
         self._sources |= getattr(function, KEPT_SOURCES, {})
         is_a_copy = function.__globals__.get("__builtins__") is self._builtins
         if is_a_copy or not self._is_authors(function.__globals__):
@@ -220,25 +237,31 @@ class Copier:
             self.without_source.append(function.__name__)
         else:
             self.rewritten.update(inner_codes(function.__code__))
+        return self._rebuilt_function(function, code or function.__code__)
+
+    def _rebuilt_function(self, function: FunctionType, code: CodeType) -> FunctionType:
+        """Return a function that runs *code* with copies of the closure, defaults and globals of *function*."""
         module = self._modules.get(id(function.__globals__))
         if module is None:
             module = _Globals(function.__globals__, self._builtins)
             self._modules[id(function.__globals__)] = module
         originals = function.__closure__ or ()
-        cells = tuple(cell if _is_unchanging(cell) else CellType() for cell in originals)
-        made = FunctionType(self._code(code or function.__code__), module.names, closure=cells)
-        self._copies[id(function)] = (function, made)  # it may name itself
+        cells = tuple(cell if _needs_no_copy(cell) else CellType() for cell in originals)
+        copy = FunctionType(self._code(code), module.names, closure=cells)
+        # It is registered before its cells are filled, since a function may name itself.
+        self._copies[id(function)] = (function, copy)
         for cell, original in zip(cells, originals, strict=True):
             if cell is not original:
                 cell.cell_contents = self.copy(original.cell_contents)
-        made.__defaults__ = self.copy(function.__defaults__)
-        made.__kwdefaults__ = self.copy(function.__kwdefaults__)
-        made.__dict__ = function.__dict__
-        for inner in inner_codes(made.__code__):
+        copy.__defaults__ = self.copy(function.__defaults__)
+        copy.__kwdefaults__ = self.copy(function.__kwdefaults__)
+        copy.__dict__ = function.__dict__
+        for inner in inner_codes(copy.__code__):
             module.copy_in(inner.co_names, self.copy)
-        return made
+        return copy
 
     def _code(self, code: CodeType) -> CodeType:
+        """Return *code* with copies of its constants, in its inner functions too."""
         constants = tuple(
             self._code(constant) if isinstance(constant, CodeType) else self.copy(constant)
             for constant in code.co_consts
@@ -258,7 +281,10 @@ def _decimal(text: str) -> Written:
     return Written.of(Fraction(text), float(text))
 
 
-def _is_unchanging(cell: CellType) -> bool:
+_CACHED_FUNCTION = type(_decimal)  # what `lru_cache` and `cache` return
+
+
+def _needs_no_copy(cell: CellType) -> bool:
     with suppress(ValueError):  # not assigned yet
         return type(cell.cell_contents) in _UNCHANGING
     return True
@@ -270,19 +296,21 @@ class _Globals:
     def __init__(self, original: dict[str, Any], own_builtins: dict[str, object]) -> None:
         self._original = original
         self.names = {**original, "__builtins__": own_builtins}
-        self._given: dict[str, object] = {}
+        self._initial: dict[str, object] = {}  # the value of each used name before the rule runs
 
     def copy_in(self, names: tuple[str, ...], copy: Callable[[object], object]) -> None:
+        """Replace the globals with these *names* by their copies, each once."""
         for name in names:
-            if name not in self._given and name != "__builtins__":
-                self._given[name] = self._original.get(name)
+            if name not in self._initial and name != "__builtins__":
+                # Noted first, since copying a helper may lead back to this name.
+                self._initial[name] = self._original.get(name)
                 if name in self._original:
-                    self._given[name] = copy(self._original[name])
-                    self.names[name] = self._given[name]
+                    self._initial[name] = copy(self._original[name])
+                    self.names[name] = self._initial[name]
 
     def write_back(self) -> None:
-        for name, given in self._given.items():
-            if self.names.get(name) is not given:
+        for name, initial in self._initial.items():
+            if self.names.get(name) is not initial:
                 self._original[name] = self.names.get(name)
 
 

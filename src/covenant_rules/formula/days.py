@@ -39,12 +39,14 @@ def type_of(value: object) -> type | None:
 
 
 def day_attribute(figure: MayBeDays, name: str) -> object | None:
-    """Return that attribute of the date or duration that *figure* stands for; None if it would need a calendar."""
+    """Return an attribute such as `days` or `weekday` of the date or duration that *figure* stands for.
+
+    It is None for any that would need a calendar, such as `month`.
+    """
     number = figure.as_plain_number()
     if type_of(figure) is timedelta:
-        return {"days": number, "total_seconds": lambda: number * int(DAY.total_seconds())}.get(
-            name
-        )
+        attributes = {"days": number, "total_seconds": lambda: number * int(DAY.total_seconds())}
+        return attributes.get(name)
     methods = {
         "toordinal": lambda: number,
         "weekday": lambda: (number - 1) % WEEK,  # the first day of the calendar is a Monday
@@ -78,6 +80,11 @@ def _swapped(compute: Callable[[Any, Any], object], right: object, left: object)
 def _binary(
     method: Callable[..., Any], compute: Callable[[Any, Any], object]
 ) -> Callable[..., Any]:
+    """Return an operator's *method*, extended to take a date or a duration as its number of days.
+
+    *compute* is the same operator for real dates. It tells what the result stands for: date − date is a duration.
+    """
+
     def extended(figure: MayBeDays, other: object) -> Any:
         result_type = _result_type(compute, type_of(figure), type_of(other))
         if result_type is None:
@@ -93,6 +100,8 @@ def _binary(
 
 
 def _unary(method: Callable[..., Any]) -> Callable[..., Any]:
+    """Return the *method* of `-x` or `abs(x)`, extended so that a duration stays one."""
+
     def extended(figure: MayBeDays) -> Any:
         result = method(figure)
         if type_of(figure) is timedelta:
@@ -105,7 +114,10 @@ def _unary(method: Callable[..., Any]) -> Callable[..., Any]:
 def _result_type(
     compute: Callable[[Any, Any], object], own: type | None, other: type | None
 ) -> type | None:
-    """Return the type that Python computes from these two, or None. Beside a date, a number counts days."""
+    """Return the type of `compute(own, other)` for a date or a duration; None if Python refuses it.
+
+    A type of None is a plain number. Beside a date it counts days; beside anything else the result is None.
+    """
     if None in (own, other) and date not in (own, other):
         return None
     try:

@@ -1,4 +1,4 @@
-"""The decimals fold: how many decimals the value of a formula can have."""
+"""Works out how many decimals the value of a formula can have, from those of its constants and symbols."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def _of_operator(node: Apply, arguments: Sequence[int | None]) -> int | None:
     if node.op in _AS_FINE_AS_ARGUMENTS:
         return _finest(arguments)
     if node.op is Op.WHEN:
-        return _finest(arguments[1:])
+        return _finest(arguments[1:])  # the two branches, without the condition
     if node.op is Op.MULTIPLY and None not in arguments:
         return sum(filter(None, arguments))
     return _of_data(node)

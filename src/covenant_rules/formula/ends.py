@@ -1,6 +1,11 @@
-"""The range fold as formulas: the two ends of a range from the ends of the open symbols.
+"""Builds formulas for the lowest and the highest value that a formula can take while figures are missing.
 
-Whatever evaluates formulas can thus score a report with gaps. The ends are exactly those of `ranges`.
+It is interval arithmetic whose results are formulas, so whatever evaluates formulas can score a report with gaps.
+The ends are exactly those of `ranges`.
+
+A symbol that may be missing is *open*. An `_End` has a formula for its `value`, and a condition under which it is
+`unbounded`. A `_Range` has a `low` and a `high` end, and a fixed `limit` that holds for every report.
+Where no formula can give the ends, a condition is added to the list `undecided`.
 """
 
 from __future__ import annotations
@@ -30,6 +35,8 @@ UNDECIDED = "#undecided"
 
 @frozen
 class _End:
+    """One end of a range. Its *value* means nothing where the condition *unbounded* holds."""
+
     value: Node
     unbounded: Node = ZERO
 
@@ -39,7 +46,11 @@ class _End:
 
 @frozen
 class _Range:
-    """Two ends that depend on the report; *limit* holds for every report."""
+    """Two ends that depend on the report; *limit* holds for every report.
+
+    Its methods return conditions as formulas: `surely_…` of all values in the range, `maybe_…` of some.
+    A value is true if it is not zero.
+    """
 
     low: _End
     high: _End
@@ -63,6 +74,7 @@ class _Range:
         return tree.any_of(self.maybe_above(), (-self).maybe_above())
 
     def _compare(self, end: _End, bound: Fraction, *, or_equal: bool) -> Node:
+        """Return the condition that *end* is above *bound*; a constant where the limit already decides it."""
         op = Op.AT_LEAST if or_equal else Op.MORE
         if self.limit.low is not None and tree.compute(op, [self.limit.low, bound]):
             return ONE
@@ -95,24 +107,33 @@ def end_formulas(
         elif isinstance(node, Apply) and not open_nodes.isdisjoint(node.args):
             ends = _apply(node, [built[arg] for arg in node.args], undecided)
             open_nodes.add(node)
-        elif isinstance(node, Apply):
+        elif isinstance(node, Apply):  # no argument is open, so each has two equal ends
             ends = _point(evolve(node, args=tuple(built[arg].low.value for arg in node.args)))
         else:
             ends = _point(node)
+        # An end that has a limit is never unbounded.
         low = ends.low if limit.low is None else _End(ends.low.value)
         high = ends.high if limit.high is None else _End(ends.high.value)
         built[node] = _Range(low, high, limit)
         hash(built[node])  # hashes are cached, so a deep formula is never hashed by recursion
     formulas = {UNDECIDED: tree.any_of(*undecided)}
     for name, root in roots.items():
-        for side, end in ((LOW_END_SUFFIX, built[root].low), (HIGH_END_SUFFIX, built[root].high)):
-            formulas[name + side] = tree.when(end.unbounded, ZERO, end.value)
-            if end.unbounded != ZERO:
-                formulas[name + side + UNBOUNDED_SUFFIX] = end.unbounded
+        formulas |= _named_ends(name, built[root])
+    return formulas
+
+
+def _named_ends(name: str, ends: _Range) -> dict[str, Node]:
+    """Return the formulas `name<` and `name>`, with `name<!` or `name>!` for an end that may be unbounded."""
+    formulas = {}
+    for side, end in ((LOW_END_SUFFIX, ends.low), (HIGH_END_SUFFIX, ends.high)):
+        formulas[name + side] = tree.when(end.unbounded, ZERO, end.value)
+        if end.unbounded != ZERO:
+            formulas[name + side + UNBOUNDED_SUFFIX] = end.unbounded
     return formulas
 
 
 def _apply(node: Apply, args: Sequence[_Range], undecided: list[Node]) -> _Range:
+    """Return the range of the operator *node* from those of its arguments; it may append to *undecided*."""
     first = args[0]
     match node.op:
         case Op.LABEL:
@@ -131,17 +152,21 @@ def _apply(node: Apply, args: Sequence[_Range], undecided: list[Node]) -> _Range
             if_zero = args[2] if node.op is Op.RATIO else _point(ZERO)
             return _ratio(first, args[1], if_zero, grain)
         case Op.STEPS:
-            count = _over_positive(_sum(first, -args[1]), args[2], None)
+            figure, threshold, step = args
+            count = _over_positive(_sum(figure, -threshold), step, None)
             count = _maximum(count, _point(ZERO))
+            # The whole steps of 1 above 0 are the count, rounded down.
             return _rising(count, lambda value: tree.apply(Op.STEPS, value, ZERO, ONE))
         case Op.WHEN:
-            unsure = _choose(first.maybe_true(), _hull(args[1], args[2]), args[2])
-            return _choose(first.surely_true(), args[1], unsure)
+            condition, then, otherwise = args
+            unless_sure = _choose(condition.maybe_true(), _hull(then, otherwise), otherwise)
+            return _choose(condition.surely_true(), then, unless_sure)
         case Op.ROUND:
             return _rising(first, lambda value: evolve(node, args=(value,)))
         case Op.TABLE if regions_of(cast("Table", node.data)):
             return _table(cast("Table", node.data), args, undecided)
         case Op.TABLE | Op.ROOT | Op.LOGARITHM:
+            # These, and a table too large to split up, are decided only where each argument is one number.
             undecided.extend(_sum(arg, -arg).maybe_true() for arg in args)
             return _point(evolve(node, args=tuple(arg.low.value for arg in args)))
     surely, maybe = _condition(node.op, args)
@@ -153,6 +178,7 @@ def _condition(op: Op, args: Sequence[_Range]) -> tuple[Node, Node]:
     if op in (Op.ALL, Op.ANY):
         join = _all if op is Op.ALL else tree.any_of
         return join(*map(_Range.surely_true, args)), join(*map(_Range.maybe_true, args))
+    # Two sides are compared by their difference. NOT and EQUAL both hold where the value is zero.
     value = args[0] if op is Op.NOT else _sum(args[0], -args[1])
     if op in (Op.NOT, Op.EQUAL):
         return _not(value.maybe_true()), _not(value.surely_true())
@@ -161,20 +187,27 @@ def _condition(op: Op, args: Sequence[_Range]) -> tuple[Node, Node]:
 
 
 def _table(table: Table, args: Sequence[_Range], undecided: list[Node]) -> _Range:
+    """Return the range from the fewest to the most points among the rows that *args* can reach.
+
+    It is undecided where they reach no row.
+    """
+    # A region is a row that overlaps no other.
     by_points: defaultdict[Fraction, list[Node]] = defaultdict(list)
     for region in regions_of(table):
         by_points[region.points].append(_all(*map(_meets, region.bands, args)))
-    reached = {Constant(points): tree.any_of(*met) for points, met in by_points.items()}
+    reachable = {Constant(points): tree.any_of(*met) for points, met in by_points.items()}
     if table.otherwise is None:
-        undecided.append(_not(tree.any_of(*reached.values())))
+        undecided.append(_not(tree.any_of(*reachable.values())))
+    # Points out of reach count as the opposite extreme, which changes no minimum or maximum.
     least = Constant(min(by_points))
     most = Constant(max(by_points))
-    low = tree.minimum(*(tree.when(met, points, most) for points, met in reached.items()))
-    high = tree.maximum(*(tree.when(met, points, least) for points, met in reached.items()))
+    low = tree.minimum(*(tree.when(met, points, most) for points, met in reachable.items()))
+    high = tree.maximum(*(tree.when(met, points, least) for points, met in reachable.items()))
     return _Range(_End(low), _End(high))
 
 
 def _meets(band: Band, value: _Range) -> Node:
+    """Return the condition that the range *value* overlaps *band*."""
     conditions = []
     if band.low is not None:
         conditions.append(value.maybe_above(band.low, or_equal=band.with_low))
@@ -193,8 +226,13 @@ def _sum(*terms: _Range) -> _Range:
 
 
 def _multiply(a: _Range, b: _Range, undecided: list[Node]) -> _Range:
+    """Return the range of a product.
+
+    If either factor has a fixed sign, the other is scaled by it. Otherwise the ends are the extremes of the four
+    products of ends, and undecided where one of those ends is unbounded.
+    """
     for value, factor in ((a, b), (b, a), (-a, -b), (-b, -a)):
-        if factor.limit.within(LARGE):
+        if factor.limit.within(LARGE):  # it is never negative
             return _scale(value, factor)
     undecided.extend(end.unbounded for end in (a.low, a.high, b.low, b.high))
     corners = [_times(*pair).value for pair in product((a.low, a.high), (b.low, b.high))]
@@ -217,6 +255,11 @@ def _times(a: _End, b: _End) -> _End:
 
 
 def _ratio(part: _Range, whole: _Range, if_zero: _Range, grain: Fraction | None) -> _Range:
+    """Return the range of *part* / *whole*, which is *if_zero* where the whole is zero.
+
+    Positive and negative divisors are taken in turn. A sign that is possible widens the range, and one that is
+    certain decides it. *grain* is the step between the divisor's values, if it has one.
+    """
     result = if_zero
     for dividend, divisor in ((part, whole), (-part, -whole)):
         quotient = _over_positive(dividend, divisor, grain)
@@ -227,7 +270,11 @@ def _ratio(part: _Range, whole: _Range, if_zero: _Range, grain: Fraction | None)
 
 
 def _over_positive(part: _Range, whole: _Range, grain: Fraction | None) -> _Range:
-    """Divide by those values of *whole* that are above zero."""
+    """Return the range of *part* divided by those values of *whole* that are above zero.
+
+    It multiplies by the range of 1 / *whole*. Where the whole reaches down to zero, its least positive value is
+    *grain*; without a grain, the reciprocal has no upper end.
+    """
     is_positive = ONE if whole.low == whole.high else whole.surely_above()
     low = tree.when(whole.high.unbounded, ZERO, _inverse(whole.high.value))
     if grain:
@@ -262,6 +309,7 @@ def _inner(op: Op, a: _End, b: _End) -> _End:
 
 
 def _rising(value: _Range, function: Callable[[Node], Node]) -> _Range:
+    """Return the range of a *function* that never falls, by applying it to both ends."""
     low, high = (_End(function(end.value), end.unbounded) for end in (value.low, value.high))
     return _Range(low, high)
 

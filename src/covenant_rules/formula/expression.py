@@ -1,6 +1,12 @@
 """The symbol that stands for a number while a rule is traced.
 
-It does what a `Fraction` does and builds the tree on the way, or refuses with the place and what to write instead.
+A rule is *traced* by calling it with an `Expression` for each number. That does what a `Fraction` does and builds the
+formula on the way, or refuses with the place in the author's code and what to write instead.
+Whenever Python asks for its truth, the trace forks, and the rule runs once for each *path*.
+
+A level, such as "good", is first given to the rule as its number. If the rule uses it as a text, an error ends the
+trace, and the next one gives a `Level`, which is its name. A *literal* trace runs the function without such help,
+as releases before 0.4.0 did. What a *tool*, such as a debugger, asks of a symbol is not held against the rule.
 """
 
 from __future__ import annotations
@@ -79,7 +85,7 @@ def refusal(code: str, **values: Any) -> FormulaError:
     problem = diagnostic(code, author_place(), **values)
     trace = current_trace()
     if trace is not None and not is_tool_asking():
-        trace.doubts.append(problem)
+        trace.hazards.append(problem)
     return FormulaError(problem)
 
 
@@ -92,11 +98,11 @@ def note_fault(code: str, **values: Any) -> None:
         trace.faults.append(diagnostic(code, author_place(), **values))
 
 
-def note_doubt(used: str, code: str = TYPE_TEST) -> None:
+def note_hazard(used: str, code: str = TYPE_TEST) -> None:
     """Note that the rule has *used* something to which a number might answer otherwise."""
     trace = current_trace()
     if trace is not None and not is_tool_asking():
-        trace.doubts.append(diagnostic(code, author_place(), used=used))
+        trace.hazards.append(diagnostic(code, author_place(), used=used))
 
 
 def note_unknown_type(name: str) -> None:
@@ -107,7 +113,10 @@ def note_unknown_type(name: str) -> None:
 
 
 def note_none_test(value: object) -> None:
-    """Note that the rule asks whether *value* is None, if that is a parameter or is None indeed."""
+    """Record that the rule tests *value* for None, so that a branch which is never taken can get a warning.
+
+    Only a parameter or None itself is recorded. The latter shows that the test at this place can hold.
+    """
     trace = current_trace()
     frame = None if trace is None else author_frame()
     if trace is None or frame is None or is_tool_asking():
@@ -145,6 +154,7 @@ def _ordering(op: Op, *, swapped: bool = False) -> Callable[[Expression, Any], E
 
     def method(self: Expression, other: Any) -> Expression | bool:
         if is_infinite(other):
+            # Every figure lies below +∞ and above −∞.
             return bool(other > 0) == swapped
         if _is_word(self, other):
             return False
@@ -174,12 +184,13 @@ class FigureText(str):  # noqa: SLOT000  (it holds its figure)
         """Return the number that the text writes, as in `Decimal(str(x))` or `float(f"{x:.2f}")`."""
         if not self.spec:
             return self.figure
-        found = re.fullmatch(r"(%?)\.(\d+)f", self.spec)
-        if found is None:
+        match = re.fullmatch(r"(%?)\.(\d+)f", self.spec)
+        if match is None:
             self._refuse()
-        if found[1]:  # `%` rounds the nearest float, so a tie may go either way
-            raise refusal(UNSUPPORTED, used=f'"{self.spec}" % x', word=f"round(x, {found[2]})")
-        return round(self.figure, int(found[2]))
+        percent_sign, decimals = match.groups()
+        if percent_sign:  # `"%.2f" % x` rounds the nearest float, so a tie may go either way
+            raise refusal(UNSUPPORTED, used=f'"{self.spec}" % x', word=f"round(x, {decimals})")
+        return round(self.figure, int(decimals))
 
     def _refuse(self, *_: object) -> Never:
         raise refusal(USED_AS_TEXT)
@@ -193,7 +204,13 @@ class FigureText(str):  # noqa: SLOT000  (it holds its figure)
 
 @with_days
 class Expression(MayBeDays):
-    """A number, or a condition, that is not known while a rule is being read."""
+    """A number, or a condition, that is not known while a rule is being read.
+
+    Attributes:
+        node: its formula.
+        kind: whether it would be a `Fraction`, a `bool` or an `int` if the rule ran on numbers.
+        stands_for: `date` or `timedelta`, if it is a number of days that the rule uses as one.
+    """
 
     __slots__ = ("kind", "node", "stands_for")
 
@@ -246,7 +263,9 @@ class Expression(MayBeDays):
         return required_trace().decide(self.node)
 
     def __eq__(self, other: object) -> Expression | bool:  # type: ignore[override]
+        """Return the condition that it equals a number. It never equals an infinity or a word."""
         if isinstance(other, Enum) and self.is_truth and not _is_literal():
+            # A yes/no is compared with a member such as `Answer.YES = True`.
             other = other.value if isinstance(other.value, bool) else other
         if is_infinite(other) or _is_word(self, other):
             return False
@@ -260,6 +279,7 @@ class Expression(MayBeDays):
             return NotImplemented
         trace = current_trace()
         if trace is not None:
+            # If a dict or a set is being searched, this comparison means that a key was found.
             trace.spellings.note_match(with_figure=isinstance(other, Expression | Level))
         return Expression(build_expression(Op.EQUAL, self, other).node, Kind.TRUTH)
 
@@ -304,11 +324,12 @@ class Expression(MayBeDays):
         return self.__rfloordiv__(other), self.__rmod__(other)
 
     def __pow__(self, exponent: object) -> Expression:
+        """Return a power with a fixed, whole exponent as repeated multiplication; refuse any other."""
         power = node_of(exponent)
         if not isinstance(power, Constant):
             raise refusal(UNSUPPORTED, used="x ** y", word="x ** 2")
         times, degree = power.value.as_integer_ratio()
-        if degree != 1:
+        if degree != 1:  # a root, as in `x ** 0.5`
             base = "x" if times == 1 else f"x ** {times}"
             word = f"root({base}, {degree}, decimals=9)"
             raise refusal(UNSUPPORTED, used=f"x ** {exponent}", word=word)
@@ -320,7 +341,7 @@ class Expression(MayBeDays):
         return product if times > 0 else 1 / product
 
     def __rpow__(self, base: object) -> Fraction:
-        """A power with a figure above is a path for each value of the figure."""
+        """Return `base ** figure`, as in `2 ** cases`, by taking a path for each value of the figure."""
         exponent = self.one_of_few() if self.is_whole else None
         number = node_of(base)
         if exponent is None or not isinstance(number, Constant):
@@ -341,7 +362,7 @@ class Expression(MayBeDays):
             return self._whole(RoundingMode.HALF_EVEN)
         if type(decimals) is not int or abs(decimals) > MOST:
             raise refusal(UNSUPPORTED, used="round(x, …)", word="round(x, 2)")
-        if decimals < 0:
+        if decimals < 0:  # `round(x, -2)` rounds to hundreds
             step = 10**-decimals
             node = (round(_quotient(self, step)) * step).node
         else:
@@ -381,7 +402,10 @@ class Expression(MayBeDays):
         return int(self)
 
     def __hash__(self) -> int:
-        """A set or a dict is being searched, so each key that may be found is a path."""
+        """Return the hash of the figure's value on this path, for a set or a dict that is being searched.
+
+        If the bytecode shows the members, each of them is a path. Otherwise each value of the figure is one.
+        """
         trace = required_trace()
         members = searched_constants(author_frame())
         if members is not None:
@@ -396,7 +420,10 @@ class Expression(MayBeDays):
         return hash(value)
 
     def one_of_few(self) -> int | None:
-        """Return the value of a whole number on this path; None where it may have too many."""
+        """Return the value of a whole number on this path; None where it may have too many.
+
+        Each comparison of the binary search forks the trace, so every possible value gets its own path.
+        """
         trace = required_trace()
         limits = trace.facts.range_of(self.node)
         if limits.low is None or limits.high is None or limits.high - limits.low > MAX_DECISIONS:
@@ -462,50 +489,63 @@ class Expression(MayBeDays):
             trace.suspicions.append(diagnostic(USED_AS_TEXT, author_place()))
 
     def __getattr__(self, name: str) -> object:
-        if not name.startswith("_") and self.stands_for and hasattr(self.stands_for, name):
+        """Give an attribute of the date, duration or `int` that it stands for, or refuse with advice."""
+        is_public = not name.startswith("_")
+        if is_public and self.stands_for and hasattr(self.stands_for, name):
             attribute = day_attribute(self, name)
-            if attribute is None:
+            if attribute is None:  # such as `.month`
                 raise refusal(BEYOND_DAYS, used=f".{name}")
             return attribute
         trace = current_trace()
         if trace is not None and name == "__array_interface__":
+            # The rule has given a figure to NumPy, which explains an error that follows.
             trace.numpy_place = author_place()
-        if self.kind is not Kind.FRACTION and name == "as_integer_ratio":
+        is_int = self.kind is not Kind.FRACTION
+        if is_int and name == "as_integer_ratio":
             return lambda: (int(self), 1)  # what `Fraction(x)` asks first since Python 3.15
-        if self.kind is not Kind.FRACTION and name in ("numerator", "denominator"):
+        if is_int and name in ("numerator", "denominator"):
             return int(self) if name == "numerator" else 1
-        if not name.startswith("_") and (hasattr("", name) or name in ("name", "value")):
-            self.check_not_a_level()
-        is_of_decimal = not name.startswith("_") and hasattr(Decimal, name)
-        if (
-            is_of_decimal
-            or hasattr(NOTHING, name)
-            or (self.kind is not Kind.FRACTION and hasattr(0, name))
-        ):
+        if is_public and (hasattr("", name) or name in ("name", "value")):
+            self.check_not_a_level()  # it is used as a text, or as the member of an enum
+        is_of_real_numbers = (
+            (is_public and hasattr(Decimal, name))
+            or hasattr(NOTHING, name)  # a `Fraction`
+            or (is_int and hasattr(0, name))
+        )
+        if is_of_real_numbers:
             raise refusal(NO_FORMULA, used=f".{name}")
         type_name = (self.stands_for or Fraction).__name__
         raise AttributeError(f"{type_name!r} object has no attribute {name!r}")
 
     @property  # type: ignore[misc]
     def __class__(self) -> type:
-        """`isinstance` and `case Fraction()` ask for this once the real type has not matched."""
+        """Notice a test of the figure's type, which a real number might answer otherwise.
+
+        `isinstance` and `case Fraction()` ask for this once the real type has not matched.
+        """
         frame = sys._getframe(1)  # noqa: SLF001  (the one way to know who asks)
-        wanted = None
+        # The test of an abstract class passes through `abc`; the real caller lies beyond.
+        tested_class = None
         while frame.f_back is not None and frame.f_globals.get("__name__") == "abc":
-            wanted = frame.f_locals.get("cls")
+            tested_class = frame.f_locals.get("cls")
             frame = frame.f_back
         module = str(frame.f_globals.get("__name__"))
         if module == "fractions" and frame.f_code.co_name == "__new__":
+            # The real `Fraction(x)` is called, which can take a symbol only for an `int`.
             if self.kind is Kind.FRACTION:
                 raise refusal(UNSUPPORTED, used="Fraction(x), Fraction(x, y)", word="x, x / y")
             return int
         # The operators of `Fraction` and `Decimal` ask before they let the symbol compute.
-        is_operator = module == "fractions" or (wanted is numbers.Rational and not _is_literal())
+        is_operator = module == "fractions" or (
+            tested_class is numbers.Rational and not _is_literal()
+        )
         if not is_operator and not module.startswith(f"{__package__}."):
-            note_doubt("isinstance()")
+            note_hazard("isinstance()")
             owner, _, method = frame.f_code.co_qualname.rpartition(".")
             if method in ("__eq__", "__contains__") and is_authors(frame):
-                note_unknown_type(owner.rpartition(".")[2])  # it answers without asking the symbol
+                # An author's class compares itself with the figure, without asking the symbol.
+                class_name = owner.rpartition(".")[2]
+                note_unknown_type(class_name)
         return Expression
 
 
@@ -514,16 +554,19 @@ def _is_number(value: object) -> bool:
 
 
 def _is_word(figure: Expression, other: object) -> bool:
-    """Say whether *other* is a word, which no number equals. A level is then traced again, by its name."""
+    """Say whether *other*, which *figure* is compared with, is a text or the member of an enum.
+
+    No number equals a word. So if the figure is a level, this ends the trace, to start again with its name.
+    For any other figure it notes a fault, unless the text is empty.
+    """
     if isinstance(other, Level):
-        if other.names != figure.names:
+        if other.names != figure.names:  # on another scale, only names can be compared
             figure.check_not_a_level()
         return False
     if isinstance(other, Enum) and _is_literal():
         is_word = isinstance(other, str)
-    elif isinstance(
-        other, int | float
-    ):  # a member of an `IntEnum` may bear the name of another level
+    elif isinstance(other, int | float):
+        # The member of an `IntEnum` is a word if it bears the name of a level with another number.
         is_word = number_of_level(other, figure.names) not in (None, other)
     else:
         is_word = isinstance(other, str | Enum)
@@ -550,15 +593,17 @@ def _kind_of_result(*values: object) -> Kind:
 
 
 def _of_truths(op: Op, left: object, right: object, *, used: str, word: str) -> Expression:
+    """Return `&` or `|` of two conditions. Of numbers, refuse the operator *used* and advise *word*."""
     if not all(x.is_truth if isinstance(x, Expression) else type(x) is bool for x in (left, right)):
         raise refusal(UNSUPPORTED, used=used, word=word)
     return Expression(build_expression(op, left, right).node, Kind.TRUTH)
 
 
 def _quotient(part: object, whole: object) -> Expression:
-    """Return *part* / *whole*. A divisor that may be zero is a branch, on one side of which Python raises.
+    """Return *part* / *whole*. A divisor that may be zero forks the trace, and on that path Python's error is raised.
 
-    Folds compute both sides of every choice, so a division that only a condition guards becomes a ratio.
+    A formula computes both sides of every choice. So a division that only a condition guards becomes a `RATIO`,
+    which gives 0 for a divisor of zero.
     """
     quotient = Apply(Op.DIVIDE, (node_of(part), node_of(whole)), None, author_place())
     divisor = quotient.args[1]
@@ -566,18 +611,20 @@ def _quotient(part: object, whole: object) -> Expression:
     if trace is None or not range_of(divisor).contains(NOTHING):
         return Expression(quotient)
     is_zero = Apply(Op.EQUAL, (divisor, ZERO))
-    if trace.facts.given(is_zero, holds=True) is not None:
+    may_be_zero_on_this_path = trace.facts.given(is_zero, holds=True) is not None
+    if may_be_zero_on_this_path:
+        # A division by the standard points is allowed here, since each line is proved with its own.
         sampled = [
             range_of(divisor, {POINTS_SETTING: Interval.point(standard)})
             for standard in SAMPLE_STANDARDS
         ]
-        doubtful = [limits for limits in sampled if limits.contains(NOTHING)]
-        if not doubtful:
+        ranges_with_zero = [limits for limits in sampled if limits.contains(NOTHING)]
+        if not ranges_with_zero:
             return Expression(quotient)
     else:
-        doubtful = [range_of(divisor)]
+        ranges_with_zero = [range_of(divisor)]
     if trace.decide(is_zero):
-        raise GuardlessDivisionError(may_be_zero(quotient, divisor, doubtful[0]))
+        raise GuardlessDivisionError(may_be_zero(quotient, divisor, ranges_with_zero[0]))
     return build_expression(Op.RATIO, part, whole, 0)
 
 
@@ -612,6 +659,7 @@ def node_of(value: object) -> Node:
 
 
 def _number_of_float(value: float) -> Fraction:
+    """Return the exact number that a float stands for; else note a fault, and go on with a near one."""
     if not math.isfinite(value):
         raise refusal(INFINITE, used=repr(value))
     number = None if _is_literal() else number_meant(value)

@@ -1,7 +1,11 @@
 """What is known on one path through a rule: the limits of its quantities, and the conditions that led there.
 
-Ranges alone cannot see that `a / b` is at most 1 where `a < b`. Here arithmetic becomes polynomials, and every other
-node a variable with what its operator tells of it. All answers err on the side of "may be".
+Ranges alone cannot see that `a / b` is at most 1 where `a < b`. Here arithmetic becomes a `Quotient` of polynomials,
+and every other node, such as a figure or a minimum, a numbered *variable*. Each fact is an inequality, which says
+that a polynomial is at least zero, or above zero if strict. A claim is proved by showing that its opposite has no
+solution. All answers err on the side of "may be".
+
+A polynomial maps each product of variables to its coefficient: `{(0, 1): 2, (): -5}` is 2·x₀·x₁ − 5.
 """
 
 from __future__ import annotations
@@ -35,9 +39,8 @@ from covenant_rules.formula.tree import CONDITIONS, Apply, Constant, Node, Op, S
 from covenant_rules.text.diagnostics import CovenantError
 
 MAX_TERMS = 40  # a longer polynomial counts as one variable
-MAX_EXCLUDED = (
-    8  # each new fact is held against all values that were ruled out, so the oldest are forgotten
-)
+# Each new fact is held against all values that were ruled out, so the oldest are forgotten.
+MAX_EXCLUDED = 8
 # Proofs look at the nearest facts only, and at fewer where many variables would make them slow.
 MAX_FACTS = 60
 FEW_FACTS = 10
@@ -63,7 +66,7 @@ def is_whole(node: Node) -> bool:
 
 @frozen(eq=False)
 class Quotient:
-    """A number as two polynomials, of which the lower is above zero."""
+    """A number as one polynomial over another. The bottom is above zero, so the top has the number's sign."""
 
     top: Polynomial
     bottom: Polynomial = _ONE
@@ -75,11 +78,15 @@ class Quotient:
         top = add(multiply(self.top, other.bottom), multiply(other.top, self.bottom), factor)
         return Quotient(top, multiply(self.bottom, other.bottom))
 
+    def minus(self, other: Quotient) -> Quotient:
+        """Return the difference."""
+        return self.plus(other, -1)
+
     def times(self, other: Quotient) -> Quotient:
         """Return the product."""
         top = multiply(self.top, other.top)
         bottom = multiply(self.bottom, other.bottom)
-        if set(bottom) == {()}:
+        if set(bottom) == {()}:  # a constant, which goes into the coefficients of the top
             return Quotient(add({}, top, 1 / bottom[()]))
         return Quotient(top, bottom)
 
@@ -130,11 +137,12 @@ class Facts:
             quotient = self._quotient(node)
             if node in self.variables:  # conditions that came later may have narrowed it
                 self.inequalities += between(quotient, self.range_of(node))
-        difference = self._quotient(greater).plus(self._quotient(smaller), -1).top
+        difference = self._quotient(greater).minus(self._quotient(smaller)).top
         difference = self._without_common_factor(difference)
         opposite = Inequality.of(negate(difference), strict=True)
         if not self._allows(opposite):
             return True
+        # Try again with multiples of the facts: `a < b` also gives `a × c <= b × c` where c >= 0.
         return not self._allows(opposite, *self._products(difference))
 
     def range_of(self, node: Node) -> Interval:
@@ -143,30 +151,33 @@ class Facts:
             quotient = self._quotient(node)
             limits = self._own_limits(node)
             if quotient.bottom == _ONE:
-                limits = _common(limits, self._range_of_polynomial(quotient.top))
+                limits = _intersection(limits, self._range_of_polynomial(quotient.top))
             self._ranges[node] = limits
         return self._ranges[node]
 
     def _assume(self, condition: Node, *, holds: bool) -> bool:
-        """Take *condition* in; say whether it is possible."""
+        """Add the fact that *condition* holds or fails; return False if that contradicts the others."""
         match condition:
             case Apply(Op.NOT, (inner,)):
                 return self._assume(inner, holds=not holds)
             case Apply(Op.LABEL, (inner,)):
                 return self._assume(inner, holds=holds)
+            # An `and` that holds, or an `or` that fails, says the same of each of its parts.
             case Apply(Op.ALL | Op.ANY as op, parts) if holds == (op is Op.ALL):
                 return all(self._assume(part, holds=holds) for part in parts)
             case Apply(Op.AT_LEAST | Op.MORE as op, (left, right)):
-                difference = self._quotient(left).plus(self._quotient(right), -1).top
+                difference = self._quotient(left).minus(self._quotient(right)).top
                 if holds:
                     return self._add(Inequality.of(difference, strict=op is Op.MORE))
                 return self._add(Inequality.of(negate(difference), strict=op is Op.AT_LEAST))
             case Apply(Op.EQUAL, (left, right)):
-                difference = self._quotient(left).plus(self._quotient(right), -1).top
+                difference = self._quotient(left).minus(self._quotient(right)).top
                 return self._assume_zero(difference, is_zero=holds)
+        # Anything else is a number, which is true unless it is zero.
         return self._assume_zero(self._quotient(condition).top, is_zero=not holds)
 
     def _assume_zero(self, polynomial: Polynomial, *, is_zero: bool) -> bool:
+        """Add the fact that *polynomial* is zero, or is not; return False if that contradicts the others."""
         if is_zero:
             return self._add(Inequality.of(polynomial)) and self._add(
                 Inequality.of(negate(polynomial))
@@ -174,10 +185,12 @@ class Facts:
         sign = self._only_sign(polynomial)
         if sign is not None:
             return self._add(sign)
+        # "Not zero" is no inequality, so it waits until a later fact rules out one sign.
         self.not_zero = [*self.not_zero, polynomial][-MAX_EXCLUDED:]
         return True
 
     def _add(self, inequality: Inequality) -> bool:
+        """Add *inequality* to the facts; return False if it contradicts them."""
         if not self._allows(inequality):
             return False
         self.inequalities.append(self._tightened(inequality))
@@ -185,7 +198,10 @@ class Facts:
         return self._settle_signs(inequality.variables)
 
     def _settle_signs(self, changed: frozenset[int]) -> bool:
-        """Give its sign to what is not zero and can have only one; say whether each has one left."""
+        """Turn "not zero" into an inequality where a new fact on the *changed* variables leaves only one sign.
+
+        Return False if that is a contradiction.
+        """
         for polynomial in self.not_zero:
             if changed.isdisjoint(variables_of(polynomial)):
                 continue
@@ -209,25 +225,32 @@ class Facts:
         return inequality
 
     def _allows(self, inequality: Inequality, *derived: Inequality) -> bool:
+        """Say whether *inequality* may hold together with the facts and those *derived* from them."""
         return eliminate(self._system([self._tightened(inequality), *derived])) is not None
 
-    def _system(self, asked: Sequence[Inequality]) -> list[Inequality]:
-        """Return *asked* with the facts that bear on it, and the limits of each product of variables."""
-        variables = {variable for one in asked for variable in one.variables}
+    def _system(self, claims: Sequence[Inequality]) -> list[Inequality]:
+        """Return *claims* with the facts that bear on them, and the limits of each product of variables."""
+        variables = {variable for claim in claims for variable in claim.variables}
         most = MAX_FACTS if len(self.limits) <= MANY_VARIABLES else FEW_FACTS
-        system = [*asked, *connected(self.inequalities, variables)[:most]]
-        products = {term for one in system for term in one.terms if len(term) > 1}
+        system = [*claims, *connected(self.inequalities, variables)[:most]]
+        products = {term for inequality in system for term in inequality.terms if len(term) > 1}
         for product in sorted(products):
             system += between(Quotient({product: Fraction(1)}), self._range_of_product(product))
         return system
 
     def _range_of_product(self, product: Monomial) -> Interval:
         limits = reduce(mul, (self.limits[variable] for variable in product), Interval.of(1, 1))
-        if all(product.count(variable) % 2 == 0 for variable in product):
+        is_square = all(product.count(variable) % 2 == 0 for variable in product)
+        if is_square:
             return interval.maximum([limits, Interval.of(0, 0)])
         return limits
 
     def _range_of_polynomial(self, polynomial: Polynomial) -> Interval:
+        """Return the limits that the facts set to *polynomial*.
+
+        A new variable, `_MEASURED`, is set equal to it, and all others are eliminated. What remains has the form
+        `coefficient × measured + constant >= 0`: a lower limit if the coefficient is positive, else an upper one.
+        """
         if not variables_of(polynomial):
             return Interval.point(polynomial.get((), Fraction(0)))
         difference = add(polynomial, {_MEASURED: Fraction(1)}, -1)
@@ -256,7 +279,10 @@ class Facts:
         return polynomial
 
     def _products(self, goal: Polynomial) -> Iterator[Inequality]:
-        """Yield the facts multiplied by whatever is never negative and turns one of their terms into one of *goal*."""
+        """Yield multiples of the facts that share a term with *goal*, by factors that are never negative.
+
+        For a goal with the term `points × a`, the fact `b − a >= 0` gives `points × b − points × a >= 0`.
+        """
         variables = variables_of(goal)
         usable = set(filter(self._is_never_negative, variables))
         for fact in connected(self.inequalities, variables):
@@ -266,6 +292,7 @@ class Facts:
                     yield fact.times(factor)
 
     def _quotient(self, root: Node) -> Quotient:
+        """Return *root* as a quotient of polynomials, converting and caching its arguments first."""
         waiting = [root]
         while waiting:
             node = waiting.pop()
@@ -277,10 +304,11 @@ class Facts:
                 waiting += [node, *reversed(missing)]
                 continue
             quotient = self._arithmetic(node)
+            # A division is a variable while its divisor's sign is unknown, which a later fact may change.
             awaits_sign = quotient is None and isinstance(node, Apply) and node.op in _DIVISIONS
             lasts = not awaits_sign and all(arg in self.lasting for arg in args)
-            known = self.lasting if lasts else self._quotients
-            known[node] = quotient or self._variable(node)
+            cache = self.lasting if lasts else self._quotients
+            cache[node] = quotient or self._variable(node)
         return self.lasting.get(root) or self._quotients[root]
 
     def _known(self, node: Node) -> Quotient | None:
@@ -300,7 +328,7 @@ class Facts:
             case Op.ADD:
                 result = reduce(Quotient.plus, args)
             case Op.SUBTRACT:
-                result = args[0].plus(args[1], -1)
+                result = args[0].minus(args[1])
             case Op.MULTIPLY:
                 result = reduce(Quotient.times, args)
             case Op.DIVIDE | Op.RATIO:
@@ -310,9 +338,12 @@ class Facts:
         return result
 
     def _divided(self, part: Quotient, whole: Quotient) -> Quotient | None:
-        if not self._allows(Inequality.of(negate(whole.top))):
+        """Return *part* / *whole* with a positive bottom, or None if the sign of *whole* is not known."""
+        is_positive = not self._allows(Inequality.of(negate(whole.top)))
+        if is_positive:
             return part.times(Quotient(whole.bottom, whole.top)) if whole.top else None
-        if not self._allows(Inequality.of(whole.top)):
+        is_negative = not self._allows(Inequality.of(whole.top))
+        if is_negative:
             return part.times(Quotient(negate(whole.bottom), negate(whole.top)))
         return None
 
@@ -322,7 +353,7 @@ class Facts:
         if is_whole(node):
             self.whole.add(variable)
         quotient = Quotient({(variable,): Fraction(1)})
-        if variable in self.limits:
+        if variable in self.limits:  # this path has its facts already
             return quotient
         limits = _plain_range(node)
         self.limits[variable] = limits
@@ -333,6 +364,7 @@ class Facts:
         return quotient
 
     def _own_limits(self, node: Node) -> Interval:
+        """Return the range of *node* by interval arithmetic, from the ranges of its arguments on this path."""
         if isinstance(node, Symbol):
             return node.quantity.range
         if isinstance(node, Constant):
@@ -344,13 +376,14 @@ class Facts:
 
 
 def _plain_range(node: Node) -> Interval:
+    """Return the range of *node* without any facts; every number if it may divide by zero."""
     try:
         return range_of(node)
     except CovenantError:
         return EVERY
 
 
-def _common(first: Interval, second: Interval) -> Interval:
+def _intersection(first: Interval, second: Interval) -> Interval:
     both = (first, second)
     return Interval(interval.maximum(both).low, interval.minimum(both).high)
 
@@ -358,24 +391,25 @@ def _common(first: Interval, second: Interval) -> Interval:
 def between(value: Quotient, limits: Interval) -> Iterator[Inequality]:
     """Yield the inequalities that hold *value* to *limits*."""
     if limits.low is not None:
-        yield Inequality.of(value.plus(_number(limits.low), -1).top)
+        yield Inequality.of(value.minus(_number(limits.low)).top)
     if limits.high is not None:
-        yield Inequality.of(_number(limits.high).plus(value, -1).top)
+        yield Inequality.of(_number(limits.high).minus(value).top)
 
 
 def _relations(node: Apply, result: Quotient, args: Sequence[Quotient]) -> Iterator[Inequality]:
-    """Yield how the result of an operator that is no arithmetic lies to its arguments."""
+    """Yield the inequalities between the *result* of a minimum, a maximum or a rounding and its arguments."""
     if node.op is Op.MINIMUM:
-        yield from (Inequality.of(arg.plus(result, -1).top) for arg in args)
+        yield from (Inequality.of(arg.minus(result).top) for arg in args)
     elif node.op is Op.MAXIMUM:
-        yield from (Inequality.of(result.plus(arg, -1).top) for arg in args)
+        yield from (Inequality.of(result.minus(arg).top) for arg in args)
     elif node.op is Op.ROUND and isinstance(node.data, tuple):
         decimals, mode = node.data
         step = _number(Fraction(1, 10**decimals))
-        gain = result.plus(args[0], -1)
-        yield Inequality.of(step.plus(gain, -1).top, strict=True)
-        yield Inequality.of(step.plus(gain).top, strict=True)
+        change = result.minus(args[0])
+        # Rounding moves a number by less than one step, either way.
+        yield Inequality.of(step.minus(change).top, strict=True)
+        yield Inequality.of(step.plus(change).top, strict=True)
         if mode is RoundingMode.FLOOR:
-            yield Inequality.of(negate(gain.top))
+            yield Inequality.of(negate(change.top))
         elif mode is RoundingMode.CEILING:
-            yield Inequality.of(gain.top)
+            yield Inequality.of(change.top)

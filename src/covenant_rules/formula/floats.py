@@ -13,9 +13,8 @@ SHORT_DIGITS = 12
 SHORT_BITS = 40
 SIMPLE_FRACTION = 10**9  # numerator times denominator
 MAX_BINARY_DENOMINATOR = 2**32
-_NOISE = Fraction(
-    5, 10**RELIABLE_FLOAT_DIGITS
-)  # relative; what a few operations on floats leave behind
+# The relative error that a few operations on floats leave behind.
+_NOISE = Fraction(5, 10**RELIABLE_FLOAT_DIGITS)
 
 
 def number_meant(value: float) -> Fraction | None:
@@ -28,16 +27,17 @@ def number_meant(value: float) -> Fraction | None:
         return None
     text = float.__repr__(value)
     digits = len("".join(map(str, Decimal(text).as_tuple().digits)).rstrip("0"))
-    if digits <= SHORT_DIGITS:
+    if digits <= SHORT_DIGITS:  # a decimal as somebody wrote it
         return Fraction(text)
     binary = Fraction(value)
     is_short = binary.denominator == 1 or binary.numerator.bit_length() <= SHORT_BITS
     if is_short and binary.denominator < MAX_BINARY_DENOMINATOR:
-        return binary
+        return binary  # a whole number, or a fraction such as 2 ** -20, which a float holds exactly
     simple = binary.limit_denominator(10**5)
     if abs(simple.numerator) * simple.denominator > SIMPLE_FRACTION:
         return None
-    if digits <= RELIABLE_FLOAT_DIGITS:  # somebody may have written these very digits
+    if digits <= RELIABLE_FLOAT_DIGITS:
+        # Somebody may have written these very digits, so no noise is forgiven.
         return simple if float(simple) == value else None
     return simple if abs(simple - binary) <= abs(binary) * _NOISE else None
 

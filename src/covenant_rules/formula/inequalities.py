@@ -1,6 +1,8 @@
 """Polynomial inequalities, and a test that some of them cannot hold together.
 
 Every product of variables counts as a variable of its own. So "no solution" is a proof, and "may have one" is not.
+Variables are numbered. A *monomial* is a product of them, such as `(0, 1)`, and `()` is the constant term.
+Two inequalities are *parallel* if they differ only in their constant and by a positive factor.
 """
 
 from __future__ import annotations
@@ -111,10 +113,10 @@ def connected(inequalities: Sequence[Inequality], variables: Iterable[int]) -> l
     """Return the inequalities that bear on *variables*, directly or through one another; the nearest come first."""
     reached = set(variables)
     chosen: list[Inequality] = []
-    while touching := [one for one in inequalities if not reached.isdisjoint(one.variables)]:
-        inequalities = [one for one in inequalities if reached.isdisjoint(one.variables)]
-        chosen += sorted(touching, key=lambda one: len(one.variables - reached))
-        reached = reached.union(*(one.variables for one in touching))
+    while touching := [fact for fact in inequalities if not reached.isdisjoint(fact.variables)]:
+        inequalities = [fact for fact in inequalities if reached.isdisjoint(fact.variables)]
+        chosen += sorted(touching, key=lambda fact: len(fact.variables - reached))
+        reached = reached.union(*(fact.variables for fact in touching))
     return chosen
 
 
@@ -123,38 +125,41 @@ def eliminate(
 ) -> Sequence[Inequality] | None:
     """Return what follows for the variable *keep* alone, or None where there is no solution.
 
-    This is Fourier-Motzkin elimination. Where it grows too large, nothing follows.
+    This is Fourier-Motzkin elimination: each round removes the variable that gives the fewest new inequalities.
+    Where the system grows too large, it gives up and returns no inequalities.
     """
     while True:
         strongest = strongest_of(inequalities)
         if strongest is None:
             return None
-        above: Counter[Monomial] = Counter()
-        below: Counter[Monomial] = Counter()
+        # How many lower and upper bounds each variable has; every pair gives a new inequality.
+        lower: Counter[Monomial] = Counter()
+        upper: Counter[Monomial] = Counter()
         for inequality in strongest:
             for monomial, coefficient in inequality.terms.items():
                 if monomial != keep:
-                    (above if coefficient > 0 else below)[monomial] += 1
-        if not above and not below:
+                    counts = lower if coefficient > 0 else upper
+                    counts[monomial] += 1
+        if not lower and not upper:
             return strongest
-        cheapest = min([*above, *below], key=lambda monomial: above[monomial] * below[monomial])
-        if len(strongest) + above[cheapest] * below[cheapest] > MAX_INEQUALITIES:
+        cheapest = min([*lower, *upper], key=lambda monomial: lower[monomial] * upper[monomial])
+        if len(strongest) + lower[cheapest] * upper[cheapest] > MAX_INEQUALITIES:
             return ()
         inequalities = _without(strongest, cheapest)
 
 
 def _without(inequalities: Sequence[Inequality], variable: Monomial) -> list[Inequality]:
-    """Return all that *inequalities* say of the other variables."""
-    lower = [one for one in inequalities if one.terms.get(variable, 0) > 0]
-    upper = [one for one in inequalities if one.terms.get(variable, 0) < 0]
-    remaining = [one for one in inequalities if variable not in one.terms]
+    """Eliminate *variable*: add each of its lower bounds to each upper one, scaled so that it cancels."""
+    lower = [fact for fact in inequalities if fact.terms.get(variable, 0) > 0]
+    upper = [fact for fact in inequalities if fact.terms.get(variable, 0) < 0]
+    remaining = [fact for fact in inequalities if variable not in fact.terms]
     for low, high in product(lower, upper):
-        of_low = -high.terms[variable]
-        of_high = low.terms[variable]
-        terms = {monomial: of_low * value for monomial, value in low.terms.items()}
+        low_factor = -high.terms[variable]
+        high_factor = low.terms[variable]
+        terms = {monomial: low_factor * value for monomial, value in low.terms.items()}
         for monomial, value in high.terms.items():
-            terms[monomial] = terms.get(monomial, 0) + of_high * value
-        constant = of_low * low.constant + of_high * high.constant
+            terms[monomial] = terms.get(monomial, 0) + high_factor * value
+        constant = low_factor * low.constant + high_factor * high.constant
         remaining.append(Inequality.reduced(terms, constant, strict=low.strict or high.strict))
     return remaining
 

@@ -1,7 +1,7 @@
 """Closed intervals of exact numbers, open-ended where an end is None.
 
-The range fold computes with them: proofs of limits, scores while evidence is missing,
-and the reach of a whole covenant are the same arithmetic.
+The same arithmetic proves a rule's limits, scores a unit while figures are missing, and finds the points that a
+whole covenant can reach. An interval that holds only one number is *settled*.
 """
 
 from __future__ import annotations
@@ -72,6 +72,7 @@ class Interval:
             return str(self)
         value = self._settled()
         if "." not in specification and decimal_places(value) is None:
+            # The format states no precision, and the decimals never end, as those of 1/3.
             value = round_exact(value, ACCOUNT_DECIMALS, RoundingMode.HALF_UP)
         # The quotient is cut off, so that only the format rounds.
         digits = Context(FORMAT_DIGITS, ROUND_DOWN).divide(value.numerator, value.denominator)
@@ -168,25 +169,13 @@ class Interval:
         """Return the interval of all products; zero times an open end is zero."""
         if not isinstance(other, Interval):
             return _computed(operator.mul, self, other)
-        if not (self.low is None or self.high is None or other.low is None or other.high is None):
-            if (
-                self.low.numerator >= 0 and other.low.numerator >= 0
-            ):  # as most points and figures are
-                return Interval(self.low * other.low, self.high * other.high)
-            corners = [a * b for a in (self.low, self.high) for b in (other.low, other.high)]
-            return Interval(min(corners), max(corners))
-        lows: list[End] = []
-        highs: list[End] = []
-        for mine, my_sign in ((self.low, -1), (self.high, 1)):
-            for theirs, their_sign in ((other.low, -1), (other.high, 1)):
-                if mine is None or theirs is None:
-                    sign = _sign(mine, my_sign) * _sign(theirs, their_sign)
-                    product = None if sign else NOTHING
-                else:
-                    sign, product = 0, mine * theirs
-                lows += [product] if sign <= 0 else []
-                highs += [product] if sign >= 0 else []
-        return Interval(least(lows), greatest(highs))
+        if self.low is None or self.high is None or other.low is None or other.high is None:
+            return _product_with_open_end(self, other)
+        # Most points and figures are not negative, and need only two products.
+        if self.low.numerator >= 0 and other.low.numerator >= 0:
+            return Interval(self.low * other.low, self.high * other.high)
+        corners = [a * b for a in (self.low, self.high) for b in (other.low, other.high)]
+        return Interval(min(corners), max(corners))
 
     def __truediv__(self, other: Operand) -> Interval:
         """Return the interval of all quotients.
@@ -264,26 +253,48 @@ def _computed(
 
 def hull(intervals: Iterable[Interval]) -> Interval:
     """Return the smallest interval that holds all of *intervals*, of which there is at least one."""
-    found = list(intervals)
-    return Interval(least([i.low for i in found]), greatest([i.high for i in found]))
+    intervals = list(intervals)
+    return Interval(least([i.low for i in intervals]), greatest([i.high for i in intervals]))
 
 
 def minimum(intervals: Iterable[Interval]) -> Interval:
     """Return the interval of the smallest of one number from each interval."""
-    found = list(intervals)
-    highs = [i.high for i in found if i.high is not None]
-    return Interval(least([i.low for i in found]), min(highs, default=None))
+    intervals = list(intervals)
+    highs = [i.high for i in intervals if i.high is not None]
+    return Interval(least([i.low for i in intervals]), min(highs, default=None))
 
 
 def maximum(intervals: Iterable[Interval]) -> Interval:
     """Return the interval of the greatest of one number from each interval."""
-    found = list(intervals)
-    lows = [i.low for i in found if i.low is not None]
-    return Interval(max(lows, default=None), greatest([i.high for i in found]))
+    intervals = list(intervals)
+    lows = [i.low for i in intervals if i.low is not None]
+    return Interval(max(lows, default=None), greatest([i.high for i in intervals]))
 
 
-def _sign(end: End, infinite: int) -> int:
-    return infinite if end is None else (end > 0) - (end < 0)
+def _product_with_open_end(left: Interval, right: Interval) -> Interval:
+    """Return the interval around the four products of ends, where an open end counts as −∞ or +∞."""
+    lows: list[End] = []
+    highs: list[End] = []
+    for left_end, left_side in ((left.low, -1), (left.high, 1)):
+        for right_end, right_side in ((right.low, -1), (right.high, 1)):
+            if left_end is not None and right_end is not None:
+                product = left_end * right_end
+                lows.append(product)
+                highs.append(product)
+                continue
+            sign = _sign(left_end, left_side) * _sign(right_end, right_side)
+            if sign < 0:
+                lows.append(None)
+            elif sign > 0:
+                highs.append(None)
+            else:  # zero times an open end
+                lows.append(NOTHING)
+                highs.append(NOTHING)
+    return Interval(least(lows), greatest(highs))
+
+
+def _sign(end: End, if_open: int) -> int:
+    return if_open if end is None else (end > 0) - (end < 0)
 
 
 def least(ends: Sequence[End]) -> End:

@@ -2,6 +2,9 @@
 
 What two branches share is written once. So `min(a, b)`, which Python runs as a branch, is a minimum again, and ten
 independent conditions give a sum of ten terms, not a thousand branches.
+
+A *choice* is `then if condition else otherwise`, the operator `WHEN`. Each function that tries a shorter form of a
+choice returns None if that form does not fit.
 """
 
 from __future__ import annotations
@@ -31,9 +34,9 @@ def join(paths: Sequence[Path], depth: int = 0) -> Node:
 def takes_any_value(node: Apply, position: int) -> bool:
     """Say whether an argument may be rewritten freely; the proofs of divisors and tables rely on their form."""
     if node.op in (Op.DIVIDE, Op.RATIO):
-        return position != 1
+        return position != 1  # the divisor
     if node.op is Op.STEPS:
-        return position != len(node.args) - 1
+        return position != len(node.args) - 1  # the size of a step, which divides too
     return node.op is not Op.TABLE
 
 
@@ -53,6 +56,8 @@ def _as_extreme(condition: Node, then: Node, otherwise: Node) -> Node | None:
     if not isinstance(condition, Apply) or condition.op not in (Op.AT_LEAST, Op.MORE):
         return None
     greater, smaller = condition.args
+    # The `special` branch must be the `general` one with `limit` in place of `value`.
+    # Either branch may be the general one, and either side of the comparison the value.
     for general, special, value, limit, op in (
         (otherwise, then, greater, smaller, Op.MINIMUM),
         (otherwise, then, smaller, greater, Op.MAXIMUM),
@@ -61,7 +66,7 @@ def _as_extreme(condition: Node, then: Node, otherwise: Node) -> Node | None:
     ):
         if isinstance(value, Constant) or value not in tree.arrange([general]):
             continue
-        if _computed(_replaced(general, value, limit)) == _computed(special):
+        if _fold_constants(_replaced(general, value, limit)) == _fold_constants(special):
             return _replaced(general, value, Apply(op, (value, limit), place=condition.place))
     return None
 
@@ -70,12 +75,12 @@ def _replaced(root: Node, old: Node, new: Node) -> Node:
     return rewrite(root, lambda node: new if node == old else node)
 
 
-def _computed(root: Node) -> Node:
+def _fold_constants(root: Node) -> Node:
     """Return *root* with arithmetic on plain numbers done, as Python does it before a symbol sees them."""
 
     def change(node: Node) -> Node:
         if not isinstance(node, Apply) or isinstance(node.data, str):
-            return node
+            return node  # a leaf, or a table or label that is only a name
         if node.op is Op.RATIO and isinstance(node.args[1], Constant) and node.args[1].value:
             node = Apply(Op.DIVIDE, node.args[:2])
         try:
@@ -89,15 +94,18 @@ def _computed(root: Node) -> Node:
 def _as_connective(condition: Node, then: Node, otherwise: Node) -> Node | None:
     """Return one choice for the two that Python makes of `a and b` or `a or b`."""
     if _is_condition(condition):
+        # `b if a else a` is `a and b`, and `a if a else b` is `a or b`.
         if otherwise in (condition, ZERO) and _is_condition(then):
             return _connected(Op.ALL, condition, then)
         if then in (condition, ONE) and _is_condition(otherwise):
             return _connected(Op.ANY, condition, otherwise)
+    # `(x if b else y) if a else y` is `x if a and b else y`.
     match then:
         case Apply(Op.WHEN, (inner, met, unmet)) if unmet == otherwise:
             return Apply(Op.WHEN, (_connected(Op.ALL, condition, inner), met, otherwise))
         case Apply(Op.WHEN, (inner, met, unmet)) if met == otherwise:
             return Apply(Op.WHEN, (_connected(Op.ALL, condition, _opposite(inner)), unmet, met))
+    # `x if a else (x if b else y)` is `x if a or b else y`.
     match otherwise:
         case Apply(Op.WHEN, (inner, met, unmet)) if met == then:
             return Apply(Op.WHEN, (_connected(Op.ANY, condition, inner), then, unmet))
@@ -131,7 +139,8 @@ def _in_one_argument(condition: Node, then: Node, otherwise: Node) -> Node | Non
         return None
     if (then.op, then.data, len(then.args)) != (otherwise.op, otherwise.data, len(otherwise.args)):
         return None
-    position, *others = (n for n, arg in enumerate(then.args) if arg != otherwise.args[n])
+    differing = [index for index, arg in enumerate(then.args) if arg != otherwise.args[index]]
+    position, *others = differing
     if others or not takes_any_value(then, position):
         return None
     args = list(then.args)
@@ -151,7 +160,10 @@ def _as_term(condition: Node, then: Node, otherwise: Node) -> Node | None:
 
 
 def _as_offset(condition: Node, then: Node, otherwise: Node) -> Node | None:
-    """Return a sum again where the rule added up plain numbers, which no symbol saw."""
+    """Return `(5 if c else 0) + otherwise`, where every outcome of *then* is 5 more than that of *otherwise*.
+
+    The rule has then added up plain numbers, which no symbol saw.
+    """
     offset = None if isinstance(then, Constant) else _offset(then, otherwise)
     if offset is None:
         return None

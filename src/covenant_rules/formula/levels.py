@@ -2,6 +2,9 @@
 
 A level is both a name and a number, but Python lets a value have only one hash and one truth. So a rule first gets
 the number. As soon as it uses a name, or searches a dict without ever finding the number, it is traced again.
+
+A *search* is a place in the rule where a figure is looked up in a dict or a set. Its *spelling* is the type of the
+keys there: `int`, `str` or an enum. These are tried in that order, one for each trace, until a key is found.
 """
 
 from __future__ import annotations
@@ -27,7 +30,13 @@ Spelling = type
 
 
 def number_of_level(value: object, names: Sequence[str]) -> int | None:
-    """Return the number of the level that a text or the member of an enum names, if any."""
+    """Return the number of the level that a text or the member of an enum names, if any.
+
+    A member names a level by its value, or else by its name, as `VERY_GOOD` does "very good".
+
+    >>> number_of_level("good", ["poor", "good"]), number_of_level("fair", ["poor", "good"])
+    (1, None)
+    """
     if isinstance(value, Enum):
         by_value = number_of_level(value.value, names)
         constants = [name.upper().replace(" ", "_").replace("-", "_") for name in names]
@@ -54,7 +63,7 @@ class RespellError(Exception):
 
 @define
 class _Search:
-    """What happened at one place where figures were hashed."""
+    """What happened at one search: which figures were looked up, and whether one met a key or another figure."""
 
     figures: dict[str, Sequence[str]] = field(factory=dict)  # with the names of their levels
     found_key: bool = False
@@ -76,15 +85,20 @@ class Spellings:
     texts: set[str] = field(factory=set)
     by_name: set[str] = field(factory=set)
     keys: dict[Span | None, Spelling] = field(factory=dict)
+    # The parameters that each search needs by name.
     _by_key: dict[Span | None, set[str]] = field(factory=dict, init=False)
+    # The searches for which every spelling has been tried.
     _settled: set[Span | None] = field(factory=set, init=False)
     _searches: dict[Span | None, _Search] = field(factory=dict, init=False)
+    # Where a level was first compared with a word, by the names of its scale and that word.
     _words: dict[tuple[tuple[str, ...], object], Span | None] = field(factory=dict, init=False)
     _has_changed: bool = field(default=False, init=False)
 
     def is_named(self, parameter: str) -> bool:
         """Say whether the level *parameter* is given to the rule by name."""
-        return parameter in self.by_name or any(parameter in p for p in self._by_key.values())
+        if parameter in self.by_name:
+            return True
+        return any(parameter in parameters for parameters in self._by_key.values())
 
     def begin(self) -> None:
         """Forget what the last trace noted, but not what was learnt from it."""
@@ -107,7 +121,7 @@ class Spellings:
         return self.keys.get(place, int)
 
     def note_match(self, *, with_figure: bool) -> None:
-        """Note that a figure is compared with an equal key; in a search, that is a find."""
+        """Note that a figure is compared with an equal key, or with another figure. At a search, it was found."""
         search = self._searches.get(author_place()) if self._searches else None
         if search is not None and with_figure:
             search.found_figure = True
@@ -130,24 +144,27 @@ class Spellings:
             search = self._searches[place]
             levels = {figure: names for figure, names in search.figures.items() if names}
             if levels and not search.found_key and place not in self._settled:
-                self._respell(place, levels, has_failed=has_failed)
+                self._try_next_spelling(place, levels, has_failed=has_failed)
         return self._has_changed
 
-    def _respell(
+    def _try_next_spelling(
         self, place: Span | None, levels: dict[str, Sequence[str]], *, has_failed: bool
     ) -> None:
-        names = [name for own in levels.values() for name in own]
+        """Set the next spelling for the search at *place*; *levels* has the level names of each figure sought."""
+        names = [name for scale in levels.values() for name in scale]
         enums = [
             enum
             for enum in self.enums
             if any(number_of_level(member, names) is not None for member in enum)
         ]
         spellings: list[Spelling] = [int, str, *enums]
-        untried = spellings[spellings.index(self.keys.get(place, int)) + 1 :]
+        current = self.keys.get(place, int)
+        untried = spellings[spellings.index(current) + 1 :]
         if untried:
             spelling = untried[0]
         else:
-            # The rule may be filling a set of its own, which it then searches by name.
+            # No spelling finds a key. The rule may be filling a set of its own, which it then searches
+            # by name. So names stay if the trace failed, or if the rule mentions one of them.
             self._settled.add(place)
             spelling = str if has_failed or not self.texts.isdisjoint(names) else int
         self.keys[place] = spelling
@@ -155,13 +172,17 @@ class Spellings:
         self._has_changed = True
 
     def unknown_words(self) -> Iterator[Diagnostic]:
-        """Yield an error for each word that names no level and may be a misspelling of one."""
+        """Yield an error for each word that a level was compared with, and that may be a misspelt name.
+
+        An unknown word is harmless if the rule also uses every real name, or the same word in the right case.
+        """
         for (names, word), place in self._words.items():
             if number_of_level(word, names) is not None:
                 continue
-            met = {number_of_level(other, names) for own, other in self._words if own == names}
-            met_names = [names[number].casefold() for number in met if number is not None]
-            if len(met_names) < len(names) and str(word).casefold() not in met_names:
+            words = [other for scale, other in self._words if scale == names]
+            numbers = {number_of_level(other, names) for other in words}
+            used_names = [names[number].casefold() for number in numbers if number is not None]
+            if len(used_names) < len(names) and str(word).casefold() not in used_names:
                 yield no_such_level(word, names, place)
 
     def vain_searches(self) -> Iterator[Diagnostic]:
@@ -184,16 +205,19 @@ def _as_number(compute: Callable[..., Any], *, swapped: bool = False) -> Callabl
 
 
 def _ordering(compare: Callable[[Any, Any], Any]) -> Callable[[Level, Any], Any]:
+    """Return the method of `<`, `<=`, `>` or `>=`, which compares levels by their rank."""
+
     def method(self: Level, other: Any) -> Any:
         if isinstance(other, Level):
             return compare(self.number, other.number)
         if not isinstance(other, str | Enum):
             return compare(self.number, other)
         limit = number_of_level(other, self.names)
-        if limit is None and isinstance(other, int):
+        if limit is None and isinstance(other, int):  # an `IntEnum` that names no level
             return compare(self.number, other)
         if limit is None:
             raise FormulaError(no_such_level(other, self.names, author_place()))
+        # Plain Python would order two texts by the alphabet. Where that differs, either may be meant.
         by_rank = [name for number, name in enumerate(self.names) if compare(number, limit)]
         if isinstance(other, str) and by_rank != [n for n in self.names if compare(n, other)]:
             listed = repr(tuple(by_rank)).replace("'", '"')
@@ -235,11 +259,12 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
         return level
 
     def __eq__(self, other: object) -> Any:
+        """Compare with a level, a name, an enum's member or a number, and tell `spellings` what was met."""
         if isinstance(other, Level):
             is_same = str.__eq__(self, other)
         elif isinstance(other, str | Enum):
             number = number_of_level(other, self.names)
-            if number is None and isinstance(other, int):
+            if number is None and isinstance(other, int):  # an `IntEnum` that names no level
                 return self == int(other)
             self.spellings.note_word(other, self.names)
             is_same = number == self.number
@@ -253,6 +278,8 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
         return not self == other
 
     def __hash__(self) -> int:
+        """Return the hash of the key that stands for this level in the dict or set that is being searched."""
+        # The bytecode may show the members. Otherwise the spelling for this place is tried.
         members = searched_constants(author_frame())
         if members is not None:
             return hash(next((member for member in members if self == member), None))

@@ -1,8 +1,12 @@
-"""Lowering: formulas as a program over whole numbers.
+"""Lowering: turns formulas over fractions into a program of steps over whole numbers.
 
-A column stands for its numerators over its denominator. Every step has bounds that follow from those of
-the columns and from the range of the formula, so that whatever runs the program can choose its
-arithmetic by proof.
+The program runs on a *column* of values for each symbol, which holds their numerators over one denominator.
+A *step* is one operation, and is known by its number. So an `int` here is mostly a step, not a value, and a
+condition is a step that gives 1 or 0. A fraction is a `Ratio`: a fixed `factor`, times the step `top`, over the
+product of the steps `divisors`.
+
+Every step has bounds that follow from those of the columns and from the range of the formula, so that whatever runs
+the program can choose its arithmetic by proof.
 """
 
 from __future__ import annotations
@@ -24,9 +28,8 @@ from covenant_rules.formula.tree import Apply, Constant, Node, Op, Symbol
 from covenant_rules.text.diagnostics import RuleError
 
 UNBOUNDED_LIMIT = 10**12  # stands for the end of a quantity that has none
-DENOMINATOR_SUFFIX = (
-    "/"  # behind the name of a column: a column of which each row is a denominator too
-)
+# The column `x/` holds a denominator for each row of the column `x`.
+DENOMINATOR_SUFFIX = "/"
 _ONE = Fraction(1)
 
 
@@ -48,11 +51,11 @@ class Shape:
 
 
 class Ratio(NamedTuple):
-    """A number: a constant above zero times a step, over the product of steps that are above zero."""
+    """A number: a constant *factor* above zero times the step *top*, over the product of steps above zero."""
 
-    unit: Fraction
+    factor: Fraction
     top: int
-    under: tuple[int, ...] = ()
+    divisors: tuple[int, ...] = ()
 
 
 def lower_to_program(roots: Mapping[str, Node], columns: Mapping[str, Shape | Fraction]) -> Program:
@@ -63,37 +66,42 @@ def lower_to_program(roots: Mapping[str, Node], columns: Mapping[str, Shape | Fr
         columns: for each of their symbols the shape of its column, or its value in all rows.
 
     Raises:
-        BeyondError: a divisor may be zero.
+        UnsupportedFormulaError: a divisor may be zero.
         KeyError: a symbol is not among the columns.
     """
-    known = {}
-    for name, shape in columns.items():
-        if not isinstance(shape, Shape):
-            known[name] = Interval.point(shape)
-        elif name + DENOMINATOR_SUFFIX in columns:
-            known[name] = shape.limits or hull((shape.range, Interval.of(0, 0)))
-        else:
-            known[name] = shape.range
     try:
-        limits = ranges(tuple(roots.values()), known)
+        limits = ranges(tuple(roots.values()), _column_ranges(columns))
     except RuleError as error:
         raise UnsupportedFormulaError from error
-    made = _Lowering(columns)
-    found: dict[Node, Ratio] = {}
-    for node, limit in limits.items():
+    lowering = _Lowering(columns)
+    lowered: dict[Node, Ratio] = {}
+    for node, limit in limits.items():  # arguments come before their operators
         match node:
             case Constant(value):
-                found[node] = made.constant(value)
+                lowered[node] = lowering.constant(value)
             case Symbol(name):
-                found[node] = made.column(name)
+                lowered[node] = lowering.column(name)
             case Apply():
-                found[node] = made.apply(node, [found[arg] for arg in node.args], limit)
-                made.narrow(found[node], limit)
-    return made.program({name: found[node] for name, node in roots.items()})
+                lowered[node] = lowering.apply(node, [lowered[arg] for arg in node.args], limit)
+                lowering.narrow(lowered[node], limit)
+    return lowering.program({name: lowered[node] for name, node in roots.items()})
+
+
+def _column_ranges(columns: Mapping[str, Shape | Fraction]) -> dict[str, Interval]:
+    column_ranges = {}
+    for name, shape in columns.items():
+        if not isinstance(shape, Shape):
+            column_ranges[name] = Interval.point(shape)
+        elif name + DENOMINATOR_SUFFIX in columns:
+            # A row's own denominator may bring its number as near to 0 as it likes.
+            column_ranges[name] = shape.limits or hull((shape.range, Interval.of(0, 0)))
+        else:
+            column_ranges[name] = shape.range
+    return column_ranges
 
 
 def _floor(value: Fraction, unit: Fraction, times: int = 1) -> int:
-    """Return how many whole units there are in so many *times* a value."""
+    """Return `times × value / unit`, rounded down."""
     return times * value.numerator * unit.denominator // (value.denominator * unit.numerator)
 
 
@@ -107,40 +115,48 @@ def _without(steps: Sequence[int], others: Sequence[int]) -> tuple[int, ...]:
 
 
 class _Lowering:
-    """The rules of the operators, in steps of a builder."""
+    """Adds the steps for each operator to the builder `steps`, whose `value` of a step is None unless it is constant.
+
+    Attributes:
+        required: the conditions without which a row has no result.
+        beyond: whether the formulas hold a function that no step can compute.
+    """
 
     def __init__(self, columns: Mapping[str, Shape | Fraction]) -> None:
         self.columns = columns
         self.steps = Builder()
         self.required: list[int] = []
         self.beyond = False
-        self.zero, self.one = self.constant(Fraction(0)), self.constant(Fraction(1))
+        self.zero = self.constant(Fraction(0))
+        self.one = self.constant(Fraction(1))
         self.inputs = {
             name: self.steps.input(name, *shape.values)
             for name, shape in columns.items()
             if isinstance(shape, Shape)
         }
 
-    def program(self, found: Mapping[str, Ratio]) -> Program:
-        """Return the program of the numbers *found*, by name."""
+    def program(self, numbers: Mapping[str, Ratio]) -> Program:
+        """Return the program that gives a numerator and a denominator for each of the named *numbers*."""
         results = {
             name: (
-                self.times(value.top, value.unit.numerator),
-                self.times(self.product(value.under), value.unit.denominator),
+                self.times(value.top, value.factor.numerator),
+                self.times(self.product(value.divisors), value.factor.denominator),
             )
-            for name, value in found.items()
+            for name, value in numbers.items()
         }
-        inputs = {n: step for n, step in self.inputs.items() if self.steps.value(step) is None}
-        return self.steps.program(results, inputs, tuple(self.required), beyond=self.beyond)
+        varying = {
+            name: step for name, step in self.inputs.items() if self.steps.value(step) is None
+        }
+        return self.steps.program(results, varying, tuple(self.required), beyond=self.beyond)
 
     # Numbers
 
     def narrow(self, value: Ratio, limit: Interval) -> None:
-        """Note the range that is proved of a number."""
-        if not value.under and limit.low is not None and limit.high is not None:
-            self.steps.narrow(
-                value.top, -_floor(-limit.low, value.unit), _floor(limit.high, value.unit)
-            )
+        """Tighten the bounds of a number's `top` to the range *limit* that is proved of the number."""
+        if not value.divisors and limit.low is not None and limit.high is not None:
+            low = -_floor(-limit.low, value.factor)  # rounded up
+            high = _floor(limit.high, value.factor)
+            self.steps.narrow(value.top, low, high)
 
     def constant(self, value: Fraction) -> Ratio:
         if value.numerator > 0:
@@ -151,128 +167,140 @@ class _Lowering:
 
     def column(self, name: str) -> Ratio:
         shape = self.columns[name]
-        if isinstance(shape, Fraction):
+        if isinstance(shape, Fraction):  # all rows have this value
             return self.constant(shape)
-        under = (
-            (self.inputs[name + DENOMINATOR_SUFFIX],)
-            if name + DENOMINATOR_SUFFIX in self.inputs
-            else ()
-        )
-        return Ratio(Fraction(1, shape.scale), self.inputs[name], under)
+        denominators = name + DENOMINATOR_SUFFIX
+        divisors = (self.inputs[denominators],) if denominators in self.inputs else ()
+        return Ratio(Fraction(1, shape.scale), self.inputs[name], divisors)
 
     def times(self, step: int, factor: int) -> int:
+        """Return the step that multiplies *step* by the plain number *factor*."""
         if factor == 1:
             return step
         return self.steps.apply(Code.MULTIPLY, step, self.steps.constant(factor))
 
-    def product(self, under: Sequence[int]) -> int:
-        return reduce(partial(self.steps.apply, Code.MULTIPLY), under, self.one.top)
+    def product(self, steps: Sequence[int]) -> int:
+        return reduce(partial(self.steps.apply, Code.MULTIPLY), steps, self.one.top)
 
-    def joined(self, *values: Ratio) -> tuple[list[int], Callable[[int], Ratio]]:
-        """Return the numerators of *values* over one denominator, and what makes a number of such a one."""
-        real = [value for value in values if self.steps.value(value.top) != 0] or [self.one]
-        numerator = gcd(*[value.unit.numerator for value in real])
-        denominator = lcm(*[value.unit.denominator for value in real])
-        under: tuple[int, ...] = ()
-        for value in real:
-            under = tuple(sorted(under + _without(value.under, under)))
+    def common_denominator(self, *values: Ratio) -> tuple[list[int], Callable[[int], Ratio]]:
+        """Bring *values* to one factor and the same divisors.
+
+        Return their new `top` steps, and a function that makes a `Ratio` of any step on that scale.
+        """
+        # A constant zero fits any scale, so it has no say.
+        not_zero = [value for value in values if self.steps.value(value.top) != 0] or [self.one]
+        numerator = gcd(*[value.factor.numerator for value in not_zero])
+        denominator = lcm(*[value.factor.denominator for value in not_zero])
+        divisors: tuple[int, ...] = ()
+        for value in not_zero:
+            divisors = tuple(sorted(divisors + _without(value.divisors, divisors)))
         tops = []
         for value in values:
-            top, bottom = value.unit.as_integer_ratio()
-            factor = top * denominator // (bottom * numerator)
-            if value.under == under:
-                tops.append(self.times(value.top, factor))
-            else:  # the small factors first, so that only one product is wide
-                rest = self.times(self.product(_without(under, value.under)), factor)
-                tops.append(self.steps.apply(Code.MULTIPLY, value.top, rest))
-        return tops, lambda top: Ratio(Fraction(numerator, denominator), top, under)
+            own_numerator, own_denominator = value.factor.as_integer_ratio()
+            multiple = own_numerator * denominator // (own_denominator * numerator)
+            if value.divisors == divisors:
+                tops.append(self.times(value.top, multiple))
+            else:  # the small factors first, so that only one product has many digits
+                lacking = self.times(self.product(_without(divisors, value.divisors)), multiple)
+                tops.append(self.steps.apply(Code.MULTIPLY, value.top, lacking))
+        return tops, lambda top: Ratio(Fraction(numerator, denominator), top, divisors)
 
-    def joint(self, code: Code, *values: Ratio) -> Ratio:
-        """Return *code* of numbers, which may be done to their numerators."""
-        tops, number = self.joined(*values)
-        return number(reduce(partial(self.steps.apply, code), tops))
+    def combine(self, code: Code, *values: Ratio) -> Ratio:
+        """Return the sum, difference, minimum or maximum of *values*, computed over a common denominator."""
+        tops, as_ratio = self.common_denominator(*values)
+        return as_ratio(reduce(partial(self.steps.apply, code), tops))
 
-    def gathered(self, code: Code, values: Sequence[Ratio]) -> Ratio:
-        """Return the sum or an extreme of many numbers: those with one divisor first, then two by two.
+    def combine_many(self, code: Code, values: Sequence[Ratio]) -> Ratio:
+        """Return the sum or an extreme of many numbers: those with the same divisors first, then two by two.
 
-        Only the last few steps then need the common denominator of all, which is wide.
+        Only the last few steps then need the common denominator of all, which has many digits.
         """
-        alike: dict[tuple[int, ...], list[Ratio]] = {}
+        by_divisors: dict[tuple[int, ...], list[Ratio]] = {}
         for value in values:
-            alike.setdefault(value.under, []).append(value)
-        parts = [self.joint(code, *group) for group in alike.values()]
+            by_divisors.setdefault(value.divisors, []).append(value)
+        parts = [self.combine(code, *group) for group in by_divisors.values()]
         while len(parts) > 1:
-            parts.sort(key=self._width)
-            parts[:2] = [self.joint(code, *parts[:2])]
+            parts.sort(key=self._denominator_bits)
+            parts[:2] = [self.combine(code, *parts[:2])]
         return parts[0] if parts else self.zero
 
-    def _width(self, value: Ratio) -> int:
-        divisors = sum(self.steps.bounds[step][1].bit_length() for step in value.under)
-        return divisors + value.unit.denominator.bit_length()
+    def _denominator_bits(self, value: Ratio) -> int:
+        bounds = (self.steps.bounds[step] for step in value.divisors)
+        return sum(high.bit_length() for _, high in bounds) + value.factor.denominator.bit_length()
 
     def multiply(self, a: Ratio, b: Ratio) -> Ratio:
         top = self.steps.apply(Code.MULTIPLY, a.top, b.top)
-        return Ratio(a.unit * b.unit, top, tuple(sorted(a.under + b.under)))
+        return Ratio(a.factor * b.factor, top, tuple(sorted(a.divisors + b.divisors)))
 
     def inverse(self, value: Ratio) -> Ratio:
-        """Return 1 / *value*; where it is zero, anything."""
-        size = value.top
-        top = self.product(value.under)
-        if self.steps.bounds[value.top][0] < 0:
+        """Return 1 / *value*, by swapping its top and its divisors; where it is zero, anything."""
+        divisor = value.top
+        top = self.product(value.divisors)
+        lowest, _ = self.steps.bounds[value.top]
+        if lowest < 0:
+            # A divisor must be positive, so it is the absolute value, and the sign goes to the top.
             opposite = self.steps.apply(Code.SUBTRACT, self.zero.top, value.top)
-            size = self.steps.apply(Code.MAXIMUM, value.top, opposite)
-            is_positive = self.at_least(value, self.zero)
-            sign = self.select(is_positive, self.one, self.constant(-_ONE))
+            divisor = self.steps.apply(Code.MAXIMUM, value.top, opposite)
+            is_not_negative = self.at_least(value, self.zero)
+            sign = self.select(is_not_negative, self.one, self.constant(-_ONE))
             top = self.steps.apply(Code.MULTIPLY, sign.top, top)
-        size = self.steps.apply(Code.MAXIMUM, size, self.one.top)
-        known = self.steps.value(size)
-        if known is not None:
-            return Ratio(1 / (value.unit * known), top)
-        return Ratio(1 / value.unit, top, (size,))
+        divisor = self.steps.apply(Code.MAXIMUM, divisor, self.one.top)  # never zero
+        constant = self.steps.value(divisor)
+        if constant is not None:
+            return Ratio(1 / (value.factor * constant), top)
+        return Ratio(1 / value.factor, top, (divisor,))
 
     def floor(self, value: Ratio) -> Ratio:
         """Return the greatest whole number that is at most *value*."""
-        top = self.times(value.top, value.unit.numerator)
-        bottom = self.times(self.product(value.under), value.unit.denominator)
+        top = self.times(value.top, value.factor.numerator)
+        bottom = self.times(self.product(value.divisors), value.factor.denominator)
         return Ratio(_ONE, self.steps.apply(Code.DIVIDE, top, bottom))
 
     def rounded(self, value: Ratio, limit: Interval, decimals: int, mode: RoundingMode) -> Ratio:
-        """Return *value* rounded, which lies within *limit*."""
-        unit, minus = self.constant(Fraction(10**decimals)), self.constant(Fraction(-1))
-        value = self.multiply(value, unit)
-        opposite = self.multiply(value, minus)
-        is_positive = limit.low is not None and limit.low >= 0
+        """Return *value* rounded to *decimals*; the result is known to lie within *limit*.
+
+        The value is shifted by so many decimals, rounded to a whole number by means of `floor`, and shifted back.
+        """
+        shift = self.constant(Fraction(10**decimals))
+        minus_one = self.constant(Fraction(-1))
+        value = self.multiply(value, shift)
+        opposite = self.multiply(value, minus_one)
+        is_never_negative = limit.low is not None and limit.low >= 0
         match mode:
             case RoundingMode.FLOOR:
-                found = self.floor(value)
+                whole = self.floor(value)
             case RoundingMode.CEILING:
-                found = self.multiply(self.floor(opposite), minus)
+                whole = self.multiply(self.floor(opposite), minus_one)
             case RoundingMode.HALF_EVEN:
-                found = self.nearest_even(value)
-            case RoundingMode.HALF_UP if is_positive:
-                found = self.floor(self.joint(Code.ADD, value, self.constant(Fraction(1, 2))))
-            case RoundingMode.DOWN if is_positive:
-                found = self.floor(value)
-            case _:  # away from zero at a half, or cut off towards it
-                more = self.constant(Fraction(int(mode is RoundingMode.HALF_UP), 2))
-                size = self.joint(Code.MAXIMUM, value, opposite)
-                size = self.floor(self.joint(Code.ADD, size, more))
-                self.narrow(size, hull((limit, -limit)) * Interval.point(unit.unit))
-                sign = self.at_least(value, self.zero)
-                found = self.select(sign, size, self.multiply(size, minus))
-        return self.multiply(found, self.constant(Fraction(1, 10**decimals)))
+                whole = self.nearest_even(value)
+            case RoundingMode.HALF_UP if is_never_negative:
+                whole = self.floor(self.combine(Code.ADD, value, self.constant(Fraction(1, 2))))
+            case RoundingMode.DOWN if is_never_negative:
+                whole = self.floor(value)
+            case _:
+                # HALF_UP or DOWN of either sign: round the absolute value, and restore the sign.
+                offset = Fraction(1, 2) if mode is RoundingMode.HALF_UP else Fraction(0)
+                addend = self.constant(offset)
+                size = self.combine(Code.MAXIMUM, value, opposite)
+                size = self.floor(self.combine(Code.ADD, size, addend))
+                self.narrow(size, hull((limit, -limit)) * Interval.point(shift.factor))
+                is_not_negative = self.at_least(value, self.zero)
+                whole = self.select(is_not_negative, size, self.multiply(size, minus_one))
+        return self.multiply(whole, self.constant(Fraction(1, 10**decimals)))
 
     def nearest_even(self, value: Ratio) -> Ratio:
         """Return the nearest whole number; of two, the even one."""
         half = self.constant(Fraction(1, 2))
-        raised = self.joint(Code.ADD, value, half)
+        raised = self.combine(Code.ADD, value, half)
         nearest = self.floor(raised)
         even = self.multiply(self.floor(self.multiply(nearest, half)), self.constant(Fraction(2)))
-        return self.select(self.equal(raised, nearest), even, nearest)
+        is_tie = self.equal(raised, nearest)
+        return self.select(is_tie, even, nearest)
 
-    def foreign(self, limit: Interval, decimals: int) -> Ratio:
-        """Return a number that only the exact fold can compute, so that it runs the whole program."""
-        self.beyond, unit = True, Fraction(1, 10**decimals)
+    def placeholder(self, limit: Interval, decimals: int) -> Ratio:
+        """Return a new input in place of a root or a logarithm, and mark the program as one that cannot be run."""
+        self.beyond = True
+        unit = Fraction(1, 10**decimals)
         low = -UNBOUNDED_LIMIT if limit.low is None else int(limit.low / unit)
         high = UNBOUNDED_LIMIT if limit.high is None else int(limit.high / unit)
         name = f"#{len(self.steps.bounds)}"  # each is a number of its own
@@ -281,16 +309,22 @@ class _Lowering:
     # Conditions: steps that are 1 or 0
 
     def at_least(self, a: Ratio, b: Ratio) -> int:
-        # Held against a constant, a numerator need not be scaled.
-        left = self.steps.value(a.top)
-        right = self.steps.value(b.top)
-        if right is not None and (right == 0 or not (a.under or b.under)):
-            least = -_floor(b.unit, a.unit, -right)
+        """Return the condition `a >= b`.
+
+        Against a constant, the other side's `top` is compared with a whole number, and need not be scaled.
+        That works if neither side has divisors, or if the constant is zero.
+        """
+        a_constant = self.steps.value(a.top)
+        b_constant = self.steps.value(b.top)
+        has_divisors = bool(a.divisors or b.divisors)
+        if b_constant is not None and (b_constant == 0 or not has_divisors):
+            least = -_floor(b.factor, a.factor, -b_constant)  # rounded up
             return self.steps.apply(Code.AT_LEAST, a.top, self.steps.constant(least))
-        if left is not None and (left == 0 or not (a.under or b.under)):
-            most = _floor(a.unit, b.unit, left)
+        if a_constant is not None and (a_constant == 0 or not has_divisors):
+            most = _floor(a.factor, b.factor, a_constant)
             return self.steps.apply(Code.AT_LEAST, self.steps.constant(most), b.top)
-        return self.steps.apply(Code.AT_LEAST, *self.joined(a, b)[0])
+        tops, _ = self.common_denominator(a, b)
+        return self.steps.apply(Code.AT_LEAST, *tops)
 
     def equal(self, a: Ratio, b: Ratio) -> int:
         return self.both(self.at_least(a, b), self.at_least(b, a))
@@ -307,36 +341,31 @@ class _Lowering:
         return value.top if low >= 0 and high <= 1 else self.negated(self.equal(value, self.zero))
 
     def select(self, condition: int, then: Ratio, otherwise: Ratio) -> Ratio:
-        known = self.steps.value(condition)
-        if known is not None:
-            return then if known else otherwise
-        tops, number = self.joined(then, otherwise)
-        return number(self.steps.apply(Code.SELECT, condition, *tops))
+        constant = self.steps.value(condition)
+        if constant is not None:
+            return then if constant else otherwise
+        tops, as_ratio = self.common_denominator(then, otherwise)
+        return as_ratio(self.steps.apply(Code.SELECT, condition, *tops))
 
     def inside(self, band: Band, value: Ratio) -> int:
         """Return the condition that *value* is in the band: not beyond either limit."""
-        found = self.one.top
-        for limit, is_in, is_low in (
-            (band.low, band.with_low, True),
-            (band.high, band.with_high, False),
-        ):
-            if limit is not None:
-                greater, smaller = value, self.constant(limit)
-                if not is_low:
-                    greater, smaller = smaller, greater
-                holds = (
-                    self.at_least(greater, smaller)
-                    if is_in
-                    else self.negated(self.at_least(smaller, greater))
-                )
-                found = self.both(found, holds)
-        return found
+        condition = self.one.top
+        if band.low is not None:
+            is_above = self._exceeds(value, self.constant(band.low), or_equal=band.with_low)
+            condition = self.both(condition, is_above)
+        if band.high is not None:
+            is_below = self._exceeds(self.constant(band.high), value, or_equal=band.with_high)
+            condition = self.both(condition, is_below)
+        return condition
+
+    def _exceeds(self, a: Ratio, b: Ratio, *, or_equal: bool) -> int:
+        return self.at_least(a, b) if or_equal else self.negated(self.at_least(b, a))
 
     def table(self, values: Sequence[Ratio], table: Table) -> Ratio:
-        """Return the points of the first row that holds; where none does, the row has no result here."""
+        """Return the points of the first row of *table* that holds. That some row holds becomes `required`."""
         points = self.constant(table.otherwise or Fraction(0))
         covered = self.steps.constant(int(table.otherwise is not None))
-        for row in reversed(table.rows):
+        for row in reversed(table.rows):  # an earlier row then overrides the later ones
             holds = reduce(self.both, map(self.inside, row.bands, values), self.one.top)
             covered = self.steps.apply(Code.MAXIMUM, covered, holds)
             points = self.select(holds, self.constant(row.points), points)
@@ -344,47 +373,53 @@ class _Lowering:
             self.required.append(covered)
         return points
 
-    def apply(self, node: Apply, v: Sequence[Ratio], limit: Interval) -> Ratio:
-        """Return an operator of numbers, whose value lies within *limit*."""
+    def apply(self, node: Apply, args: Sequence[Ratio], limit: Interval) -> Ratio:
+        """Return the operator *node* of its lowered *args*; its value is known to lie within *limit*."""
         match node.op:
             case Op.ADD | Op.MINIMUM | Op.MAXIMUM:
-                return self.gathered(Code[node.op.name], v)
+                return self.combine_many(Code[node.op.name], args)
             case Op.SUBTRACT:
-                return self.joint(Code.SUBTRACT, *v)
+                return self.combine(Code.SUBTRACT, *args)
             case Op.MULTIPLY:
-                return reduce(self.multiply, v)
+                return reduce(self.multiply, args)
             case Op.DIVIDE:
-                return self.multiply(v[0], self.inverse(v[1]))
+                return self.multiply(args[0], self.inverse(args[1]))
             case Op.RATIO:
-                quotient = self.multiply(v[0], self.inverse(v[1]))
-                return self.select(self.equal(v[1], self.zero), v[2], quotient)
+                part, whole, if_zero = args
+                quotient = self.multiply(part, self.inverse(whole))
+                return self.select(self.equal(whole, self.zero), if_zero, quotient)
             case Op.STEPS:
-                beyond = self.joint(Code.SUBTRACT, v[0], v[1])
-                count = self.floor(self.multiply(beyond, self.inverse(v[2])))
-                return self.joint(Code.MAXIMUM, count, self.zero)
+                value, threshold, step_size = args
+                excess = self.combine(Code.SUBTRACT, value, threshold)
+                count = self.floor(self.multiply(excess, self.inverse(step_size)))
+                return self.combine(Code.MAXIMUM, count, self.zero)
             case Op.WHEN:
-                return self.select(self.holds(v[0]), v[1], v[2])
+                condition, then, otherwise = args
+                return self.select(self.holds(condition), then, otherwise)
             case Op.ROUND:
-                return self.rounded(v[0], limit, *cast("tuple[int, RoundingMode]", node.data))
+                decimals, mode = cast("tuple[int, RoundingMode]", node.data)
+                return self.rounded(args[0], limit, decimals, mode)
             case Op.TABLE:
-                return self.table(v, cast("Table", node.data))
+                return self.table(args, cast("Table", node.data))
             case Op.LABEL:
-                return v[0]
+                return args[0]
             case Op.ROOT | Op.LOGARITHM:
-                data = node.data if isinstance(node.data, tuple) else (node.data,)
-                return self.foreign(limit, cast("int", data[-1]))
-        return Ratio(_ONE, self._condition(node.op, v))
+                # A root's data is its degree and its decimals, a logarithm's only the decimals.
+                precision = node.data[-1] if isinstance(node.data, tuple) else node.data
+                return self.placeholder(limit, cast("int", precision))
+        return Ratio(_ONE, self._condition(node.op, args))
 
-    def _condition(self, op: Op, v: Sequence[Ratio]) -> int:
+    def _condition(self, op: Op, args: Sequence[Ratio]) -> int:
         match op:
             case Op.AT_LEAST:
-                return self.at_least(v[0], v[1])
+                return self.at_least(args[0], args[1])
             case Op.MORE:
-                return self.negated(self.at_least(v[1], v[0]))
+                return self.negated(self.at_least(args[1], args[0]))
             case Op.EQUAL:
-                return self.equal(v[0], v[1])
+                return self.equal(args[0], args[1])
             case Op.NOT:
-                return self.negated(self.holds(v[0]))
+                return self.negated(self.holds(args[0]))
             case Op.ALL:
-                return reduce(self.both, map(self.holds, v))
-        return reduce(partial(self.steps.apply, Code.MAXIMUM), map(self.holds, v))
+                return reduce(self.both, map(self.holds, args))
+        # ANY is the greatest of its conditions.
+        return reduce(partial(self.steps.apply, Code.MAXIMUM), map(self.holds, args))

@@ -1,7 +1,8 @@
-"""Writes into a formula what its branches know, so that every fold over ranges can see it.
+"""Writes into a formula what its branches know, so that interval arithmetic can see it.
 
 Where `x < 50` holds, `x` becomes `min(x, 50)`. No value changes, and the range of the branch is no longer that of
-all `x`. Thus the folds need not know of branches, and a record holds all that its proofs rest on.
+all `x`. Thus ranges need not know of branches, and a record holds all that its proofs rest on.
+A `_Bound` is such a piece of knowledge: the *value* `x`, the *op* minimum, and the *limit* 50.
 """
 
 from __future__ import annotations
@@ -24,65 +25,76 @@ class _Bound(NamedTuple):
 
 
 def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) -> Node:
-    """Return *formula* with the evidence in each branch held to the thresholds that lead there."""
-    forks = {fork.condition for path in paths for fork in path.forks}
-    compared = {arg for fork in forks if isinstance(fork, Apply) for arg in fork.args}
-    figures = {node for node in compared if any(s.name in evidence for s in symbols(node))}
-    under: dict[Node, frozenset[Node]] = {}
-    for node in arrange([formula]):
-        parts = [under[arg] for _, arg in _open_arguments(node)]
-        under[node] = frozenset(figures & {node}).union(*parts)
-    done: dict[tuple[Node, tuple[_Bound, ...]], Node] = {}
+    """Return *formula* with the evidence in each branch held to the thresholds that lead there.
 
-    def bounds_of(condition: Node, *, holds: bool) -> Iterator[_Bound]:
+    Of the nodes that the rule compares on its *paths*, those that depend on *evidence* are figures, and the others
+    thresholds. The formula is rebuilt from the top, and each branch passes its bounds down to the figures in it.
+    """
+    conditions = {fork.condition for path in paths for fork in path.forks}
+    compared = {arg for node in conditions if isinstance(node, Apply) for arg in node.args}
+    figures = {node for node in compared if any(s.name in evidence for s in symbols(node))}
+    thresholds = compared - figures
+    figures_under = _figures_under(formula, figures)
+    cache: dict[tuple[Node, tuple[_Bound, ...]], Node] = {}
+
+    def useful_bounds(condition: Node, *, holds: bool) -> Iterator[_Bound]:
         for bound in _bounds(condition, holds=holds):
-            is_threshold = bound.limit in compared and bound.limit not in figures
-            if bound.value in figures and is_threshold and _cuts(bound):
+            if bound.value in figures and bound.limit in thresholds and _is_informative(bound):
                 yield bound
 
     def visit(node: Node, known: tuple[_Bound, ...]) -> Node:
-        if not under[node]:
+        if not figures_under[node]:
             return node
-        known = tuple(bound for bound in known if bound.value in under[node])
-        if (node, known) not in done:
-            done[node, known] = _held(with_arguments(node, known), node, known)
-        return done[node, known]
+        known = tuple(bound for bound in known if bound.value in figures_under[node])
+        if (node, known) not in cache:
+            cache[node, known] = _clamped(visit_arguments(node, known), node, known)
+        return cache[node, known]
 
-    def with_arguments(node: Node, known: tuple[_Bound, ...]) -> Node:
+    def visit_arguments(node: Node, known: tuple[_Bound, ...]) -> Node:
         if not isinstance(node, Apply):
             return node
         args = list(node.args)
-        for position, arg in _open_arguments(node):
-            own = bounds_of(args[0], holds=position == 1) if node.op is Op.WHEN else ()
-            args[position] = visit(arg, (*known, *own))
+        for position, arg in _narrowable_arguments(node):
+            # The arguments of WHEN are its condition, the branch where that holds, and the other.
+            added = useful_bounds(args[0], holds=position == 1) if node.op is Op.WHEN else ()
+            args[position] = visit(arg, (*known, *added))
         return Apply(node.op, tuple(args), node.data, node.place)
 
     return visit(formula, ())
 
 
-def without_narrowing(formula: Node) -> Node:
-    """Return *formula* without the limits that `narrowed` put in; no author wrote them."""
-    limits_under: dict[Node, frozenset[Node]] = {}
+def _figures_under(formula: Node, figures: set[Node]) -> dict[Node, frozenset[Node]]:
+    """Return for each node of *formula* the *figures* that can be narrowed in it, itself included."""
+    under: dict[Node, frozenset[Node]] = {}
     for node in arrange([formula]):
-        args = node.args if isinstance(node, Apply) else ()
-        own = args[1:] if isinstance(node, Apply) and node.op in (Op.MINIMUM, Op.MAXIMUM) else ()
-        limits_under[node] = frozenset(own).union(*(limits_under[arg] for arg in args))
-    done: dict[tuple[Node, frozenset[_Bound]], Node] = {}
+        in_arguments = [under[arg] for _, arg in _narrowable_arguments(node)]
+        under[node] = frozenset(figures & {node}).union(*in_arguments)
+    return under
+
+
+def without_narrowing(formula: Node) -> Node:
+    """Return *formula* without the limits that `narrowed` put in; no author wrote them.
+
+    The formula is rebuilt from the top. A minimum or maximum loses each limit that its branch already implies.
+    """
+    limits_under = _limits_under(formula)
+    cache: dict[tuple[Node, frozenset[_Bound]], Node] = {}
 
     def visit(node: Node, known: frozenset[_Bound]) -> Node:
         if not isinstance(node, Apply) or not limits_under[node]:
             return node
         known = frozenset(bound for bound in known if bound.limit in limits_under[node])
-        if (node, known) not in done:
-            done[node, known] = rebuilt(node, known)
-        return done[node, known]
+        if (node, known) not in cache:
+            cache[node, known] = rebuild(node, known)
+        return cache[node, known]
 
-    def rebuilt(node: Apply, known: frozenset[_Bound]) -> Node:
-        first, *rest = node.args
+    def rebuild(node: Apply, known: frozenset[_Bound]) -> Node:
         if node.op is Op.WHEN:
-            then = visit(rest[0], known.union(_bounds(first, holds=True)))
-            otherwise = visit(rest[1], known.union(_bounds(first, holds=False)))
-            return Apply(Op.WHEN, (visit(first, known), then, otherwise), place=node.place)
+            condition, then, otherwise = node.args
+            then = visit(then, known.union(_bounds(condition, holds=True)))
+            otherwise = visit(otherwise, known.union(_bounds(condition, holds=False)))
+            return Apply(Op.WHEN, (visit(condition, known), then, otherwise), place=node.place)
+        first, *rest = node.args
         value = visit(first, known)
         kept = [visit(arg, known) for arg in rest if _Bound(value, node.op, arg) not in known]
         if rest and not kept:
@@ -92,7 +104,17 @@ def without_narrowing(formula: Node) -> Node:
     return visit(formula, frozenset())
 
 
-def _open_arguments(node: Node) -> Iterator[tuple[int, Node]]:
+def _limits_under(formula: Node) -> dict[Node, frozenset[Node]]:
+    """Return for each node of *formula* the limits in it: all but the first argument of a minimum or maximum."""
+    under: dict[Node, frozenset[Node]] = {}
+    for node in arrange([formula]):
+        args = node.args if isinstance(node, Apply) else ()
+        own = args[1:] if isinstance(node, Apply) and node.op in (Op.MINIMUM, Op.MAXIMUM) else ()
+        under[node] = frozenset(own).union(*(under[arg] for arg in args))
+    return under
+
+
+def _narrowable_arguments(node: Node) -> Iterator[tuple[int, Node]]:
     """Yield the arguments to narrow. Conditions stay as they were written, since accounts quote them."""
     if isinstance(node, Apply) and node.op not in (Op.AT_LEAST, Op.MORE, Op.EQUAL):
         for position, arg in enumerate(node.args):
@@ -101,9 +123,11 @@ def _open_arguments(node: Node) -> Iterator[tuple[int, Node]]:
 
 
 def _bounds(condition: Node, *, holds: bool) -> Iterator[_Bound]:
+    """Yield the bounds that follow where *condition* holds, or where it fails."""
     match condition:
         case Apply(Op.NOT, (inner,)):
             yield from _bounds(inner, holds=not holds)
+        # An `and` that holds, or an `or` that fails, says the same of each of its parts.
         case Apply(Op.ALL | Op.ANY as op, parts) if holds == (op is Op.ALL):
             for part in parts:
                 yield from _bounds(part, holds=holds)
@@ -113,7 +137,7 @@ def _bounds(condition: Node, *, holds: bool) -> Iterator[_Bound]:
             yield _Bound(smaller, Op.MINIMUM, greater)
 
 
-def _cuts(bound: _Bound) -> bool:
+def _is_informative(bound: _Bound) -> bool:
     """Say whether *bound* tells more than the range of its value."""
     if not isinstance(bound.limit, Constant):
         return True
@@ -123,8 +147,11 @@ def _cuts(bound: _Bound) -> bool:
     return limits.low is None or limits.low < bound.limit.value
 
 
-def _held(result: Node, value: Node, known: Sequence[_Bound]) -> Node:
-    """Return *result*, which equals *value*, within the known bounds of that value."""
+def _clamped(result: Node, value: Node, known: Sequence[_Bound]) -> Node:
+    """Return *result*, the rebuilt form of *value*, inside a maximum and a minimum for the bounds of that value.
+
+    Of several constant limits on one side, only the tightest is written.
+    """
     for op, tightest in ((Op.MAXIMUM, max), (Op.MINIMUM, min)):
         limits = [bound.limit for bound in known if bound.value == value and bound.op is op]
         numbers = [limit.value for limit in limits if isinstance(limit, Constant)]

@@ -1,7 +1,11 @@
-"""The ranges of what a calculation leaves open, remembered from one unit to the next.
+"""The ranges of what missing figures leave open in a calculation, remembered from one unit to the next.
 
-A month that nobody has reported yet has the same range for every unit. So the rules of `bounds` and
-`direction` are applied to a node only for arguments that it has not had before.
+Each node of a calculation has a *place*, its index. A run leaves `numbers`, with the value at each place as a pair of
+integers, or None where the node is *open*, since it depends on a missing figure. `narrowed` holds what is known of
+the ranges of missing figures.
+
+A month that nobody has reported yet has the same range for every unit. So the range of a node is worked out only
+for arguments that it has not had before.
 """
 
 from __future__ import annotations
@@ -36,7 +40,7 @@ def point_interval(pair: Pair) -> Interval:
 
 
 class _Open:
-    """The range of an open node, and as bits the symbols with which it may rise and may fall."""
+    """The range of an open node, and the symbols with which it may rise and may fall, as a bit for each place."""
 
     __slots__ = ("_range", "bounds", "falls", "rises")
 
@@ -70,6 +74,7 @@ class OpenRanges:
         open_places = [place for place in places if numbers[place] is None]
         states = self._states(open_places, numbers, narrowed)
         ranges = {place: states[place].range for place in open_places}
+        # Interval arithmetic overstates the range of a node that both rises and falls with a figure.
         loose = [place for place in ranges if self._may_be_narrower(states[place], states)]
         if loose:
             remaining = self.calculation.remaining(loose, numbers)
@@ -83,26 +88,27 @@ class OpenRanges:
         numbers: Sequence[Pair | None],
         narrowed: Mapping[str, Interval],
     ) -> dict[int, _Open]:
+        """Return the range and directions of each open node that bears on *places*, from the cache if possible."""
         remembered = self.remembered
         if len(remembered) > MAX_REMEMBERED:
             remembered.clear()
         nodes = self.calculation.nodes
         states: dict[int, _Open] = {}
-        for place, deciding in self.calculation.open_under(places, numbers):
+        for place, argument_places in self.calculation.open_under(places, numbers):
             node = nodes[place]
             if isinstance(node, Apply):
-                args = [numbers[arg] or states[arg] for arg in deciding]
+                args = [numbers[arg] or states[arg] for arg in argument_places]
                 key: tuple[object, ...] = (place, *args)
                 if isinstance(node.data, Table):
                     key = (place, *_table_key(node.data, args))
                 states[place] = remembered.get(key) or remembered.setdefault(
                     key, _apply(node, args)
                 )
-            elif isinstance(node, Symbol):
+            elif isinstance(node, Symbol):  # a missing figure, which rises with itself alone
                 limits = narrowed.get(node.name)
                 key = (place, limits)
                 states[place] = remembered.get(key) or remembered.setdefault(
-                    key, _Open(as_bounds(limits or node.quantity.range), 1 << place, 0)
+                    key, _Open(as_bounds(limits or node.quantity.range), rises=1 << place, falls=0)
                 )
         return states
 
@@ -112,7 +118,7 @@ class OpenRanges:
         if not turning or is_exact(state.bounds):
             return False
         limits = {}
-        while turning:
+        while turning:  # each bit is the place of such a symbol
             place = turning.bit_length() - 1
             turning -= 1 << place
             limits[self.calculation.nodes[place]] = states[place].range
@@ -121,7 +127,7 @@ class OpenRanges:
 
 def _table_key(table: Table, args: Sequence[Pair | _Open]) -> tuple[object, ...]:
     """Return what the range of a table depends on: of known figures, only which rows they still allow."""
-    allowed = -1
+    allowed = -1  # a bit for each row, and at first all are set
     for column, arg in enumerate(args):
         if not isinstance(arg, _Open):
             allowed &= rows_allowing(table, column, Fraction(*arg))
@@ -129,6 +135,7 @@ def _table_key(table: Table, args: Sequence[Pair | _Open]) -> tuple[object, ...]
 
 
 def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
+    """Return the range and directions of an operator, from arguments that are numbers or open themselves."""
     if node.op is Op.WHEN and len(args) == 1 and isinstance(args[0], _Open):
         return args[0]  # the branch that was chosen
     if node.op is Op.LABEL and isinstance(args[0], _Open):
@@ -142,7 +149,7 @@ def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
             if direction in (RISING, UNKNOWN):
                 rises |= arg.rises
                 falls |= arg.falls
-            if direction in (FALLING, UNKNOWN):
+            if direction in (FALLING, UNKNOWN):  # as with what is subtracted: directions swap
                 rises |= arg.falls
                 falls |= arg.rises
     return _Open(bounds_of_operator(node, limits), rises, falls)

@@ -28,11 +28,12 @@ def _names_in(annotation: object) -> list[str]:
     if get_origin(annotation) is Literal:
         return [name for name in get_args(annotation) if isinstance(name, str)]
     if isinstance(annotation, type) and issubclass(annotation, Enum):
-        return [one.value if isinstance(one.value, str) else one.name for one in annotation]
+        return [item.value if isinstance(item.value, str) else item.name for item in annotation]
     return ["a", "b"] if annotation is str else []
 
 
 def _kind_of(annotation: object, *, is_setting: bool) -> str:
+    """Return the key of the advice that fits a type: `count` for `int`, `table` for a setting's `dict`, and so on."""
     outer = get_origin(annotation) or annotation
     inner = get_args(annotation)
     if outer in (Union, UnionType):
@@ -44,6 +45,6 @@ def _kind_of(annotation: object, *, is_setting: bool) -> str:
     if issubclass(outer, date):
         return "day"
     is_mapping = issubclass(outer, Mapping) and not is_typeddict(outer)
-    has_pairs = issubclass(outer, Iterable) and any(get_origin(one) is tuple for one in inner)
+    has_pairs = issubclass(outer, Iterable) and any(get_origin(arg) is tuple for arg in inner)
     is_table = outer is Table or is_mapping or has_pairs
     return "table" if is_setting and is_table else "several"

@@ -1,7 +1,8 @@
 """Tracing a rule once for each path through its branches.
 
-Python asks a symbol for its truth at every `if`, `and` or `min`. The trace answers, and notes the other answer for
-a later call, unless the facts of the path rule it out.
+The rule is called on symbols, and Python asks one for its truth at every `if`, `and` or `min`. The trace answers.
+If the facts of the path allow both answers, that is a *fork*: it answers yes, and keeps the way to no for a later call.
+That later call follows a *script*, the decisions up to and including the no, and then decides anew.
 """
 
 from __future__ import annotations
@@ -79,7 +80,7 @@ class Trace:
         is_literal: whether the function itself is traced, as before 0.4.0, and not its copy with exact decimals.
         start: what is known before any condition.
         faults: what refuses the rule, but lets the trace go on to find more of its kind.
-        doubts: what the rule did that a symbol may answer otherwise than a number would.
+        hazards: what the rule did that a symbol may answer otherwise than a number would.
         suspicions: what is mostly harmless, such as a figure in a log; many samples decide.
         warnings: what is allowed, but hardly meant.
         has_decisions: whether Python ever asked for the truth of a figure.
@@ -94,7 +95,7 @@ class Trace:
     start: Facts = field(factory=Facts)
     paths: list[Path] = field(factory=list)
     faults: list[Diagnostic] = field(factory=list)
-    doubts: list[Diagnostic] = field(factory=list)
+    hazards: list[Diagnostic] = field(factory=list)
     suspicions: list[Diagnostic] = field(factory=list)
     warnings: list[Diagnostic] = field(factory=list)
     none_tests: list[NoneTest] = field(factory=list)
@@ -103,13 +104,13 @@ class Trace:
     numpy_place: Span | None = None
     _waiting: list[Sequence[Decision]] = field(factory=list, init=False)
     _script: Sequence[Decision] = field(default=(), init=False)
-    _made: list[Decision] = field(factory=list, init=False)
+    _decisions: list[Decision] = field(factory=list, init=False)
     _failure: Diagnostic | None = field(default=None, init=False)
 
     @property
     def facts(self) -> Facts:
         """What is known at this point of the present call."""
-        return self._made[-1].facts if self._made else self.start
+        return self._decisions[-1].facts if self._decisions else self.start
 
     def explore(self, call: Callable[[], Node]) -> None:
         """Repeat *call* until it has taken every path.
@@ -126,37 +127,41 @@ class Trace:
             _CURRENT.reset(token)
 
     def _follow(self, script: Sequence[Decision], call: Callable[[], Node]) -> None:
+        """Run *call* once, starting with the decisions of *script*, and add its path."""
         self._script = script
-        self._made = []
+        self._decisions = []
         self.numpy_place = None
         try:
             result = call()
         except (_Stop, Exception):
+            # The rule's own error passes on. A failure of the trace is raised below instead.
             if self._failure is None:
                 raise
-        if self._failure is None and len(self._made) < len(script):
+        ended_early = len(self._decisions) < len(script)
+        if self._failure is None and ended_early:
             self._failure = diagnostic(NOT_REPEATABLE, self.place)
         if self._failure is not None:
             raise FormulaError(self._failure)
-        forks = tuple(decision for decision in self._made if decision.is_fork)
+        forks = tuple(decision for decision in self._decisions if decision.is_fork)
         self.paths.append(Path(forks, self.facts, result))
 
     def decide(self, condition: Node) -> bool:
         """Return the truth of *condition* on the path that is being followed."""
         self.has_decisions = True
-        if len(self._made) < len(self._script):
-            decision = self._script[len(self._made)]
+        if len(self._decisions) < len(self._script):
+            decision = self._script[len(self._decisions)]
             if decision.condition != condition:
                 raise self._stop(diagnostic(NOT_REPEATABLE, author_place()))
         else:
-            decision = self._first_answer(condition)
-        self._made.append(decision)
+            decision = self._new_decision(condition)
+        self._decisions.append(decision)
         return decision.holds
 
-    def _first_answer(self, condition: Node) -> Decision:
-        if len(self._made) == MAX_DECISIONS:
+    def _new_decision(self, condition: Node) -> Decision:
+        """Decide *condition*: as earlier on this path, or as the facts force it, or else by a fork."""
+        if len(self._decisions) == MAX_DECISIONS:
             raise self._stop(diagnostic(TOO_MANY_DECISIONS, author_place(), most=MAX_DECISIONS))
-        for earlier in self._made:
+        for earlier in self._decisions:
             if earlier.condition == condition:
                 return Decision(condition, earlier.holds, self.facts, is_fork=False)
         if_true = self.facts.given(condition, holds=True)
@@ -168,7 +173,7 @@ class Trace:
         if len(self.paths) + len(self._waiting) + 1 == MAX_PATHS:
             raise self._stop(diagnostic(TOO_MANY_PATHS, author_place(), most=MAX_PATHS))
         other = Decision(condition, holds=False, facts=if_false, is_fork=True)
-        self._waiting.append((*self._made, other))
+        self._waiting.append((*self._decisions, other))
         return Decision(condition, holds=True, facts=if_true, is_fork=True)
 
     def _stop(self, failure: Diagnostic) -> _Stop:

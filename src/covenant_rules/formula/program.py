@@ -1,5 +1,6 @@
 """A program: formulas as steps of whole numbers, each with bounds that are proved of its values.
 
+A step is known by its number, so the arguments and results here are numbers of steps, not values.
 Equal steps are one step, and a step with only one possible value is a constant. Conditions are 1 or 0.
 """
 
@@ -55,7 +56,7 @@ class Program:
         results: for each result the steps of its numerator and of its denominator.
         inputs: the steps of all columns; the bounds rely on those that no result needs too.
         required: conditions without which a row has no result here.
-        beyond: whether some step is a function that only the exact fold can compute.
+        beyond: whether the formulas hold a root or a logarithm, so that they must be computed with fractions instead.
     """
 
     steps: Mapping[int, Step]
@@ -68,6 +69,7 @@ class Program:
 
 def bounds_of(code: Code, ends: Sequence[Bounds]) -> Bounds:
     """Return the bounds of a step from those of its arguments."""
+    # Only SELECT has three arguments, and its first, the condition, does not count.
     low, high = ends[-2]
     other_low, other_high = ends[-1]
     match code:
@@ -85,7 +87,7 @@ def bounds_of(code: Code, ends: Sequence[Bounds]) -> Bounds:
             return min(low, other_low), min(high, other_high)
         case Code.MAXIMUM:
             return max(low, other_low), max(high, other_high)
-        case _:
+        case _:  # DIVIDE
             corners = (low // other_low, low // other_high, high // other_low, high // other_high)
     return min(corners), max(corners)
 
@@ -130,27 +132,33 @@ class Builder:
             self.bounds[number] = max(least, low), min(most, high)
 
     def apply(self, code: Code, *args: int) -> int:
-        """Return the step that computes *code*, or an argument that is proved to be the same."""
+        """Return the step that computes *code*, or an argument or a constant that is proved to be the same."""
         if code in _COMMUTATIVE and self.value(args[0]) is not None:
-            args = args[::-1]
+            args = args[::-1]  # a constant stands second
         if code in _NEUTRAL and self.value(args[1]) == _NEUTRAL[code]:
-            return args[0]
+            return args[0]  # plus 0, or times 1
         ends = [self.bounds[arg] for arg in args]
-        if code is Code.SELECT and (ends[0][0] == ends[0][1] or args[1] == args[2]):
-            return args[1] if ends[0][0] else args[2]
-        if code is Code.SELECT and ends[1:] == [(1, 1), (0, 0)]:
-            return args[0]
+        if code is Code.SELECT:
+            condition, then, otherwise = args
+            least, most = ends[0]
+            if least == most or then == otherwise:
+                return then if least else otherwise
+            if ends[1:] == [(1, 1), (0, 0)]:  # `1 if condition else 0`
+                return condition
         if code in _EXTREMES:
-            for smaller, greater in ((0, 1), (1, 0)):
-                if ends[smaller][1] <= ends[greater][0]:
-                    return args[smaller if code is Code.MINIMUM else greater]
+            first, second = args
+            (first_low, first_high), (second_low, second_high) = ends
+            if first_high <= second_low:
+                return first if code is Code.MINIMUM else second
+            if second_high <= first_low:
+                return second if code is Code.MINIMUM else first
         low, high = bounds_of(code, ends)
         if low == high:
             return self.constant(low)
         return self._step(self._shortened(Step(code, args)), low, high)
 
     def _shortened(self, step: Step) -> Step:
-        """Return an equal step that passes over its first argument, which then may not be needed."""
+        """Return `x × 6` for `(x × 2) × 3`, so that the inner step may not be needed; else *step* itself."""
         inner = self._steps[step.args[0]]
         if step.code is Code.MULTIPLY and inner.code is Code.MULTIPLY:
             first = self.value(inner.args[1])
@@ -163,6 +171,7 @@ class Builder:
         """Return the step that is 1 where *condition* is 0, and the reverse."""
         step = self._steps[condition]
         if step.code is Code.AT_LEAST and self.value(condition) is None:
+            # Among whole numbers, `not x >= 5` is `4 >= x`, which is one step instead of two.
             left, right = step.args
             if (limit := self.value(right)) is not None:
                 return self.apply(Code.AT_LEAST, self.constant(limit - 1), left)

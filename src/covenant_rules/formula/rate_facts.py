@@ -31,8 +31,8 @@ class RateFacts(Facts):
         multiplied_out = self.multiplied_out.given(condition, holds=holds)
         if multiplied_out is None:
             return None
-        found = [_divisor_of(node) for node in arrange([condition])]
-        divisors = self.divisors | {divisor for divisor in found if divisor is not None}
+        in_condition = [_divisor_of(node) for node in arrange([condition])]
+        divisors = self.divisors | {divisor for divisor in in_condition if divisor is not None}
         facts = evolve(self, divisors=divisors, multiplied_out=multiplied_out)
         return Facts.given(facts, condition, holds=holds)
 
@@ -43,10 +43,11 @@ class RateFacts(Facts):
         return super().proves_at_least(greater, smaller)
 
     def _arithmetic(self, node: Node) -> Quotient | None:
+        """Return a division by one of the *divisors* as its part times the variable `1 / whole`."""
         if not isinstance(node, Apply) or _divisor_of(node) not in self.divisors:
             return super()._arithmetic(node)
         part, whole, *if_zero = node.args
-        if if_zero not in ([], [ZERO]):
+        if if_zero not in ([], [ZERO]):  # the product would be 0 where the whole is, and so differ
             return None
         reciprocal = self._variable(Apply(Op.RATIO, (ONE, whole, ZERO)))
         rate = self._quotient(part).times(reciprocal)

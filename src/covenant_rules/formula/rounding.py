@@ -76,7 +76,7 @@ def root(value: Fraction, degree: int, decimals: int) -> Fraction:
     """
     if value <= 0:
         return Fraction(0)
-    # Twice the scaled root, cut to whole halves, then rounded: (2·10^d·r)^n is a Fraction.
+    # Count the halves of the last decimal that the root holds; an odd one rounds it up.
     scale = 2 * 10**decimals
     halves = _whole_root(value * scale**degree, degree)
     return Fraction((halves + 1) // 2, 10**decimals)
@@ -103,7 +103,8 @@ def logarithm(value: Fraction, decimals: int) -> Fraction:
     if value <= 0 or value == 1:
         return Fraction(0)
     digits = decimals + 10
-    while True:  # The logarithm of a fraction other than 1 is no fraction: bounds always part.
+    # Add digits until both bounds round alike. That happens, since the logarithm is irrational, and so no tie.
+    while True:
         low, high = _logarithm_bounds(value, digits)
         rounded = {round_exact(end, decimals, RoundingMode.HALF_UP) for end in (low, high)}
         if len(rounded) == 1:
@@ -116,7 +117,7 @@ def _logarithm_bounds(value: Fraction, digits: int) -> tuple[Fraction, Fraction]
     nearest = Context(prec=digits, rounding=ROUND_HALF_EVEN)
     quotient = nearest.divide(Decimal(value.numerator), Decimal(value.denominator))
     found = Fraction(nearest.ln(quotient))
-    # Both are rounded to their last digit: the quotient is wrong by at most half of a unit of it
-    # relative to itself, which its logarithm is too, and the logarithm by half of one more.
+    # Each of the two roundings has a relative error of at most half a unit in the last digit.
+    # That of the quotient shifts the logarithm by as much; that of the logarithm grows with its size.
     outward = (1 + abs(found)) / 2 / 10 ** (digits - 1)
     return found - outward, found + outward

@@ -1,4 +1,7 @@
-"""Slips that a function and its formula share, so that comparing the two shows nothing."""
+"""Warnings for likely mistakes in a rule, such as a figure that changes nothing or a band that never counts.
+
+The function and its formula share such a *slip*, so comparing the two would not show it.
+"""
 
 from __future__ import annotations
 
@@ -39,6 +42,7 @@ def vain_none_tests(
     tests: Sequence[NoneTest], rule: str, evidence: Sequence[str]
 ) -> Iterator[Diagnostic]:
     """Yield a warning for each branch that waits for a parameter of the function *rule* to be None."""
+    # A test without a parameter has met None itself, so the branch at its place is taken.
     taken = {test.place for test in tests if test.parameter is None}
     for test in tests:
         # A setting that fills a helper's optional argument is no slip.
@@ -47,18 +51,22 @@ def vain_none_tests(
 
 
 def is_idle_choice(formulas: Mapping[tuple[str, ...], Node], position: int) -> bool:
-    """Say whether the *formulas*, by the words of all choices, are the same for each word at *position*."""
+    """Say whether the choice at *position* has several words, and none of them changes the formula.
+
+    *formulas* are keyed by one word for each choice of the rule, such as `("higher", "whole")`.
+    """
     by_other_words: dict[tuple[str, ...], set[Node]] = {}
     for words, formula in formulas.items():
         others = words[:position] + words[position + 1 :]
         by_other_words.setdefault(others, set()).add(formula)
     has_several_words = len(by_other_words) < len(formulas)
-    return has_several_words and all(len(found) == 1 for found in by_other_words.values())
+    return has_several_words and all(len(variants) == 1 for variants in by_other_words.values())
 
 
 def _idle_figures(
     formulas: Sequence[Node], consulted: Sequence[str], place: Span
 ) -> Iterator[Diagnostic]:
+    """Yield a warning for each figure that the function reads, but that cannot change its result."""
     deciding = symbols(*(rewrite(formula, _constant_if_fixed) for formula in formulas))
     names = {symbol.name for symbol in deciding}
     for name in consulted:
@@ -70,7 +78,7 @@ def _constant_if_fixed(node: Node) -> Node:
     """Return the only value of an operation on figures and numbers, such as `share > 100`, if it has but one."""
     if not isinstance(node, Apply) or node.op is Op.TABLE:
         return node
-    with suppress(CovenantError, ZeroDivisionError):  # the proofs speak of a divisor
+    with suppress(CovenantError, ZeroDivisionError):  # the proofs report a zero divisor
         if any(isinstance(arg, Apply) for arg in node.args):
             return tree.apply(node.op, *node.args, data=node.data)
         limits = range_of(node)
@@ -86,6 +94,7 @@ def _own_tables(nodes: Sequence[Node]) -> Iterator[tuple[Table, Span | None]]:
 
 
 def _hidden_bands(nodes: Sequence[Node]) -> Iterator[Diagnostic]:
+    """Yield a warning for each band of a one-column table whose values earlier bands already hold."""
     any_number = Quantity(Unit.ANY, decimals=None)
     for table, place in _own_tables(nodes):
         if len(table.columns) != 1:
@@ -96,6 +105,7 @@ def _hidden_bands(nodes: Sequence[Node]) -> Iterator[Diagnostic]:
 
 
 def _reversed_clamps(nodes: Sequence[Node]) -> Iterator[Diagnostic]:
+    """Yield a warning for each `min(max(x, low), high)` with its limits swapped, which always gives `high`."""
     for node in nodes:
         match node:
             case Apply(
@@ -112,6 +122,7 @@ def _inexact_constants(nodes: Sequence[Node], place: Span) -> Iterator[Diagnosti
         numbers.update(row.points for row in table.rows)
         numbers.add(table.otherwise or Fraction(0))
     for number in sorted(numbers):
-        if number.denominator >= MAX_BINARY_DENOMINATOR and number.denominator.bit_count() == 1:
+        is_over_power_of_two = number.denominator.bit_count() == 1
+        if number.denominator >= MAX_BINARY_DENOMINATOR and is_over_power_of_two:
             decimal = f"{float(number):.{SHORT_DIGITS}g}"
             yield diagnostic(INEXACT_CONSTANT, place, used=repr(float(number)), word=decimal)

@@ -1,7 +1,8 @@
-"""Compiles a function again from its source, so that it computes what is written.
+"""Compiles a rule's function again from its source, so that it computes exactly what is written.
 
 Python folds `0.1 * 3` before it runs, divides two integers into a float, and tells no object that it stands beside
-`is`. In the syntax tree these become calls of `__rule__`, which `formula/copying.py` supplies.
+`is`. In the syntax tree these become calls of helpers, such as `__rule__.decimal("0.1")` or `__rule__.is_same(a, b)`,
+which `formula/copying.py` supplies. A *guard* is an `assert`, or an `if` that always raises.
 """
 
 from __future__ import annotations
@@ -47,6 +48,7 @@ def _present_source(function: FunctionType) -> str:
 def recompiled(function: FunctionType, kept_source: str | None) -> CodeType | None:
     """Return the rewritten code of *function*; None where no text at hand is what Python compiled."""
     code = function.__code__
+    # The text that was kept at the declaration, then Python's cached one, then the file as it is now.
     for source_of in (lambda _: kept_source, _cached_source, _present_source):
         source = source_of(function)
         rewritten = _recompiled(code, code.co_filename, source) if source else None
@@ -57,6 +59,10 @@ def recompiled(function: FunctionType, kept_source: str | None) -> CodeType | No
 
 @lru_cache(maxsize=1024)
 def _recompiled(code: CodeType, file: str, source: str) -> CodeType | None:
+    """Return *code* compiled from its rewritten *source*; None if that text does not give *code* unchanged.
+
+    Functions may share a name and a line, so the right one is found by its position among those namesakes.
+    """
     flags = code.co_flags & __future__.annotations.compiler_flag
     try:
         statement = ast.parse(_statement_at(source, code.co_firstlineno), file)
@@ -87,7 +93,7 @@ def _last_lines(source: str) -> list[int]:
 
 
 def _statement_at(source: str, line: int) -> str:
-    """Return the statement of the module that holds *line*, on its own lines."""
+    """Return the top-level statement that holds *line*, after empty lines that keep its line numbers."""
     for before, last in pairwise([0, *_last_lines(source)]):
         if line <= last:
             return "\n" * before + "\n".join(source.split("\n")[before:last])
@@ -105,13 +111,19 @@ def inner_codes(code: CodeType) -> Iterator[CodeType]:
 def _namesakes(code: CodeType, module: CodeType) -> list[CodeType]:
     """Return the functions of *module* with the name and line of *code*; lambdas may share both."""
     wanted = (code.co_qualname, code.co_firstlineno)
-    return [one for one in inner_codes(module) if (one.co_qualname, one.co_firstlineno) == wanted]
+    return [
+        inner
+        for inner in inner_codes(module)
+        if (inner.co_qualname, inner.co_firstlineno) == wanted
+    ]
 
 
 def _position(code: CodeType, module: CodeType) -> int | None:
+    """Return the index of *code* among its namesakes in *module*, or None if it is not among them."""
     namesakes = _namesakes(code, module)
     if code in namesakes:
         return namesakes.index(code)
+    # pytest rewrites each `assert`, so such code equals no compiled source, and its name must do.
     has_rewritten_assert = any("@pytest_ar" in inner.co_names for inner in inner_codes(code))
     return 0 if has_rewritten_assert and len(namesakes) == 1 else None
 
@@ -156,6 +168,7 @@ class _AsWritten(ast.NodeTransformer):
         return node
 
     def visit_BinOp(self, node: ast.BinOp) -> ast.expr:
+        """Make `a / b` exact, and keep `"%.2f" % x` from turning a symbol into a float."""
         self.generic_visit(node)
         if isinstance(node.op, ast.Div):
             node.right = _call("divisor", node.right, node.right)
@@ -181,13 +194,16 @@ class _AsWritten(ast.NodeTransformer):
         comparison = self._comparison(node)
         if node not in self.in_guards or not _is_none_test(node):
             return comparison
-        # A guard gives no points for None, so its place counts as one that has met None: no W350.
+        # A guard against None needs no warning that its branch is never taken (W350). So it becomes
+        # `None is None and …`, which marks this place as one that has met None.
         meets_none = _call("is_same", node, ast.Constant(None), ast.Constant(None))
         return ast.copy_location(ast.BoolOp(ast.And(), [meets_none, comparison]), node)
 
     def _comparison(self, node: ast.Compare) -> ast.expr:
-        is_named = isinstance(node.comparators[-1], ast.Name | ast.Attribute)
+        """Rewrite each `is` and `in` of a comparison as a call; a chain of them is joined by `and`."""
+        # A container is fixed if it is named, or is a set of literals.
         last = node.comparators[-1]
+        is_named = isinstance(last, ast.Name | ast.Attribute)
         is_literal = isinstance(last, ast.Set) and not any(
             isinstance(part, ast.Name) for part in ast.walk(last)
         )
@@ -199,13 +215,14 @@ class _AsWritten(ast.NodeTransformer):
             self._test(node, op, left, right, is_fixed=is_named or is_literal)
             for op, (left, right) in zip(node.ops, operands, strict=True)
         ]
-        return (
-            tests[0] if len(tests) == 1 else ast.copy_location(ast.BoolOp(ast.And(), tests), node)
-        )
+        if len(tests) == 1:
+            return tests[0]
+        return ast.copy_location(ast.BoolOp(ast.And(), tests), node)
 
     def _test(
         self, at: ast.expr, op: ast.cmpop, left: ast.expr, right: ast.expr, *, is_fixed: bool
     ) -> ast.expr:
+        """Return `left op right`, with a helper's call in place of `in` or `is`, located like the node *at*."""
         if isinstance(op, ast.In | ast.NotIn):
             name = "is_in_fixed" if is_fixed else "is_in"
         elif isinstance(op, ast.Is | ast.IsNot):
@@ -220,7 +237,7 @@ class _AsWritten(ast.NodeTransformer):
     def visit_match_case(self, node: ast.match_case) -> ast.match_case:
         """A pattern may hold no call, so its floats are left to the pass over the constants."""
         pattern = _TruthPatterns().visit(node.pattern)
-        node.pattern = ast.MatchAs()
+        node.pattern = ast.MatchAs()  # a wildcard, while the guard and the body are rewritten
         self.generic_visit(node)
         node.pattern = pattern
         return node

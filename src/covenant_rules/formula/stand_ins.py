@@ -1,7 +1,11 @@
 """What a rule gets in place of `int`, `float`, `Decimal`, `math.isnan` and their like.
 
-The real ones insist on a real `int` or `float`, which a symbol cannot give. These keep a value exact, and work alike
-on symbols and on numbers. On anything else they call the real one.
+The real ones insist on a real `int` or `float`, which a symbol cannot give. These *stand-ins* keep a value exact, and
+work alike on symbols and on numbers. On anything else they call the real one.
+
+In a rule, a number is an `Expression` (a symbol, while the rule is traced) or a `Written` (an exact fraction, whose
+`source` is the float or decimal that the author wrote). A `Level` is a level given by its name.
+To turn a symbol into a real `int`, the trace must take one *path* for each of its values.
 """
 
 from __future__ import annotations
@@ -16,7 +20,7 @@ from enum import Enum
 from fractions import Fraction
 from functools import cache
 from types import FunctionType
-from typing import Any
+from typing import Any, NamedTuple
 
 from attrs import frozen
 
@@ -29,8 +33,8 @@ from covenant_rules.formula.expression import (
     Expression,
     FigureText,
     Kind,
-    note_doubt,
     note_fault,
+    note_hazard,
     note_none_test,
     note_unknown_type,
     refusal,
@@ -57,6 +61,7 @@ def _number(value: object) -> Any:
 
 
 def _int(*arguments: Any, **base: int) -> Any:
+    """Stand in for `int`: of a symbol, return a symbol without its decimals, or the value on this path."""
     if len(arguments) != 1 or base:
         return int(*arguments, **base)
     value = _number(arguments[0])
@@ -78,6 +83,7 @@ def _has_few_values(value: Expression) -> bool:
 
 
 def _float(value: Any = 0, /) -> Any:
+    """Stand in for `float`: a symbol stays a symbol, and a number stays exact."""
     value = _number(value)
     if isinstance(value, Expression):
         return Expression(value.node)
@@ -117,6 +123,7 @@ def _whole_on_its_path(value: Any) -> Any:
 
 
 def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> object:
+    """Stand in for `timedelta`: a symbol may give its days or weeks, if it is a whole number, but nothing finer."""
     if any(isinstance(value, Expression) for value in (*others, *named.values())):
         raise refusal(BEYOND_DAYS, used=f"timedelta({', '.join(f'{name}=…' for name in named)})")
     total = _number(days)
@@ -125,9 +132,8 @@ def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> obj
     if not isinstance(total, Expression):
         floats = {name: float(value) for name, value in named.items()}
         return timedelta(float(total), *map(float, others), **floats)
-    if not _is_declared_whole(
-        total.node
-    ):  # Python drops part of a day beside a date, and only there
+    # Python drops part of a day beside a date, and only there.
+    if not _is_declared_whole(total.node):
         raise refusal(UNSUPPORTED, used="timedelta(days=x)", word="timedelta(days=int(x))")
     duration = Expression(total.node, stands_for=timedelta)
     return duration + _timedelta(0, *others, **named) if others or named else duration
@@ -142,47 +148,66 @@ def _is_declared_whole(node: Node) -> bool:
 
 
 def _type(*arguments: Any) -> Any:
-    """Return the type of a value as the rule knows it, so that `type(5) is int` still holds."""
-    found: type = type(*arguments)
-    if found is Expression:
-        arguments[0].check_not_a_level()
-        if arguments[0].is_truth:
+    """Stand in for `type`: return the type as the rule knows it, so that `type(5) is int` still holds."""
+    real_type: type = type(*arguments)
+    if real_type is Expression:
+        symbol = arguments[0]
+        symbol.check_not_a_level()
+        if symbol.is_truth:
             return bool
-        note_fault(TYPE_TEST, used="type()")
-    if found is Level:
+        note_fault(TYPE_TEST, used="type()")  # a number has no one type
+    if real_type is Level:
         return str
-    if found is Written:
-        found = type(getattr(arguments[0], "source", Fraction()))
-    return stand_in(found)
+    if real_type is Written:
+        real_type = type(getattr(arguments[0], "source", Fraction()))
+    return stand_in(real_type)
 
 
 def _isinstance(value: Any, kinds: Any) -> bool:
-    """Say what a figure is, where the answer is the same however its number is held."""
-    if isinstance(value, Level):
+    """Stand in for `isinstance`: answer for a figure as for the plain value that it stands for."""
+    if isinstance(value, Level):  # it is both a text and a number
         return isinstance(value, kinds) or isinstance(Fraction(), kinds)
     if not isinstance(value, Expression | Written):
         return isinstance(value, kinds)
     if type_of(value) is not None and isinstance(EXAMPLES[type_of(value)], kinds):
-        return True
-    as_int, as_float, as_fraction, as_decimal, as_bool = (
-        isinstance(example, kinds) for example in (1, 0.5, Fraction(), Decimal(), True)
-    )
-    if as_int and (as_float or as_fraction):
-        return True
-    if isinstance(value, Written):
-        if hasattr(value, "source"):
-            return as_fraction or isinstance(value.source, kinds)
-        return as_fraction or (as_int and value.is_integer())
-    if value.names and isinstance("", kinds):
-        raise value.name_wanted()
-    if value.is_truth:
-        return as_bool
-    quantity = value.node.quantity if isinstance(value.node, Symbol) else None
-    is_parameter = quantity is not None and value.kind is Kind.FRACTION
+        return True  # it stands for a date or a duration
+    accepts = _AcceptedTypes.of(kinds)
+    if accepts.ints and (accepts.floats or accepts.fractions):
+        return True  # the rule asks whether it is a number at all
+    if isinstance(value, Expression):
+        return _is_symbol_instance(value, kinds, accepts)
+    if hasattr(value, "source"):
+        return accepts.fractions or isinstance(value.source, kinds)
+    return accepts.fractions or (accepts.ints and value.is_integer())
+
+
+class _AcceptedTypes(NamedTuple):
+    """Which types of number pass a test by `isinstance`."""
+
+    ints: bool
+    floats: bool
+    fractions: bool
+    decimals: bool
+    bools: bool
+
+    @classmethod
+    def of(cls, kinds: Any) -> _AcceptedTypes:
+        examples = (1, 0.5, Fraction(), Decimal(), True)
+        return cls(*[isinstance(example, kinds) for example in examples])
+
+
+def _is_symbol_instance(symbol: Expression, kinds: Any, accepts: _AcceptedTypes) -> bool:
+    """Answer `isinstance` for a *symbol*, and note a fault if the answer depends on how its number is held."""
+    if symbol.names and isinstance("", kinds):  # a level is tested as a text
+        raise symbol.name_wanted()
+    if symbol.is_truth:
+        return accepts.bools
+    quantity = symbol.node.quantity if isinstance(symbol.node, Symbol) else None
+    is_parameter = quantity is not None and symbol.kind is Kind.FRACTION
     is_count = quantity is not None and quantity.decimals == 0
-    if is_parameter and (as_fraction or (as_int and is_count)):
+    if is_parameter and (accepts.fractions or (accepts.ints and is_count)):
         return True
-    if as_int or as_float or as_fraction or as_decimal:
+    if accepts.ints or accepts.floats or accepts.fractions or accepts.decimals:
         note_fault(TYPE_TEST, used="isinstance()")
     return False
 
@@ -210,6 +235,7 @@ class _StandInType(type):
 
 
 def _class_like(real: type, convert: Callable[..., object]) -> type:
+    """Return the stand-in for the class *real*, whose constructors all call *convert*."""
     names = ["convert", *(name for name in ("from_float", "from_decimal") if hasattr(real, name))]
     members = {"real_class": real, **dict.fromkeys(names, staticmethod(convert))}
     # `Fraction` is an abstract base class, which would ask each of its subclasses in every `isinstance`.
@@ -227,6 +253,8 @@ def _always(real: Callable[[Any], bool], *, answer: bool) -> Callable[[object], 
 
 
 def _inexact(real: Callable[..., float], word: str) -> Callable[..., object]:
+    """Return a stand-in for a function such as `math.sqrt`, which refuses a symbol and advises *word*."""
+
     def function(*values: object) -> object:
         if any(isinstance(value, Expression) for value in values):
             raise refusal(UNSUPPORTED, used=f"math.{real.__name__}()", word=word)
@@ -249,6 +277,7 @@ def _mean(values: Iterable[Any]) -> object:
 
 @cache
 def _stand_ins() -> Mapping[int, object]:
+    """Return each stand-in by the `id` of the real object that it replaces."""
     to_base = "round(logarithm(x, decimals=15) / logarithm({}, decimals=15), 9)"
     pairs: list[tuple[object, object]] = [
         (int, _class_like(int, _int)),
@@ -297,23 +326,24 @@ def formatted(template: str, values: Any) -> str:
 
 
 def is_same(left: Any, right: Any) -> bool:
-    """Return `left is right`, where an answer is `True` or `False` and a level is the member of an enum."""
+    """Return `left is right`, where a yes/no figure is `True` or `False`, and a level is the member of an enum."""
     if left is None or right is None:
         note_none_test(right if left is None else left)
         return left is right
     if not isinstance(left, Expression | Level):
-        left, right = right, left
+        left, right = right, left  # a figure, if there is one, now stands on the left
     if isinstance(left, Level):
         return bool(left == right) if isinstance(right, str | Enum) else left is right
     if not isinstance(left, Expression) or left is right:
         return left is right
-    if left.names and isinstance(right, str | Enum):
+    if left.names and isinstance(right, str | Enum):  # a level, so far given as its number
         raise left.name_wanted()
     if left.is_truth and (type(right) is bool or (type(right) is Expression and right.is_truth)):
         return bool(left == right)
-    is_known = type(right) is bool and isinstance(left.node, Symbol)
-    if not is_known and isinstance(right, Expression | int | Fraction):
-        note_doubt("is", IDENTITY_TEST)
+    # A numeric parameter is never `True` or `False`. Whether other numbers are one object is not defined.
+    is_surely_false = type(right) is bool and isinstance(left.node, Symbol)
+    if not is_surely_false and isinstance(right, Expression | int | Fraction):
+        note_hazard("is", IDENTITY_TEST)
     return False
 
 
@@ -357,9 +387,9 @@ def is_in_fixed(item: Any, container: Any) -> bool:
 
 
 def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
-    is_builtin = isinstance(keys, dict | set | frozenset)
-    if is_builtin and isinstance(getattr(type(keys), "__contains__", None), FunctionType):
-        # It may hold more than its keys, as a calendar of holidays does.
+    is_dict_or_set = isinstance(keys, dict | set | frozenset)
+    if is_dict_or_set and isinstance(getattr(type(keys), "__contains__", None), FunctionType):
+        # A subclass with its own `in` may hold more than its keys, as a calendar of holidays does.
         note_unknown_type(type(keys).__name__)
     return any(item == key for key in sorted(keys, key=repr))
 
@@ -378,7 +408,10 @@ def getter(table: dict[Any, Any]) -> Callable[..., object]:
 
 
 def _note_misspelt_keys(level: Level, table: dict[Any, Any]) -> None:
-    """Note the keys that are nearly a level's name; the table may hold others for other scales."""
+    """If *table* lacks *level*, record its keys that name a level or nearly name this one, to report a typo.
+
+    Other keys are left alone, since the table may hold them for other scales.
+    """
     words = [key for key in table if type(key) is str]
     if any(number_of_level(word, level.names) == level.number for word in words):
         return

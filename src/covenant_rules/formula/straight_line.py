@@ -1,6 +1,11 @@
-"""A program as one Python function without loops, which is several times quicker than walking its formulas.
+"""Compiles formulas into one Python function without loops, which is several times quicker than walking them.
 
-Its source holds only numbers and names made of them: no text of a covenant enters it.
+The functions here yield its lines of source. That holds only numbers and names made of them: no text of a covenant
+enters it. Input 3 comes as a *cell* `c3`, a program's raw value, or as a *pair* `n3, d3`, its numerator (top) and
+denominator (bottom). The steps are `v…`, and the results `r…`. The function returns None for an invalid input.
+
+An input is first brought to its *shape*. If its quantity has a *grain*, a step between values such as 0.1, the top
+is scaled to the grain's denominator. Otherwise it keeps its own bottom.
 """
 
 from __future__ import annotations
@@ -60,7 +65,7 @@ def compile_formulas(
     The first inputs, one for each of the *readers*, are its `cells`. The others are its `pairs`.
 
     Raises:
-        BeyondError: only the exact fold can compute them.
+        UnsupportedFormulaError: steps over whole numbers cannot compute them.
 
     >>> from covenant_rules.formula import tree
     >>> rate = Symbol("rate", Quantity("percent", low=0, high=100, decimals=1))
@@ -76,22 +81,28 @@ def compile_formulas(
     program = lower_to_program({str(number): root for number, root in enumerate(roots)}, shapes)
     if program.beyond:
         raise UnsupportedFormulaError
-    cells = "".join(f"c{number}, " for number in range(len(readers)))
-    pairs = "".join(f"(n{number}, d{number}), " for number in range(len(readers), len(inputs)))
+    source = _function_source(program, inputs, cell_count=len(readers))
+    namespace: dict[str, Any] = {"floor": floor, "reduced": _reduced, "readers": readers}
+    exec(source, namespace)  # noqa: S102
+    function: Function = namespace["function"]
+    return function
+
+
+def _function_source(program: Program, inputs: Sequence[Symbol], cell_count: int) -> str:
+    """Return the source that unpacks and checks the *inputs*, of which the first are cells, and runs *program*."""
+    cells = "".join(f"c{number}, " for number in range(cell_count))
+    pairs = "".join(f"(n{number}, d{number}), " for number in range(cell_count, len(inputs)))
     lines = [f"[{cells}] = cells", f"[{pairs}] = pairs"]
     names = {}
     for number, symbol in enumerate(inputs):
-        if number < len(readers):
+        if number < cell_count:
             lines += _cell_lines(number, symbol.quantity)
         else:
             lines += _input_lines(f"n{number}", f"d{number}", symbol.quantity)
         names[symbol.name] = f"n{number}"
         names[symbol.name + DENOMINATOR_SUFFIX] = f"d{number}"
     lines += _step_lines(program, names)
-    namespace: dict[str, Any] = {"floor": floor, "reduced": _reduced, "readers": readers}
-    exec("\n ".join(["def function(pairs, cells=()):", *lines]), namespace)  # noqa: S102
-    function: Function = namespace["function"]
-    return function
+    return "\n ".join(["def function(pairs, cells=()):", *lines])
 
 
 def _shape(quantity: Quantity) -> Shape:
@@ -99,8 +110,8 @@ def _shape(quantity: Quantity) -> Shape:
     low = quantity.low
     high = quantity.high
     if quantity.grain is None:
-        is_positive = low is not None and low >= 0
-        return Shape((0 if is_positive else -LARGEST, LARGEST), limits=quantity.range)
+        is_never_negative = low is not None and low >= 0
+        return Shape((0 if is_never_negative else -LARGEST, LARGEST), limits=quantity.range)
     scale = quantity.grain.denominator
     least = -LARGEST if low is None else ceil(low * scale)
     most = LARGEST if high is None else floor(high * scale)
@@ -118,7 +129,7 @@ def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
     if quantity.unit is Unit.YES_NO and quantity.range == SWITCH.range and quantity.grain == 1:
         yield f"if type({cell}) in (bool, int) and 0 <= {cell} <= 1: {top} = +{cell}"
     elif quantity.unit in UNITS_IN_WORDS:
-        keyword = "if"
+        keyword = "if"  # a date or a level has no quick case, so the reader's test comes first
     else:
         yield from _plain_number_lines(cell, top, bottom, quantity)
     yield f"{keyword} pair := readers[{number}]({cell}):"
@@ -131,15 +142,16 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
     """Yield an `if` that takes an int, and an `elif` that takes a float, where they are surely valid."""
     decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
     power = 10**decimals
-    sure = 10**RELIABLE_FLOAT_DIGITS // power - 1
-    least = -sure if quantity.low is None else max(-sure, ceil(quantity.low))
-    most = sure if quantity.high is None else min(sure, floor(quantity.high))
+    # Up to this size, a number with so many decimals stays within a float's reliable digits.
+    largest = 10**RELIABLE_FLOAT_DIGITS // power - 1
+    least = -largest if quantity.low is None else max(-largest, ceil(quantity.low))
+    most = largest if quantity.high is None else min(largest, floor(quantity.high))
     is_int = f"type({cell}) is int and {least} <= {cell} <= {most}"
     is_float = f"type({cell}) is float and {least}.0 <= {cell} <= {most}.0"
     if quantity.unit is Unit.PERCENT:
         # Somebody may have written 0.95 for 95 %, which the reader judges.
         is_float += f" and ({cell} >= 1.0 or {cell} <= 0.0)"
-    # Writing a number out and parsing it takes ten times as long. Within the sure digits, a float
+    # Writing a number out and parsing it takes ten times as long. Within the reliable digits, a float
     # that equals a whole number over a power of ten stands for just that decimal.
     is_float += f" and ({top} := floor({cell} * {power}.0 + 0.5)) / {power} == {cell}"
     if quantity.step is not None:
@@ -157,18 +169,21 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
 
 
 def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
-    """Yield what refuses a number that the proofs do not hold for, and brings any other to its shape."""
+    """Yield the lines that bring a pair to its shape, and return None if it is no value of *quantity*."""
     shape = _shape(quantity)
     least, most = map(hex, shape.values)  # Python reads no decimal of thousands of digits
     conditions = [f"{least} <= {top} <= {most}"]
     if quantity.grain is None:
         conditions.append(f"{bottom} <= {LARGEST:#x}")
-        for limit, sign in ((quantity.low, ">="), (quantity.high, "<=")):
-            if limit is not None and (limit or sign == "<="):
-                conditions.append(
-                    f"{top} * {limit.denominator:#x} {sign} {bottom} * {limit.numerator:#x}"
-                )
+        # Fractions are compared crosswise. A lower limit of 0 is already in the bounds of the top.
+        low = quantity.low
+        high = quantity.high
+        if low is not None and low != 0:
+            conditions.append(f"{top} * {low.denominator:#x} >= {bottom} * {low.numerator:#x}")
+        if high is not None:
+            conditions.append(f"{top} * {high.denominator:#x} <= {bottom} * {high.numerator:#x}")
     else:
+        # The bottom must divide the grain's denominator, and its numerator the scaled top.
         if shape.scale == 1:
             conditions.append(f"{bottom} == 1")
         else:
@@ -180,26 +195,41 @@ def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
 
 
 def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
-    """Yield the steps; one that is used once stands inside its user, so a branch not taken costs nothing."""
-    uses = Counter(number for pair in program.results.values() for number in pair)
-    uses.update(program.required)
-    expressions = {number: _expression(step, program) for number, step in program.steps.items()}
-    for number, step in program.steps.items():
-        uses.update(step.args)
-        if expressions[number].count("{") > len(step.args):
-            uses.update(step.args)
+    """Yield the lines that compute the steps and return the results; *inputs* has the variable of each column.
+
+    A step that is used once is written inside its user, so that a branch not taken costs nothing.
+    """
+    patterns = {number: _pattern(step, program) for number, step in program.steps.items()}
+    uses = _count_uses(program, patterns)
     texts = {}
     for number, step in program.steps.items():
         low, high = program.bounds[number]
-        if low == high:
+        if low == high:  # a constant
             texts[number] = hex(low)
         elif step.code is Code.INPUT:
             texts[number] = inputs[str(step.data)]
         else:
-            texts[number] = expressions[number].format(*[texts[arg] for arg in step.args])
+            texts[number] = patterns[number].format(*[texts[arg] for arg in step.args])
             if uses[number] > 1 or len(texts[number]) > MAX_EXPRESSION:
                 yield f"v{number} = {texts[number]}"
                 texts[number] = f"v{number}"
+    yield from _result_lines(program, texts)
+
+
+def _count_uses(program: Program, patterns: Mapping[int, str]) -> Counter[int]:
+    """Return how often the text of each step is needed, counting generously where a pattern repeats an argument."""
+    uses = Counter(number for pair in program.results.values() for number in pair)
+    uses.update(program.required)
+    for number, step in program.steps.items():
+        uses.update(step.args)
+        repeats_arguments = patterns[number].count("{") > len(step.args)  # as `a if a < b else b`
+        if repeats_arguments:
+            uses.update(step.args)
+    return uses
+
+
+def _result_lines(program: Program, texts: Mapping[int, str]) -> Iterator[str]:
+    """Yield the lines that check the required conditions, and return each result as a pair in lowest terms."""
     for number in program.required:
         yield f"if not {texts[number]}: return None"
     for top, bottom in dict.fromkeys(program.results.values()):
@@ -211,7 +241,7 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
     yield f"return [{', '.join(results)}]"
 
 
-def _expression(step: Step, program: Program) -> str:
+def _pattern(step: Step, program: Program) -> str:
     """Return the pattern of a step, with a field for each use of an argument."""
     if step.code in _OF_CONDITIONS and all(program.bounds[arg] == (0, 1) for arg in step.args):
         return _OF_CONDITIONS[step.code]

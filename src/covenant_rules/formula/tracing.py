@@ -1,4 +1,10 @@
-"""From the calls of a function on symbols to one formula that equals it, or to the reason why there is none."""
+"""Traces a rule's function by calling it on symbols, and checks that the resulting formula equals it.
+
+The `Trace` collects one *path* for each way through the function's branches, with the `facts` that hold on it.
+It also collects three kinds of problem. A *fault* refuses the rule. A *hazard* is something that a symbol may answer
+otherwise than a number would, such as `isinstance`. A *suspicion* is mostly harmless, such as a figure in a log.
+The `Survey` holds what the bytecode shows. A *literal* trace runs the function itself, and not its exact copy.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +70,7 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
     def result() -> Node:
         try:
             value = call()
-        except GuardlessDivisionError as error:
+        except GuardlessDivisionError as error:  # it divided by zero, and did not catch that
             raise error.refusal from None
         except CovenantError:
             raise
@@ -74,7 +80,7 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
             raise FormulaError(problem) from error
         changed = survey.changed()
         if changed is not None:
-            traced.doubts.append(diagnostic(CHANGING_STATE, place, used=type(changed).__name__))
+            traced.hazards.append(diagnostic(CHANGING_STATE, place, used=type(changed).__name__))
         return _node_of_result(value, traced, levels)
 
     try:
@@ -83,7 +89,7 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
         if _is_caused_by_numpy(error.diagnostics[0], traced):
             raise FormulaError(diagnostic(GIVEN_TO_NUMPY, traced.numpy_place)) from error
         raise
-    traced.doubts += survey.doubts
+    traced.hazards += survey.hazards
     traced.warnings += survey.clocks
 
 
@@ -97,20 +103,17 @@ def _is_caused_by_numpy(problem: Diagnostic, traced: Trace) -> bool:
 
 
 def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node:
-    number = None if isinstance(value, FigureText) else number_of_level(value, levels)
+    """Return the node of what a rule has returned: a number, a yes/no, or one of *levels*.
+
+    Any other word is noted as a fault, and the trace goes on. Anything else raises FormulaError.
+    """
+    level = None if isinstance(value, FigureText) else number_of_level(value, levels)
     if isinstance(value, Expression) and levels and value.names not in ((), tuple(levels)):
-        value.check_not_a_level()
-    if number is not None and not traced.is_literal:
-        return Constant(Fraction(number))
+        value.check_not_a_level()  # a level of another scale counts by its name, not its number
+    if level is not None and not traced.is_literal:
+        return Constant(Fraction(level))
     if isinstance(value, Expression | Level | Number):
-        faults = len(traced.faults)
-        try:
-            return node_of(value)
-        except FormulaError as error:
-            raise FormulaError([evolve(d, span=traced.place) for d in error.diagnostics]) from error
-        finally:
-            # The function has returned, so its definition is the nearest place.
-            traced.faults[faults:] = [evolve(d, span=traced.place) for d in traced.faults[faults:]]
+        return _node_of_returned_number(value, traced)
     if isinstance(value, Enum) and isinstance(value.value, bool):
         return Constant(Fraction(value.value))
     if not isinstance(value, str | Enum) or isinstance(value, FigureText):
@@ -120,6 +123,21 @@ def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node
     else:
         traced.faults.append(diagnostic(RETURNS_A_WORD, traced.place, word=value))
     return ZERO
+
+
+def _node_of_returned_number(value: object, traced: Trace) -> Node:
+    """Return `node_of(value)`. The function has returned, so any problem is placed at its definition."""
+
+    def at_definition(problems: Sequence[Diagnostic]) -> list[Diagnostic]:
+        return [evolve(problem, span=traced.place) for problem in problems]
+
+    first_new = len(traced.faults)
+    try:
+        return node_of(value)
+    except FormulaError as error:
+        raise FormulaError(at_definition(error.diagnostics)) from error
+    finally:
+        traced.faults[first_new:] = at_definition(traced.faults[first_new:])
 
 
 def _place_of(error: Exception) -> Span | None:
@@ -136,7 +154,7 @@ def _place_of(error: Exception) -> Span | None:
 def note_identity_tests(
     traced: Trace, survey: Survey, rewritten: Collection[CodeType], levels: Sequence[str]
 ) -> None:
-    """Note each `is` that was not *rewritten*: a doubt beside a number, else a suspicion.
+    """Note each `is` in code that was not *rewritten*: a hazard beside a number, a suspicion beside an unknown value.
 
     Raises:
         FormulaError: it stands beside one of *levels*, which no level given by name ever is.
@@ -145,35 +163,36 @@ def note_identity_tests(
         if test.code in rewritten:
             continue
         if isinstance(test.other, Number):
-            traced.doubts.append(test.doubt)
+            traced.hazards.append(test.hazard)
         elif number_of_level(test.other, levels) is not None and not traced.is_literal:
-            raise FormulaError(test.doubt)
+            raise FormulaError(test.hazard)
         elif test.other is None:
-            traced.suspicions.append(test.doubt)
+            traced.suspicions.append(test.hazard)
 
 
 def check_agreement(traced: Trace, trial: Trial, trace_again: Callable[[], Trace]) -> None:
-    """Refuse a formula that may differ from its function.
+    """Refuse a formula that may differ from its function, which the *trial* compares with it on samples.
 
-    A doubt refuses a rule with branches, since samples may miss the path on which it matters. Without branches it
+    A hazard refuses a rule with branches, since samples may miss the path on which it matters. Without branches it
     only calls for many more samples, as a suspicion always does. Chance is harmless if it changes no trace.
 
     Raises:
-        FormulaError: at the first doubt, or with values on which the two differ.
+        FormulaError: at the first hazard, or with values on which the two differ.
     """
     if traced.has_decisions:
-        for doubt in traced.doubts:
-            if doubt.code != CHANCE:
-                raise FormulaError(doubt)
-        if traced.doubts and not _is_repeatable(traced, trial.formula, trace_again):
-            raise FormulaError(traced.doubts[0])
-    reasons = [*traced.doubts, *traced.suspicions]
+        for hazard in traced.hazards:
+            if hazard.code != CHANCE:
+                raise FormulaError(hazard)
+        if traced.hazards and not _is_repeatable(traced, trial.formula, trace_again):
+            raise FormulaError(traced.hazards[0])
+    reasons = [*traced.hazards, *traced.suspicions]
     disagreement = trial.disagreement(thorough=bool(reasons))
     if disagreement is not None:
         raise FormulaError(reasons[0] if reasons else _described(disagreement, traced.place))
 
 
 def _is_repeatable(traced: Trace, formula: Node, trace_again: Callable[[], Trace]) -> bool:
+    """Say whether a rule that uses chance gives the same *formula* in many further traces."""
     times = max(LEAST_TRACES_FOR_CHANCE, CALLS_FOR_CHANCE // len(traced.paths))
     try:
         return all(join(trace_again().paths) == formula for _ in range(times))
@@ -193,10 +212,10 @@ def _described(disagreement: Disagreement, place: Span) -> Diagnostic:
 
 
 def check_tables(formula: Node) -> None:
-    """Refuse a table of the rule's own that only a branch keeps from values without a row.
+    """Refuse a table inside the rule that lacks a row for some value, even if a branch keeps that value away.
 
     Raises:
-        RuleError: there is such a value; folds compute both sides of every choice.
+        RuleError: there is such a value; a formula computes both sides of every choice.
     """
     for node in arrange([formula]):
         if not isinstance(node, Apply) or not isinstance(node.data, Table):
@@ -217,11 +236,12 @@ def _values_of(node: Node) -> Quantity:
 
 
 def with_proved_limits(formula: Node, traced: Trace, *, standard: Node | None) -> Node:
-    """Return *formula* held from 0 to *standard*, on each side that its paths prove and its range does not show.
+    """Return *formula* inside `max(…, 0)` and `min(…, standard)`, each only where it is proved and needed.
 
-    No value changes. The limit is written out so that each line, each fold and each record can rely on it.
+    It is proved if the facts of every path imply it, and needed if interval arithmetic cannot see it. No value changes.
+    The limit is written out so that each line, each range and each record can rely on it.
     """
-    if not traced.has_decisions and _asks_a_setting(formula):
+    if not traced.has_decisions and _awaits_table(formula):
         return formula  # such a rule is proved on each line, with its table
     ranges = {
         points: range_of(formula, {POINTS_SETTING: Interval.point(points)})
@@ -241,7 +261,10 @@ def with_proved_limits(formula: Node, traced: Trace, *, standard: Node | None) -
 
 
 def with_proved_range(formula: Node, traced: Trace, limits: Interval) -> Node:
-    """Return the *formula* of a figure held to each of its *limits* that the paths prove; no value changes."""
+    """Return the *formula* of a computed figure inside a maximum and a minimum for its *limits*.
+
+    Each is added only if every path proves it and the formula's range does not show it, so no value changes.
+    """
     shown = range_of(formula)
     if limits.low is not None and not shown.within(Interval(limits.low, None)):
         low = Constant(limits.low)
@@ -259,6 +282,7 @@ def _is_never_negative(path: Path) -> bool:
     return (low is not None and low >= 0) or path.facts.proves_at_least(path.result, ZERO)
 
 
-def _asks_a_setting(formula: Node) -> bool:
+def _awaits_table(formula: Node) -> bool:
+    """Say whether *formula* uses a table that a covenant has yet to give."""
     tables = (n for n in arrange([formula]) if isinstance(n, Apply) and n.op is Op.TABLE)
     return any(isinstance(table.data, str) for table in tables)

@@ -1,4 +1,9 @@
-"""Read a number as a person typed it, for a figure or for a target: `1.200`, `4,5 tỷ`, `0%`."""
+"""Read a number as a person typed it, for a figure or for a target: `1.200`, `4,5 tỷ` (4.5 billion), `0%`.
+
+Digits such as `1.200` have two *readings*: the *decimal* 1.2, and the *thousands* 1200.
+The *factor* converts the unit that was typed into that of the measure: 1000 from billions to millions.
+`undone(NAME)` is true only while a record is replayed that was made before the change of that name.
+"""
 
 from __future__ import annotations
 
@@ -52,20 +57,21 @@ def parse_typed_number(
     """
     if quantity.unit in UNITS_IN_WORDS:
         return quantity.read(clean_text(text))
-    # A small float is printed with an exponent.
+    # Noise goes first, since a small float is printed with an exponent, which `split_amount` cannot read.
     digits, own_unit = split_amount(without_float_noise(text))
     if undone("computed-number-is-its-fraction"):
         digits = without_float_noise(digits)
     readings = numbers_by_decimal_mark(digits)
-    if not readings or "rưỡi" in own_unit.casefold():
+    if not readings or "rưỡi" in own_unit.casefold():  # "rưỡi" is "and a half"
         return _read_words(clean_text(text), quantity, title)
     factor = unit_factor(digits, own_unit or unit, quantity, title)
-    number = _choose(digits, readings, factor, quantity, decimal_mark)
+    number = _choose_reading(digits, readings, factor, quantity, decimal_mark)
     if number is None:
+        # Beside points, `đ` stands for `điểm` (points), and not for đồng.
         is_in_dong = is_currency(own_unit) and quantity.unit is not Unit.POINTS
         if not is_in_dong:
             allowed = evolve(quantity, decimals=None, step=None) if is_target else quantity
-            raise NumberError(_two_readings(digits, readings, factor, allowed))
+            raise NumberError(_ambiguity_error(digits, readings, factor, allowed))
         number = max(readings.values(), key=abs)  # the đồng has no thousandths
     return rescale(number, factor)
 
@@ -107,45 +113,45 @@ def _read_words(text: str, quantity: Quantity, title: str) -> Fraction:
     return quantity.read(text)  # a ratio, or the reason why it is no number
 
 
-def _choose(
+def _choose_reading(
     digits: str,
     readings: dict[str, Fraction],
     factor: Fraction,
     quantity: Quantity,
     decimal_mark: str | None,
 ) -> Fraction | None:
-    """Return the reading that the file and the measure leave; None if a person must say."""
+    """Return the decimal or the thousands, if the measure or the file's *decimal_mark* decides; else None."""
     decimal = min(readings.values(), key=abs)
     thousands = max(readings.values(), key=abs)
     if decimal == thousands or undone("dot-may-group-thousands"):
         return decimal
-    sign = digits[-DIGITS_PER_GROUP - 1]
+    separator = digits[-DIGITS_PER_GROUP - 1]
     takes_three_decimals = (
         quantity.decimals is None or quantity.decimals >= DIGITS_PER_GROUP or factor > 1
     )
     if not quantity.range.contains(thousands * factor):
         # Nobody pads a count with zeros: there `2.000` is rather two thousand, and too much.
         is_whole = quantity.decimals == 0 and quantity.unit in (Unit.COUNT, Unit.MONEY)
-        if takes_three_decimals or not is_whole:
-            return decimal
-    elif decimal_mark is not None:
-        if sign != decimal_mark:
+        return decimal if takes_three_decimals or not is_whole else None
+    if decimal_mark is not None:
+        if separator != decimal_mark:
             return thousands
-        if takes_three_decimals:
-            return decimal
-    elif not quantity.range.contains(decimal * factor) or (
+        return decimal if takes_three_decimals else None
+    # The thousands are in range, and the file states no mark.
+    is_decimal_impossible = not quantity.range.contains(decimal * factor) or (
         quantity.decimals == 0 and not is_value_of(decimal * factor, quantity)
-    ):
+    )
+    if is_decimal_impossible:
         return thousands
-    elif sign == "." and (quantity.decimals or 0) >= DIGITS_PER_GROUP and factor == 1:
+    if separator == "." and (quantity.decimals or 0) >= DIGITS_PER_GROUP and factor == 1:
         return decimal  # the documented spelling of a measure with three decimals
     return None
 
 
-def _two_readings(
+def _ambiguity_error(
     digits: str, readings: dict[str, Fraction], factor: Fraction, quantity: Quantity
 ) -> Diagnostic:
-    """Return the error for *digits*, which advises no spelling that would then be refused."""
+    """Return the error for *digits* with two readings. If the measure refuses either, the advice says so."""
     decimal, thousands = sorted(readings.values(), key=abs)
     error = diagnostic(
         TWO_READINGS, value=digits, grouped=thousands, decimal=unambiguous_text(decimal)

@@ -1,4 +1,9 @@
-"""Units of measure beside a number or in a header: `12 vụ`, `1,5 tỷ`, `Thu (triệu đồng)`."""
+"""Units of measure beside a number or in a header: `12 vụ` (cases), `1,5 tỷ` (billion), `Thu (triệu đồng)`.
+
+A unit has a *multiplier* or *scale*, such as `triệu` (million), and a *noun*, such as `đồng`; either may be absent.
+The *kinds* of a noun are the `Unit`s that it may mean: `đ` is money or points.
+A measure's title says in which unit its figures are given: `Thu (triệu đồng)` is revenue in millions of đồng.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +83,11 @@ def _nouns() -> NameIndex:
 
 @lru_cache(maxsize=1024)
 def split_multiplier(text: str) -> tuple[int, str]:
-    """Return the multiplier that *text* begins with, and the rest. `Tỷ lệ` is no billion."""
+    """Return the multiplier that *text* begins with, and the rest. `Tỷ lệ` (rate) is no billion.
+
+    >>> split_multiplier("triệu đồng"), split_multiplier("Tỷ lệ")
+    ((1000000, 'đồng'), (1, 'tỷ lệ'))
+    """
     text = clean_name(text).casefold()
     for scale, pattern in _SCALES.items():
         if match := re.match(rf"(?:{pattern})(?:\b|(?=đ))(?! (?:lệ|le|trọng|suất|số))", text):
@@ -140,7 +149,7 @@ def is_unit_of_measure(text: str) -> bool:
     scale, noun = split_multiplier(text)
     if _nouns().matches(noun):
         return True
-    # Any noun may follow a multiplier, but Triệu Phong is a place.
+    # Any noun in lower case may follow a multiplier; Triệu Phong is a place.
     return scale > 1 and (not noun or text.endswith(noun))
 
 
@@ -190,6 +199,7 @@ def money_unit(title: str) -> str:
     >>> money_unit("Biểu 1 (ĐVT: %, tỷ đồng)"), money_unit("Tỷ đồng"), money_unit("Thu 5 tỷ đồng")
     ('tỷ đồng', 'Tỷ đồng', '')
     """
+    # The units follow "Đơn vị tính:" (unit of measure), or stand in brackets, or are the whole text.
     lead = _LEAD.search(title)
     listed = lead[1] if lead else split_unit(title)[1] or title
     units = (unit.strip(" .") for unit in re.split("[,;] | và ", listed))
@@ -199,7 +209,11 @@ def money_unit(title: str) -> str:
 
 
 def unit_affects_value(unit: str, quantity: Quantity, title: str) -> bool:
-    """Say whether the *unit* that a table states can change what a number of *quantity* means."""
+    """Say whether the *unit* that a table states can change what a number of *quantity* means.
+
+    A multiplier or đồng does so for any number. A time matters only for a duration, a per cent only for a count or
+    money, and a foreign currency only for an amount. Dates, levels and yes/no take no unit.
+    """
     scale, noun = split_multiplier(unit)
     kinds = set(_nouns().matches(noun))
     if quantity.unit in UNITS_IN_WORDS:
@@ -216,7 +230,7 @@ def unit_affects_value(unit: str, quantity: Quantity, title: str) -> bool:
 
 
 def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | None:
-    """Return what turns a number of *unit* into one of the measure; None if they do not agree.
+    """Return the factor from *unit* to the unit of the measure; None if they do not agree.
 
     The *title* of the measure says what it counts, and whether it does so in millions.
 
@@ -230,7 +244,9 @@ def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | N
     scale, noun = split_multiplier(unit)
     kinds = _nouns().matches(noun)
     if quantity.unit not in (Unit.MONEY, Unit.COUNT, Unit.NUMBER, Unit.ANY):
+        # A per cent, points, a day and the like take only their own noun, without a multiplier.
         return Fraction(1) if scale == 1 and quantity.unit in kinds else None
+    # Otherwise the noun must fit the measure's unit or its title, and then the multipliers decide.
     is_in_title = noun[:1].isalpha() and f" {name_key(noun)} " in f" {name_key(title)} "
     is_counted = quantity.unit is Unit.NUMBER and Unit.COUNT in kinds
     is_money = Unit.MONEY in kinds and money_unit(title)
@@ -250,6 +266,11 @@ def title_scale(title: str) -> int:
 
 @lru_cache(maxsize=1024)
 def _title_scale(title: str, currencies: str) -> int:
+    """Return the greatest multiplier in *title*, or 1.
+
+    It counts after a bracket, a colon, a dash, a comma, or `bằng`, `theo` or `in`. It also counts before one of the
+    *currencies* at the end, unless it follows a number, as in `Thu 5 tỷ đồng`.
+    """
     clauses = re.split(r"[(\[:–-]|, |\b(?:bằng|theo|in) ", title)[1:]
     clauses += re.findall(rf"(?<!\d )\b(?:nghìn )?\w+ (?:{currencies})$", title)
     return max((split_multiplier(clause)[0] for clause in clauses), default=1)

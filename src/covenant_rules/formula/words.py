@@ -1,6 +1,8 @@
-"""The words fold: a formula, or one evaluation of it, as arithmetic that a person can follow.
+"""Writes a formula, or one evaluation of it, as arithmetic that a person can follow.
 
-A plugin author writes none of it. Steps are listed from the inside out; the last one is the result.
+A plugin author writes none of it. An evaluation is a list of *steps*, each a node with its value and its operands.
+They are listed from the inside out, and the last one is the result. A date is computed as a number of days, and a
+level as its rank, but both are shown in words.
 """
 
 from __future__ import annotations
@@ -49,35 +51,36 @@ def describe_formula(
     root: Node, language: Language, name_of: Callable[[str], Text] = Text.same
 ) -> str:
     """Return the formula itself in *language*; *name_of* gives what stands for each symbol."""
-    found: dict[Node, str] = {}
+    texts: dict[Node, str] = {}
     for node in arrange([root]):
         match node:
             case Constant(value, quantity):
-                found[node] = quantity.format(value, language)
+                texts[node] = quantity.format(value, language)
             case Symbol(name):
-                found[node] = name_of(name).in_(language)
+                texts[node] = name_of(name).in_(language)
             case Apply(op, args, data):
                 parts = [
-                    _bracketed(found[arg], arg, op, position) for position, arg in enumerate(args)
+                    _bracketed(texts[arg], arg, op, position) for position, arg in enumerate(args)
                 ]
-                found[node] = _phrase(op, parts, data, language)
-    return found[root]
+                texts[node] = _phrase(op, parts, data, language)
+    return texts[root]
 
 
 def steps_of(root: Node, values: Mapping[str, Fraction], language: Language) -> tuple[Working, ...]:
     """Return how *root* is computed from *values*, step by step; the last step is its value."""
-    steps: list[Working] = []
-    last = None
-    for last in _computed(arrange([root]), values):
-        if isinstance(last.node, Symbol):
-            text = f"{last.node.name} = {last.said(language)}"
-            steps.append(Working(text, last.value, given=True))
-        elif isinstance(last.node, Apply) and not _changes_nothing(last):
-            steps.append(Working(_worked(last, language), last.value))
-    if last is not None and (not steps or steps[-1].value != last.value):
+    workings: list[Working] = []
+    step = None
+    for step in _evaluate(arrange([root]), values):
+        if isinstance(step.node, Symbol):
+            text = f"{step.node.name} = {step.value_text(language)}"
+            workings.append(Working(text, step.value, given=True))
+        elif isinstance(step.node, Apply) and not _changes_nothing(step):
+            workings.append(Working(_step_text(step, language), step.value))
+    # `step` is now that of the root.
+    if step is not None and (not workings or workings[-1].value != step.value):
         # Nothing was computed: the result is a number of the covenant, or one that was looked up.
-        steps.append(Working(last.said(language), last.value, given=True))
-    return tuple(steps)
+        workings.append(Working(step.value_text(language), step.value, given=True))
+    return tuple(workings)
 
 
 class Summary(Text):
@@ -96,24 +99,26 @@ def _inside_summaries(order: Sequence[Node]) -> set[Node]:
 def arithmetic_steps(order: Sequence[Node], values: Mapping[str, Fraction]) -> tuple[Text, ...]:
     """Return what is computed on the way to the last node of *order*, which `arrange` returned."""
     hidden = _inside_summaries(order)
-    computed = list(_computed(order, values))
+    steps = list(_evaluate(order, values))
     return tuple(
-        Text.each(partial(_worked, known))
-        for known in _on_the_path(computed)
-        if known.given and known.node not in hidden and not _changes_nothing(known)
+        Text.each(partial(_step_text, step))
+        for step in _on_the_path(steps)
+        if step.operands and step.node not in hidden and not _changes_nothing(step)
     )
 
 
-def _on_the_path(computed: Sequence[_Known]) -> list[_Known]:
+def _on_the_path(steps: Sequence[_Step]) -> list[_Step]:
     """Return the steps that the last one rests on; a branch that is not taken explains nothing."""
-    needed = {known.node for known in computed[-1:]}
-    for known in reversed(computed):
-        if known.node in needed and isinstance(known.node, Apply):
-            args = known.node.args
-            if known.node.op is Op.WHEN:
-                args = (args[0], args[1 if known.given[0].value else 2])
+    needed = {step.node for step in steps[-1:]}
+    for step in reversed(steps):
+        if step.node in needed and isinstance(step.node, Apply):
+            args = step.node.args
+            if step.node.op is Op.WHEN:
+                condition, then, otherwise = args
+                holds = step.operands[0].value
+                args = (condition, then if holds else otherwise)
             needed.update(args)
-    return [known for known in computed if known.node in needed]
+    return [step for step in steps if step.node in needed]
 
 
 def readable_value(value: Fraction, quantity: Quantity, language: Language) -> str:
@@ -123,64 +128,68 @@ def readable_value(value: Fraction, quantity: Quantity, language: Language) -> s
     return spoken_text(value, language)
 
 
-class _Known(NamedTuple):
+class _Step(NamedTuple):
     """A node with its value, the quantity by which people read it, and what it was computed from."""
 
     node: Node
     value: Fraction
     quantity: Quantity
-    given: Sequence[_Known] = ()
+    operands: Sequence[_Step] = ()
 
-    def said(self, language: Language) -> str:
+    def value_text(self, language: Language) -> str:
         """Return the value as people read it."""
         return readable_value(self.value, self.quantity, language)
 
 
-def _computed(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator[_Known]:
-    """Yield every node with its value."""
-    found: dict[Node, _Known] = {}
+def _evaluate(order: Sequence[Node], values: Mapping[str, Fraction]) -> Iterator[_Step]:
+    """Yield the step of every node in *order*, where arguments come before their operators."""
+    steps: dict[Node, _Step] = {}
     for node in order:
         match node:
             case Constant(value, quantity):
-                known = _Known(node, value, quantity)
+                step = _Step(node, value, quantity)
             case Symbol(name, quantity):
-                known = found[node] = _Known(node, values[name], quantity)
+                step = steps[node] = _Step(node, values[name], quantity)
             case Apply(op, args, data):
-                given = [  # constants of one value are equal, though one may be a level and one a number
-                    _Known(arg, arg.value, arg.quantity)
-                    if isinstance(arg, Constant)
-                    else found[arg]
+                # Constants are not looked up: those of one value are equal, though one may be a level.
+                operands = [
+                    _Step(arg, arg.value, arg.quantity) if isinstance(arg, Constant) else steps[arg]
                     for arg in args
                 ]
-                value = compute(op, [one.value for one in given], data)
-                figure = figure_label_of(node)
-                quantity = _read_as(op, given) if figure is None else figure.quantity
-                known = found[node] = _Known(node, value, quantity, given)
-        yield known
+                value = compute(op, [operand.value for operand in operands], data)
+                figure = figure_label_of(node)  # a computed figure declares its quantity
+                quantity = _result_quantity(op, operands) if figure is None else figure.quantity
+                step = steps[node] = _Step(node, value, quantity, operands)
+        yield step
 
 
-def _read_as(op: Op, given: Sequence[_Known]) -> Quantity:
-    """Return the quantity by which the result of *op* is read.
+def _result_quantity(op: Op, operands: Sequence[_Step]) -> Quantity:
+    """Return the date or level as which the result of *op* is shown, or `ANY` for a plain number.
 
-    A day and some days are a day, two days apart are a number.
+    A choice among dates is a date, and so is a date plus or minus some days. The difference of two is a number.
     """
-    chosen = given[1:] if op is Op.WHEN else given
-    named = [one.quantity for one in chosen if one.quantity.unit in (Unit.DATE, Unit.LEVEL)]
+    candidates = operands[1:] if op is Op.WHEN else operands  # without the condition
+    in_words = [
+        operand.quantity
+        for operand in candidates
+        if operand.quantity.unit in (Unit.DATE, Unit.LEVEL)
+    ]
     match op:
-        case Op.MINIMUM | Op.MAXIMUM | Op.WHEN | Op.LABEL if named:
-            return named[-1]
-        case Op.ADD if any(map(_is_negated_day, given)):
+        case Op.MINIMUM | Op.MAXIMUM | Op.WHEN | Op.LABEL if in_words:
+            return in_words[-1]
+        case Op.ADD if any(map(_is_negated_day, operands)):
             return ANY
-        case Op.ADD | Op.SUBTRACT if len(named) == 1:
-            return named[0] if op is Op.ADD or named[0] is given[0].quantity else ANY
+        case Op.ADD | Op.SUBTRACT if len(in_words) == 1:
+            is_first = in_words[0] is operands[0].quantity
+            return in_words[0] if op is Op.ADD or is_first else ANY
     return ANY
 
 
-def _is_negated_day(known: _Known) -> bool:
-    """Say whether *known* is a day times −1, as which a weighted sum takes one day from another."""
-    if not isinstance(known.node, Apply) or known.node.op is not Op.MULTIPLY:
+def _is_negated_day(step: _Step) -> bool:
+    """Say whether *step* is −1 times a date, which is how a weighted sum subtracts one date from another."""
+    if not isinstance(step.node, Apply) or step.node.op is not Op.MULTIPLY:
         return False
-    factor, day = known.given
+    factor, day = step.operands
     return factor.value == -1 and day.quantity.unit is Unit.DATE
 
 
@@ -188,80 +197,88 @@ def _truth(value: Fraction, language: Language) -> str:
     return say("ledger.holds" if value else "ledger.holds_not", language)
 
 
-def _changes_nothing(known: _Known) -> bool:
+def _changes_nothing(step: _Step) -> bool:
     """Say whether a step is not worth telling: times one or zero, plus nothing, a limit that is not reached."""
-    given = [one.value for one in known.given]
-    match known.node:
+    values = [operand.value for operand in step.operands]
+    match step.node:
         case Apply(Op.MULTIPLY):
-            return not {-1, 0, 1}.isdisjoint(given)
+            return not {-1, 0, 1}.isdisjoint(values)
         case Apply(Op.DIVIDE):
-            return given[1] == 1
+            return values[1] == 1
         case Apply(Op.ADD | Op.SUBTRACT):
-            return 0 in given[1:]
+            return 0 in values[1:]
         case Apply(Op.MINIMUM | Op.MAXIMUM):
-            return known.value == given[0]
+            return step.value == values[0]
     return False
 
 
-def _part(known: _Known, language: Language) -> str:
-    """Return an argument in words: a condition as true or false, else as its quantity is read."""
-    if isinstance(known.node, Apply) and known.node.op in CONDITIONS:
-        return _truth(known.value, language)
-    if _is_negated_day(known):
-        return f"-{known.given[1].said(language)}"
-    return known.said(language).removeprefix("≈ ")
+def _operand_text(step: _Step, language: Language) -> str:
+    """Return an operand in words: a condition as true or false, else as its quantity is read."""
+    if isinstance(step.node, Apply) and step.node.op in CONDITIONS:
+        return _truth(step.value, language)
+    if _is_negated_day(step):
+        _, day = step.operands
+        return f"-{day.value_text(language)}"
+    return step.value_text(language).removeprefix("≈ ")
 
 
-def _worked(known: _Known, language: Language) -> str:
-    """Return one operation on numbers, with its result."""
-    node, given = known.node, known.given
+def _step_text(step: _Step, language: Language) -> str:
+    """Return one operation on numbers with its result, such as `3 / 2 = 1.5`."""
+    node = step.node
     assert isinstance(node, Apply)
-    if node.op in COMPARING:  # what stands beside a day is a day
-        kind = _read_as(Op.MAXIMUM, given)
-        given = [
-            one if one.quantity.unit in UNITS_IN_WORDS else one._replace(quantity=kind)
-            for one in given
-        ]
-    if node.op is Op.ADD:
-        given = sorted(given, key=_is_negated_day)
-    parts = [_part(one, language) for one in given]
-    result = known.said(language)
+    operands = _operands_as_shown(node.op, step.operands)
+    parts = [_operand_text(operand, language) for operand in operands]
+    result = step.value_text(language)
     if node.op is Op.WHEN:
-        return say(f"ledger.chosen_{'then' if given[0].value else 'otherwise'}", language, result)
+        branch = "then" if operands[0].value else "otherwise"
+        return say(f"ledger.chosen_{branch}", language, result)
     if node.op is Op.LABEL:
         return _phrase(node.op, [result], node.data, language)
     if node.op is Op.TABLE and isinstance(node.data, Table):
-        row = node.data.find([one.value for one in given])
+        row = node.data.find([operand.value for operand in operands])
         if row is None:
             return say("ledger.in_none", language, ", ".join(parts), result)
-        columns = [one.quantity for one in given]
+        columns = [operand.quantity for operand in operands]
         bands = ", ".join(map(band_text, row.bands, repeat(language), columns))
         return say("ledger.in_band", language, ", ".join(parts), bands, result)
-    if node.op is Op.RATIO and given[1].value != 0:
-        text = f"{parts[0]} / {parts[1]}"
+    if node.op is Op.RATIO and operands[1].value != 0:
+        text = f"{parts[0]} / {parts[1]}"  # its value for a divisor of 0 is not worth telling
     else:
         text = _phrase(node.op, parts, node.data, language)
     if node.op in CONDITIONS:
-        return f"{text}: {_truth(known.value, language)}"
+        return f"{text}: {_truth(step.value, language)}"
     relation = result if result.startswith("≈") else f"= {result}"
     return f"{text} {relation}"
 
 
+def _operands_as_shown(op: Op, operands: Sequence[_Step]) -> Sequence[_Step]:
+    """Return *operands* so that a number compared with a date shows as a date, and a subtracted date stands last."""
+    if op in COMPARING:
+        quantity = _result_quantity(Op.MAXIMUM, operands)
+        return [
+            step if step.quantity.unit in UNITS_IN_WORDS else step._replace(quantity=quantity)
+            for step in operands
+        ]
+    if op is Op.ADD:
+        return sorted(operands, key=_is_negated_day)
+    return operands
+
+
 def _bracketed(text: str, node: Node, around: Op, position: int) -> str:
-    """Return the *text* of *node* as it stands among the arguments of *around*."""
+    """Return the *text* of *node*, in brackets if it needs them as an argument of the operator *around*."""
     tight = (Op.MULTIPLY, Op.DIVIDE, Op.RATIO, Op.SUBTRACT)
     loose = (Op.ADD, Op.SUBTRACT, Op.DIVIDE)
     is_divisor = around in (Op.DIVIDE, Op.RATIO) and position == 1
     if is_divisor and isinstance(node, Constant) and "/" in text:
-        return f"({text})"
+        return f"({text})"  # a fraction such as 2/3
     if not isinstance(node, Apply):
         return text
     if is_divisor and node.op in (Op.MULTIPLY, Op.RATIO):
         return f"({text})"
     if around in _SIGNS and node.op in (Op.WHEN, Op.ROUND, *CONDITIONS):
         return f"({text})"  # words have no precedence
-    mixed = {node.op, around} == {Op.ALL, Op.ANY}
-    return f"({text})" if mixed or (node.op in loose and around in tight) else text
+    mixes_and_with_or = {node.op, around} == {Op.ALL, Op.ANY}
+    return f"({text})" if mixes_and_with_or or (node.op in loose and around in tight) else text
 
 
 def band_text(band: Band, language: Language, quantity: Quantity = ANY) -> str:
@@ -286,12 +303,13 @@ _SIGNS: Mapping[Op, str] = FrozenDict(
 def _phrase(op: Op, parts: Sequence[str], data: Hashable, language: Language) -> str:
     """Return *op* of *parts* by its sign, or by its words in the catalogue."""
     if op in _SIGNS:
-        told = f" {_SIGNS[op]} ".join(parts)
-        return re.sub(r" \+ -(?:1 × |(?=\d))", " − ", told) if op is Op.ADD else told
+        text = f" {_SIGNS[op]} ".join(parts)
+        # In a sum, `a + -3` becomes `a − 3`, and `a + -1 × b` becomes `a − b`.
+        return re.sub(r" \+ -(?:1 × |(?=\d))", " − ", text) if op is Op.ADD else text
     match op, data:
         case Op.LABEL, name:
-            called = name.in_(language) if isinstance(name, Text) else name
-            return f"{called}: {parts[0]}"
+            label = name.in_(language) if isinstance(name, Text) else name
+            return f"{label}: {parts[0]}"
         case Op.ROUND, (decimals, mode):
             return say(
                 "ledger.op_round", language, say(f"ledger.{mode}", language), decimals, *parts
@@ -305,7 +323,7 @@ def _phrase(op: Op, parts: Sequence[str], data: Hashable, language: Language) ->
                 for row in rows
             )
             return say("ledger.op_table", language, ", ".join(parts), f"[{shown}]")
-        case Op.TABLE, name:
+        case Op.TABLE, name:  # a setting, whose table a covenant has yet to give
             return say("ledger.op_table_named", language, ", ".join(parts), name)
         case ((Op.ALL | Op.ANY), _):
             return f" {say(f'ledger.op_{op}', language)} ".join(parts)
@@ -330,8 +348,8 @@ def canonical_text(root: Node) -> str:
                 parts = (q.unit, q.low, q.high, q.decimals, q.step, *map(repr, q.names))
                 lines.append(f"? {name} {' '.join(map(str, parts))}")
             case Apply(op, args, data):
-                given = "" if data is None else f" [{_data_text(data)}]"
-                lines.append(f"{op}{given} {' '.join(str(numbers[arg]) for arg in args)}")
+                data_text = "" if data is None else f" [{_data_text(data)}]"
+                lines.append(f"{op}{data_text} {' '.join(str(numbers[arg]) for arg in args)}")
     return "\n".join(lines)
 
 
@@ -341,6 +359,7 @@ def fingerprint(text: str) -> str:
 
 
 def _data_text(data: Hashable) -> str:
+    """Return an operator's data, such as its table or its decimals, as the text that fingerprints hash."""
     if isinstance(data, Table):
         rows = "; ".join(
             " & ".join(f"{b.low} {b.with_low} {b.high} {b.with_high}" for b in row.bands)

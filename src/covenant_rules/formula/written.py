@@ -88,6 +88,8 @@ class Written(Fraction, MayBeDays):
         return Written(self)
 
     def __getattr__(self, name: str) -> object:
+        """Give the attributes of the date or duration that the number stands for, if any."""
+        # An unset slot arrives here too, and `type_of` would ask for it again.
         is_of_days = name not in Written.__slots__ and type_of(self) is not None
         attribute = day_attribute(self, name) if is_of_days else None
         if attribute is None:
@@ -107,7 +109,7 @@ class Written(Fraction, MayBeDays):
         """Round as `Decimal.quantize` does."""
         decimals = decimals_like(exp)
         mode = DECIMAL_MODES.get(rounding or decimal.getcontext().rounding)
-        if mode is None or decimals < 0:
+        if mode is None or decimals < 0:  # a rounding that only `Decimal` has
             return Written(self._decimal().quantize(Decimal(1).scaleb(-decimals), rounding))
         return Written(round_exact(self, decimals, mode))
 
