@@ -105,7 +105,7 @@ class Plugin(AddedFields):
         if sector is None or not isinstance(sector.editions, LazyRules):
             return self.outcome
         prove_rules = partial(_sound_rules, sector)
-        return self._run(partial(_with_time_limit, prove_rules, self.origin))
+        return self._run(partial(_guarded, prove_rules, self.origin))
 
     def _run(self, work: Callable[[], Outcome]) -> Outcome:
         if not self.quiet:
@@ -155,7 +155,7 @@ class Claim:
 
     def plugin(self) -> Plugin:
         """Return the plugin that is imported when it is first needed."""
-        read = partial(_with_time_limit, partial(_outcome, self), self.origin, self.target)
+        read = partial(_guarded, partial(_outcome, self), self.origin, self.target)
         return Plugin(self.name, self.origin, read)
 
 
@@ -252,7 +252,8 @@ class _TimeIsUp(BaseException):
     """Ends a plugin's import at the time limit. It is no `Exception`, so that the plugin does not catch it."""
 
 
-def _with_time_limit(work: Callable[[], Outcome], origin: Origin, target: str = "") -> Outcome:
+# Pickled registries name this function and `_outcome`, so both keep their names.
+def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> Outcome:
     """Run the code of one plugin for a limited time; raises nothing but what Ctrl-C does.
 
     *target* is the entry point that *work* imports, if any.
