@@ -31,8 +31,8 @@ UNITS = {"a": 95, "b": "89.99", "c": 90, "d": (50, 30), "e": (None, 10)}
 @needed
 def test_it_names_the_same_candidates(monkeypatch: pytest.MonkeyPatch) -> None:
     """Every decision is asked of it, about what is sure and what may be; it leaves no thread behind."""
-    asked, fired = [], durable._fired
-    monkeypatch.setattr(durable, "_fired", lambda *told: asked.append(told) or fired(*told))
+    asked, fired = [], durable._matching_facts
+    monkeypatch.setattr(durable, "_matching_facts", lambda *told: asked.append(told) or fired(*told))
     before = threading.active_count()
     found = concluded(UNITS, POLICY)
 
@@ -45,7 +45,7 @@ def test_it_names_the_same_candidates(monkeypatch: pytest.MonkeyPatch) -> None:
 @needed
 def test_other_candidates_are_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     """If it names others nothing is concluded, and both are told."""
-    monkeypatch.setattr(durable, "_fired", lambda ways, facts: {1})
+    monkeypatch.setattr(durable, "_matching_facts", lambda ways, facts: {1})
     with pytest.raises(InferenceError) as error:
         concluded(UNITS, POLICY)
 
@@ -69,7 +69,7 @@ def test_without_it_the_same_is_concluded(
 
 
 @needed
-@pytest.mark.parametrize("count", [durable.MOST, durable.MOST + 1, 3 * durable.MOST])
+@pytest.mark.parametrize("count", [durable.MAX_COLUMNS, durable.MAX_COLUMNS + 1, 3 * durable.MAX_COLUMNS])
 def test_it_bears_any_number_of_conditions(count: int) -> None:
     """More conditions than one fact may fire are joined in groups."""
     parts = ", ".join(['{points: ">= 60"}'] * count + ['{points: "> 90"}'])

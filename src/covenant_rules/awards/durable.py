@@ -1,8 +1,10 @@
-"""A second computation of the candidates for classes and awards, by durable-rules (the extra `durable`).
+"""A cross-check of the candidates for classes and awards, by the rule engine durable-rules (the extra `durable`).
 
-Each unit or person becomes a flat fact of integers, which say on which side of each limit it lies. The result of
-one condition is a field of the next fact. Only that part of durable-rules was measured to be right, so its joins,
-its negation and its host, whose timers never end, are not used. No text of a user reaches it.
+A *column* has an integer for each unit or person: `PASSES` (0) or more where a test passes, and less where it fails.
+The engine combines columns by "and" or "or", taking each row as one flat fact. The result is a column again.
+
+Only that part of durable-rules was measured to be right, so its joins, its negation and its host, whose timers
+never end, are not used. No text of a user reaches it.
 """
 
 from __future__ import annotations
@@ -15,7 +17,12 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.awards.evaluate import Evaluator, expand_named_conditions, outside, striking
+from covenant_rules.awards.evaluate import (
+    Evaluator,
+    expand_named_conditions,
+    outside,
+    veto_condition,
+)
 from covenant_rules.awards.subjects import is_unit_level_condition
 from covenant_rules.formula.table import Band
 from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Measured, Not, OfUnit
@@ -26,10 +33,9 @@ if TYPE_CHECKING:
     from covenant_rules.formula.interval import Interval
 
 MODULE = "durable_rules_engine"
-MOST = 50  # of the rules that one fact fires at once the engine bears 64
-KEPT, BROKEN = 0, -1
+MAX_COLUMNS = 50  # the engine bears at most 64 rules that one fact fires at once
+PASSES, FAILS = 0, -1
 Column = Sequence[int]
-"""For each unit, or each person, whether something is kept; below zero it is not."""
 
 
 def installed() -> bool:
@@ -48,139 +54,164 @@ class Chain:
     evaluator: Evaluator
     _columns: dict[tuple[Condition, str, bool, bool], Column] = field(factory=dict, init=False)
 
-    def agree(self, rule: ClassRule | AwardRule, asked: Condition) -> None:
-        """Check that durable-rules and the evaluator find the same candidates for the condition *asked*.
+    def check_candidates(self, rule: ClassRule | AwardRule, condition: Condition) -> None:
+        """Check that durable-rules and the evaluator find the same candidates by *condition*.
 
         Raises:
             InferenceError: the evaluator names others, so nothing may be concluded.
         """
         award = "" if isinstance(rule, ClassRule) else rule.id
         people = isinstance(rule, AwardRule) and rule.to_people
-        kept = self.kept(asked, award, people=people, holds=True)
+        column = self.column(condition, award, people=people, holds=True)
         subjects = self.evaluator.facts.subjects(people=people)
-        named = {who for who, by in zip(subjects, kept, strict=True) if by >= KEPT}
-        read = self.evaluator.truth(asked, award, people=people).possible
-        if named != read:
-            durable, direct = (", ".join(sorted(one)) or "—" for one in (named, read))
-            told = diagnostic("E869", name=rule.title, durable=durable, direct=direct)
-            raise InferenceError(told)
+        by_durable = {who for who, value in zip(subjects, column, strict=True) if value >= PASSES}
+        by_evaluator = self.evaluator.truth(condition, award, people=people).possible
+        if by_durable != by_evaluator:
+            durable = ", ".join(sorted(by_durable)) or "—"
+            direct = ", ".join(sorted(by_evaluator)) or "—"
+            error = diagnostic("E869", name=rule.title, durable=durable, direct=direct)
+            raise InferenceError(error)
 
-    def kept(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
-        """Return a number for each unit or person: at least 0 if *asked* may hold, or without *holds* may fail."""
-        key = (asked, award, people, holds)
+    def column(self, condition: Condition, award: str, *, people: bool, holds: bool) -> Column:
+        """Return the column of the test "*condition* may hold", or without *holds* of "it may fail"."""
+        key = (condition, award, people, holds)
         if key not in self._columns:
-            self._columns[key] = self._infer(asked, award, people=people, holds=holds)
+            self._columns[key] = self._infer(condition, award, people=people, holds=holds)
         return self._columns[key]
 
-    def _infer(self, asked: Condition, award: str, *, people: bool, holds: bool) -> Column:
+    def _infer(self, condition: Condition, award: str, *, people: bool, holds: bool) -> Column:
+        """Compute the column of the test "*condition* may hold", or without *holds* of "it may fail"."""
         facts = self.evaluator.facts
         subjects = facts.subjects(people=people)
-        if people and is_unit_level_condition(asked):
-            asked = OfUnit(asked)
-        match asked:
+        if people and is_unit_level_condition(condition):
+            condition = OfUnit(condition)
+        match condition:
             case Not(inner):
-                return self.kept(inner, award, people=people, holds=not holds)
+                return self.column(inner, award, people=people, holds=not holds)
             case OfUnit(inner):
-                kept = self.kept(inner, award, people=False, holds=holds)
-                by_unit = dict(zip(facts.subjects(people=False), kept, strict=True))
+                column = self.column(inner, award, people=False, holds=holds)
+                by_unit = dict(zip(facts.subjects(people=False), column, strict=True))
                 return [by_unit[facts.units[who]] for who in subjects]
-            case Marked("holds"):
-                return self.kept(
-                    expand_named_conditions(facts.policy, asked), "", people=people, holds=holds
-                )
+            case Marked("holds"):  # a condition that the policy defines under a name
+                definition = expand_named_conditions(facts.policy, condition)
+                return self.column(definition, "", people=people, holds=holds)
             case Marked("veto"):
-                strikes = striking(facts.policy, asked, people=people)
-                return self.kept(strikes, "", people=people, holds=holds)
+                definition = veto_condition(facts.policy, condition, people=people)
+                return self.column(definition, "", people=people, holds=holds)
             case AllOf(parts) | AnyOf(parts):
-                columns = [self.kept(part, award, people=people, holds=holds) for part in parts]
-                return _concluded(columns, len(subjects), every=isinstance(asked, AllOf) is holds)
+                columns = [self.column(part, award, people=people, holds=holds) for part in parts]
+                # For "all of" to hold, every part must hold; for "any of" to fail, every part must fail.
+                needs_all = isinstance(condition, AllOf) is holds
+                return _combine(columns, len(subjects), needs_all=needs_all)
             case Measured(_, band):
-                values = facts.column(asked, award)
-                without_number = BROKEN if holds else KEPT  # it is outside all limits
-                columns = [
-                    [
-                        _by(values[who], limit) if who in values else without_number
-                        for who in subjects
-                    ]
-                    for part in ((band,) if holds else outside(band))
-                    for limit in (evolve(part, high=None), evolve(part, low=None))
-                    if limit.limits
-                ]
-                return _concluded(columns, len(subjects), every=holds)
-        recorded = self.evaluator.truth(asked, award, people=people)
+                return _band_column(band, facts.column(condition, award), subjects, holds=holds)
+        # What is on record, such as a violation or an earlier award, is taken from the evaluator.
+        recorded = self.evaluator.truth(condition, award, people=people)
         if holds:
-            return [KEPT if who in recorded.possible else BROKEN for who in subjects]
-        return [BROKEN if who in recorded.sure else KEPT for who in subjects]
+            return [PASSES if who in recorded.possible else FAILS for who in subjects]
+        return [FAILS if who in recorded.sure else PASSES for who in subjects]
 
 
-def _concluded(columns: Sequence[Column], count: int, *, every: bool) -> Column:
-    """Combine *columns* of conditions in durable-rules, by "and" if *every* is true and else by "or"."""
+def _band_column(
+    band: Band, values: Mapping[str, Interval], subjects: Sequence[str], *, holds: bool
+) -> Column:
+    """Return the column of the test "the value may lie in *band*", or without *holds* of "it may lie outside".
+
+    To lie in 80 to 90 is to meet both `>= 80` and `<= 90`. To lie outside is to meet `< 80` or `> 90`.
+    """
+    bands = (band,) if holds else outside(band)
+    limits = [
+        limit
+        for part in bands
+        for limit in (evolve(part, high=None), evolve(part, low=None))
+        if limit.limits
+    ]
+    without_number = FAILS if holds else PASSES  # who has no number lies outside every band
+    columns = [
+        [_test_limit(values[who], limit) if who in values else without_number for who in subjects]
+        for limit in limits
+    ]
+    return _combine(columns, len(subjects), needs_all=holds)
+
+
+def _combine(columns: Sequence[Column], row_count: int, *, needs_all: bool) -> Column:
+    """Combine *columns* in durable-rules, by "and" with *needs_all* and else by "or"."""
     if not columns:
-        return [KEPT if every else BROKEN] * count
+        return [PASSES if needs_all else FAILS] * row_count
     if len(columns) == 1:
         return columns[0]
-    if len(columns) > MOST:
-        groups = [columns[n : n + MOST] for n in range(0, len(columns), MOST)]
-        return _concluded(
-            [_concluded(group, count, every=every) for group in groups], count, every=every
-        )
-    tests = [{"$gte": {f"f{n}": KEPT}} for n in range(len(columns))]
+    if len(columns) > MAX_COLUMNS:
+        batches = [columns[n : n + MAX_COLUMNS] for n in range(0, len(columns), MAX_COLUMNS)]
+        combined = [_combine(batch, row_count, needs_all=needs_all) for batch in batches]
+        return _combine(combined, row_count, needs_all=needs_all)
+    # A row becomes a fact such as {"f0": 0, "f1": -1}, and each column has a test of its field.
+    tests = [{"$gte": {f"f{n}": PASSES}} for n in range(len(columns))]
     rows = list(zip(*columns, strict=True))
     distinct = list(dict.fromkeys(rows))  # subjects that are alike share one fact
-    facts = [{f"f{n}": by for n, by in enumerate(row)} for row in distinct]
-    fired = _fired([tests] if every else [[test] for test in tests], facts)
-    results = {row: KEPT if n in fired else BROKEN for n, row in enumerate(distinct)}
+    facts = [{f"f{n}": value for n, value in enumerate(row)} for row in distinct]
+    # "And" is one rule with all tests; "or" is one rule for each test.
+    rules = [tests] if needs_all else [[test] for test in tests]
+    passing = _matching_facts(rules, facts)
+    results = {row: PASSES if n in passing else FAILS for n, row in enumerate(distinct)}
     return [results[row] for row in rows]
 
 
-def _by(value: Interval, limit: Band) -> int:
-    """Return at least 0 if some number in the range *value* meets the one-sided *limit*, and else less."""
+def _test_limit(value: Interval, limit: Band) -> int:
+    """Return `PASSES` or more if some number in the range *value* meets the one-sided *limit*, and else less."""
+    # The limit can be met if `upper` lies above `lower`, or equals it where the limit includes its end.
     if limit.low is not None:
         upper = value.high
         lower: Fraction | None = limit.low
-        closed = limit.with_low
+        includes_end = limit.with_low
     else:
         upper = limit.high
         lower = value.low
-        closed = limit.with_high
-    if upper is None or lower is None:
-        return KEPT
+        includes_end = limit.with_high
+    if upper is None or lower is None:  # the range has no end on that side
+        return PASSES
     gap = upper.numerator * lower.denominator - lower.numerator * upper.denominator
-    return (gap > 0) - (gap < 0) - (not closed)
+    sign = (gap > 0) - (gap < 0)
+    return sign if includes_end else sign - 1
 
 
-def _fired(rules: Sequence[Sequence[Any]], facts: Sequence[Mapping[str, int]]) -> set[int]:
-    """Return the numbers of the *facts* that fire one of *rules*, each a list of tests.
+def _matching_facts(rules: Sequence[Sequence[Any]], facts: Sequence[Mapping[str, int]]) -> set[int]:
+    """Return the indexes of the *facts* that fire one of *rules*, each a list of tests.
 
     The C module is driven without its host. An event opens the session, since one in which nothing fired
     cannot be deleted; and whatever fires is fetched at once.
     """
     engine = import_module(MODULE)
-    given: dict[str, Any] = {
+    # Only our facts have `kind: 1`, so the opening event fires no rule but its own.
+    patterns: dict[str, Any] = {
         f"r{n}": {"$and": [{"kind": 1}, *tests]} for n, tests in enumerate(rules)
     }
-    given["open"] = {"$open": 1}
-    definition: dict[str, Any] = {name: {"all": [{"m": tests}]} for name, tests in given.items()}
-    handle = engine.create_ruleset("awards", json.dumps(definition))
-    told = {"id": "0", "sid": "0", "$open": 1}
-    _, state = engine.assert_event(handle, json.dumps(told))
-    found = _fetched(engine, handle, state)
+    patterns["open"] = {"$open": 1}
+    ruleset = {name: {"all": [{"m": pattern}]} for name, pattern in patterns.items()}
+    handle = engine.create_ruleset("awards", json.dumps(ruleset))
+    # `sid` is the session. The opening event has the id 0, so the facts count from 1.
+    opening = {"id": "0", "sid": "0", "$open": 1}
+    _, state = engine.assert_event(handle, json.dumps(opening))
+    fired_ids = _fetch_fired_ids(engine, handle, state)
     try:
-        for number, fact in enumerate(facts, start=1):
-            told = {"id": str(number), "sid": "0", "kind": 1, **fact}
-            _, state = engine.assert_fact(handle, json.dumps(told))
-            found |= _fetched(engine, handle, state)
+        for fact_id, fact in enumerate(facts, start=1):
+            message = {"id": str(fact_id), "sid": "0", "kind": 1, **fact}
+            _, state = engine.assert_fact(handle, json.dumps(message))
+            fired_ids |= _fetch_fired_ids(engine, handle, state)
     finally:
         engine.delete_state(handle, "0")
         engine.delete_ruleset(handle)
-    return {number - 1 for number in found}
+    return {fact_id - 1 for fact_id in fired_ids}
 
 
-def _fetched(engine: Any, handle: int, state: int) -> set[int]:
-    found, started = set(), engine.start_action_for_state(handle, state)
-    fired = started[1] if started else None
-    while fired:
-        ((matched,),) = (one.values() for one in json.loads(fired).values())
-        found.add(int(matched["id"]))
-        fired = engine.complete_and_start_action(handle, state)
-    return found
+def _fetch_fired_ids(engine: Any, handle: int, state: int) -> set[int]:
+    """Complete the engine's pending actions, and return the ids of the facts that fired them."""
+    ids = set()
+    started = engine.start_action_for_state(handle, state)
+    action = started[1] if started else None
+    while action:
+        # An action is JSON with one rule and one fact: {"r0": {"m": {"id": "3", …}}}
+        (matches,) = json.loads(action).values()
+        (fact,) = matches.values()
+        ids.add(int(fact["id"]))
+        action = engine.complete_and_start_action(handle, state)
+    return ids

@@ -10,6 +10,7 @@ from covenant_rules.compiled.titles import upper_first
 from covenant_rules.model.policy import AwardRule
 from covenant_rules.text.language import Text
 
+# Such as "Next year's ", " năm học 2026–2027" (school year) or " nhiệm kỳ tới" (next term).
 _TERM_OF_OFFICE = re.compile(
     r"^next year['’]s "
     r"|,? \(?(?:cho |for |in |of )?"
@@ -29,18 +30,19 @@ def offices(bloc: Bloc) -> list[AwardRule]:
 def officers(bloc: Bloc) -> dict[str, set[str]]:
     """Return, by office, the units that were elected to it in the year before that of *bloc*.
 
-    A unit that `facts.earlier` states replaces the linked one, so that a head can be corrected.
+    Elections are *stated* under `facts.earlier` in `awards.yaml`, or come from a *linked* earlier year.
+    A stated one replaces the linked one, so that a head can be corrected.
     """
     if bloc.awards is None:
         return {}
     ids = [office.id for office in offices(bloc)]
-    stated = [held for held in bloc.awards.year.earlier or () if held.award in ids]
-    linked = [held for held in bloc.links.earlier or () if held.award in ids and not held.is_open]
-    year = _year_of_election(bloc, [held.year for held in stated] + [held.year for held in linked])
+    stated = [win for win in bloc.awards.year.earlier or () if win.award in ids]
+    linked = [win for win in bloc.links.earlier or () if win.award in ids and not win.is_open]
+    year = _year_of_election(bloc, [win.year for win in stated] + [win.year for win in linked])
     holders = {}
     for office in ids:
-        stated_units = {held.unit for held in stated if (held.award, held.year) == (office, year)}
-        linked_units = {held.who for held in linked if (held.award, held.year) == (office, year)}
+        stated_units = {win.unit for win in stated if (win.award, win.year) == (office, year)}
+        linked_units = {win.who for win in linked if (win.award, win.year) == (office, year)}
         holders[office] = stated_units or linked_units
     return holders
 

@@ -1,4 +1,9 @@
-"""How a quota is divided: each bloc has its own, and within it each group or unit may."""
+"""Find who competes with whom for the places of a quota.
+
+A *part* is a set of units or people with places of its own. Each bloc is a part, unless the quota says
+`within: all`. With `within: group` or `within: unit`, each group or unit of a bloc is one.
+A group's members are listed in `awards.yaml`, or come from *linked* results, which may still be undecided.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +48,7 @@ class Division:
 
 
 def groups_of(policy: Policy, quota: Quota, links: Links) -> dict[str, list[str]]:
-    """Return the groups of each unit or person, leaving out those that have no share of *quota* of their own."""
+    """Return the groups of each unit or person, listed or linked, except those that *quota* disregards."""
     groups = defaultdict[str, list[str]](list)
     for name, members in policy.year.groups.items():
         if name not in quota.except_groups:
@@ -52,7 +57,7 @@ def groups_of(policy: Policy, quota: Quota, links: Links) -> dict[str, list[str]
     for who, name in _linked_members(links, quota, YES):
         if name not in groups[who]:
             groups[who].append(name)
-    if undone("overlapping-groups"):
+    if undone("overlapping-groups"):  # an old record counts a unit in its first group only
         return {who: names[:1] for who, names in groups.items()}
     return {who: sorted(names) for who, names in groups.items()}
 
@@ -68,27 +73,31 @@ def _linked_members(links: Links, quota: Quota, membership: Interval) -> Iterato
 
 def divide(facts: Facts, quota: Quota) -> Division:
     """Return who competes with whom for *quota*: by bloc, group or unit. A person without a group has their unit's."""
-    within = "unit" if quota.by_class else quota.within or ""
+    # A quota whose size goes by the class of the unit gives each unit its own places.
+    within = "unit" if quota.by_class else (quota.within or "")
     # A ballot is held by one body, whichever blocs its candidates come from.
     across_blocs = within == ALL or (quota.order is Order.VOTES and not within)
     groups: dict[str, list[str]] = {}
-    possible_groups = defaultdict[str, list[str]](list)
+    undecided_groups = defaultdict[str, list[str]](list)
     if within == "group":
         links = facts.standings.bloc.links
         groups = groups_of(facts.policy, quota, links)
         for who, name in _linked_members(links, quota, MAYBE):
-            possible_groups[who].append(name)
+            undecided_groups[who].append(name)
     awaited: set[Part] = set()
     part_of = {}
     overlaps = {}
     for who, unit in facts.units.items():
         bloc = None if across_blocs else facts.results[unit].card.bloc
-        names = [unit] if within == "unit" else groups.get(who) or groups.get(unit) or [""]
+        # Those without a group form the part "" together.
+        names = [unit] if within == "unit" else (groups.get(who) or groups.get(unit) or [""])
         part_of[who] = Part(bloc, names[0])
         if len(names) > 1:
             overlaps[who] = [Part(bloc, name) for name in names]
-        if unit in possible_groups and (who == unit or who not in groups):
-            possible_parts = {Part(bloc, name) for name in (*names, *possible_groups[unit])}
+        goes_by_unit = who == unit or who not in groups
+        if unit in undecided_groups and goes_by_unit:
+            # Every part in which they may end up has to wait for the linked result.
+            possible_parts = {Part(bloc, name) for name in (*names, *undecided_groups[unit])}
             if len(possible_parts) > 1 and unit not in facts.numbers.bystanders:
                 awaited |= possible_parts
     except_groups = frozenset(quota.except_groups)

@@ -19,11 +19,15 @@ class Rivals:
     leaving: int = 0
 
     def ahead_of(self, keys: Mapping[str, Interval]) -> dict[str, int]:
-        """Return, for everybody in *keys*, how many of the rivals among them stay ahead in any case."""
-        ends = (key.low for who, key in keys.items() if who in self.members)
-        lows = sorted(low for low in ends if low is not None)
+        """Return, for everybody in *keys*, how many of the rivals among them stay ahead in any case.
+
+        A greater key comes first. A rival is surely ahead if its lowest key lies above the other's highest.
+        """
+        rival_lows = sorted(
+            key.low for who, key in keys.items() if who in self.members and key.low is not None
+        )
         return {
-            who: len(lows) - bisect_right(lows, key.high) - self.leaving
+            who: len(rival_lows) - bisect_right(rival_lows, key.high) - self.leaving
             for who, key in keys.items()
             if key.high is not None
         }

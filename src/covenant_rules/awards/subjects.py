@@ -1,8 +1,12 @@
-"""Whom a condition can be about: units, people, or both."""
+"""Find whether a condition is about units or people, and keep a veto from those whom it is not about.
+
+A `Measured` condition tests a number, such as points. A `Marked` one asks for a fact of some sort by its names,
+such as the `class` `good`; the sort `holds` refers to a condition that the policy defines under a name.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from covenant_rules.model.conditions import (
     ANY,
@@ -25,32 +29,33 @@ def is_unit_level_condition(condition: Condition) -> bool:
     """Say whether *condition* tests points, figures or a class, which for a person are those of their unit."""
     is_class = isinstance(condition, Marked) and condition.what == "class"
     is_result = is_class or isinstance(condition, Measured)
-    return is_result and not undone("conditions-on-people")
+    return is_result and not undone("conditions-on-people")  # true only in an old record's replay
 
 
 def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:
     """Return whether a simple *condition* can hold of units, of people, or of both."""
     year = policy.year
     match condition:
-        case Measured() | Marked("class" | "struck"):
+        case Measured() | Marked("class" | "struck"):  # `struck`: by a veto line of the covenant
             return frozenset({To.UNITS})
         case Marked("veto", names) if {ANY, *(veto.id for veto in policy.vetoes)}.isdisjoint(names):
-            return frozenset({To.UNITS})  # a veto line of the covenant
+            # It names no veto of the policy, so only veto lines of the covenant.
+            return frozenset({To.UNITS})
         case Marked("award", names) if ANY not in names:
             return frozenset(award.to for award in policy.awards if award.id in names)
         case Marked("group" | "registered" | "reported" as kind, names):
             lists = {"group": year.groups, "registered": year.registered, "reported": year.reports}
-            listed = lists[kind] or {}
-            return _kinds(policy, [listed.get(name, ()) for name in names])
-        case Marked("passed", names):
-            counts = (year.ballots.get(name) for name in names)
-            return _kinds(
-                policy, [count.votes or count.stated if count else () for count in counts]
-            )
+            members = lists[kind] or {}
+            return _subjects_in(policy, [members.get(name, ()) for name in names])
+        case Marked("passed", names):  # the candidates of each ballot tell
+            results = (year.ballots.get(name) for name in names)
+            candidates = [(result.votes or result.stated) if result else () for result in results]
+            return _subjects_in(policy, candidates)
     return EVERYBODY
 
 
-def _kinds(policy: Policy, lists: list[Iterable[str]]) -> frozenset[To]:
+def _subjects_in(policy: Policy, lists: Sequence[Iterable[str]]) -> frozenset[To]:
+    """Return whether *lists* of ids hold units, people, or both."""
     if not all(lists):  # an empty list may be meant for either
         return EVERYBODY
     people = {person.person for person in policy.year.people}
@@ -72,6 +77,7 @@ def without_exempt_parts(policy: Policy, veto: Condition, *, negated: bool = Fal
             return without_exempt_parts(policy, AnyOf(named), negated=negated)
         case Measured("points" | "percent", _, str(part)):
             exempt = Marked(EXEMPT, (part,))
+            # For an exempt unit the limit counts as missed, or under a `not` as met, so it does not strike.
             return AnyOf((veto, exempt)) if negated else AllOf((veto, Not(exempt)))
     return veto
 
@@ -92,4 +98,5 @@ def personal_part(policy: Policy, veto: Condition, *, negated: bool = False) -> 
             return personal_part(policy, AnyOf(named), negated=negated)
     if To.PEOPLE in possible_subjects(policy, veto):
         return veto
+    # It must not strike: `AnyOf(())` never holds, and `AllOf(())` always does, which the `not` reverses.
     return AllOf(()) if negated else AnyOf(())

@@ -31,5 +31,8 @@ def means_no_violation(kind: str) -> bool:
 
 
 def may_deny_a_violation(kind: str) -> bool:
-    """Say whether *kind* begins like both "không phát hiện vi phạm" and "không nộp báo cáo"."""
+    """Say whether *kind* begins with a "no" or "not", and so may mean that there was no violation.
+
+    "Không phát hiện vi phạm" (none found) does, but "không nộp báo cáo" (no report sent) is a violation.
+    """
     return bool(re.match(_DENIAL, id_of(kind)))
