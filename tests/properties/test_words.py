@@ -286,7 +286,7 @@ def test_a_working_comes_out_as_printed_and_ends_in_the_points(covenants, is_sho
     equations = 0
     for line, rule, values, points in trials(covenants):
         told = list(rule.figures) if is_short else []
-        working = Working(rule, names_of(rule), values, line.effect, "en", round_without_crossing, told=told)
+        working = Working(rule, names_of(rule), values, line.effect, "en", round_without_crossing, printed=told)
         text = plain_numbers(working.text())
         figures = {name: values[symbol] for symbol, name in names_of(rule).items()}
         for pattern, test in BANDS[:6]:

@@ -143,6 +143,6 @@ def test_every_answer_has_one_worth_and_it_is_the_score(bloc):
             if not limits.contains(answer) or (grain and answer % grain):
                 continue
             (piece,) = (one for one in pieces if one.band.meets(Interval.point(answer)))
-            assert piece.worth(answer) == evaluate([formula], {figure.name: answer})[0], formula
+            assert piece.points_at(answer) == evaluate([formula], {figure.name: answer})[0], formula
             held += 1
     assert held > 40

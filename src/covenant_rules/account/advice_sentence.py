@@ -1,4 +1,7 @@
-"""The sentence of an account that tells a unit which figures would earn more points."""
+"""The sentence of an account that tells a unit which figures would earn more points.
+
+A `Requirement` is what a search found: new `values` for some figures, and the `points` that they would give.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +17,10 @@ from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.language import Language, say
 
 
-def must_sentence(
+def advice_sentence(
     criterion: Criterion, requirement: Requirement, evidence: UnitEvidence, language: Language
 ) -> str:
-    """Return which figures would give *criterion* how many points.
+    """Return a sentence such as "It would earn 20 points if the result fell to 0".
 
     The search has scored just these values, so the sentence does not say that no others would do.
     """
@@ -31,10 +34,10 @@ def must_sentence(
     if points > criterion.points and has_bonus:
         aim = say("needs.with_bonus", language, aim)
     text = say("needs.for_points", language, aim, changes)
-    if points == criterion.points == 0:
+    if points == criterion.points == 0:  # "It would lose no points if …"
         text = say("needs.for_no_loss", language, changes)
     for period in evidence.covenant.periods:
-        if period.id == requirement.period:
+        if period.id == requirement.period:  # "First half alone: it would earn …"
             return say("needs.in_period", language, period.title, lower_first(text))
     return text
 
@@ -42,13 +45,14 @@ def must_sentence(
 def _change(
     name: str, needed: Fraction, criterion: Criterion, evidence: UnitEvidence, language: Language
 ) -> str:
-    measure = name.partition("@")[0]
+    """Return how one figure would have to change, such as "late reports fell to 0"."""
+    measure = name.partition("@")[0]  # `late@h1` is the measure `late` in the period h1
     quantity = evidence.covenant.measures[measure].quantity
     key = "needs.more" if needed > evidence.report.values[name] else "needs.less"
     title = figure_title(evidence.covenant, measure, language)
     figures = {source.node for line in criterion.lines for source in line.sources.values()}
-    if quantity.unit in UNITS_IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:  # a level, a date or a yes neither rises nor falls
         key = "needs.answer"
-    elif figures == {Symbol(measure, quantity)}:
+    elif figures == {Symbol(measure, quantity)}:  # the criterion's only figure needs no title
         title = say("clauses.result", language)
     return say(key, language, title, format_figure(needed, quantity, language))

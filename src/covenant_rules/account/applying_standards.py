@@ -23,25 +23,27 @@ def reduced_standards(ledger: Ledger) -> dict[str, Fraction]:
     A content whose other criteria are scaled up keeps its standard, and is not among them.
     """
     card = ledger.card
-    if ledger.bloc is None or not any(node.not_applicable for node in card.filled.nodes.values()):
+    covenant = card.filled  # with the unit's own rules in its slots
+    # A part's `not_applicable` says how an exemption is treated; without any, none reduces a standard.
+    if ledger.bloc is None or not any(node.not_applicable for node in covenant.nodes.values()):
         return {}
     standards = standards_of(evidence_of(ledger.bloc, card.stage).of(card.unit))
     reduced = {}
-    for content in card.filled.contents:
-        if standards[content.id].portion == 1:
+    for content in covenant.contents:
+        if standards[content.id].portion == 1:  # all of it applies
             continue
         reduced[content.id] = standards[content.id].points
-        of_headings = defaultdict[str, Fraction](Fraction)
+        heading_sums = defaultdict[str, Fraction](Fraction)
         for criterion in content.criteria:
             reduced[criterion.id] = standards[criterion.id].points
             for heading in criterion.headings:
-                of_headings[heading.id] += reduced[criterion.id]
-        reduced |= of_headings
-    return {part: _printed(points, card.filled.rounding) for part, points in reduced.items()}
+                heading_sums[heading.id] += reduced[criterion.id]
+        reduced |= heading_sums
+    return {part: _printed(points, covenant.rounding) for part, points in reduced.items()}
 
 
 def _printed(standard: Fraction, rounding: Rounding) -> Fraction:
-    """Return a standard as it is; one without an end, as after a change of post, rounded like points."""
+    """Return standard points as they are, or rounded like points if their decimals never end, as with 10/3."""
     if decimal_places(standard) is not None:
         return standard
     return printed_points(Interval.point(standard), rounding).exact or standard

@@ -1,4 +1,4 @@
-"""Sentences on the figures and slots that keep totals open."""
+"""Sentences on what keeps totals open: missing figures that the whole bloc is compared with, and empty slots."""
 
 from __future__ import annotations
 
@@ -15,22 +15,28 @@ MAX_UNITS_NAMED = 10
 
 
 def awaited_data_notes(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]:
-    """Say whose figures the comparisons with the bloc wait for, and which slots leave a total without ends."""
-    compared: dict[tuple[str, str | None, str], None] = {}
+    """Yield whose figures the comparisons with the bloc wait for, and which slots leave a total without ends.
+
+    The first reads "Points relative to the bloc wait for “Revenue” of: An Bình, Tân Phú".
+    """
+    # Both are ordered sets.
+    comparisons: dict[tuple[str, str | None, str], None] = {}
     slots: dict[str, None] = {}
     for card in cards:
         if card.total.exact is not None:
             continue
         for role, key in map(split_variable_name, card.missing):
             if role is Role.BLOC:
-                compared[card.stage, card.bloc, key[1]] = None
+                measure = key[1]  # the key of `bloc:mean:revenue` is ("mean", "revenue")
+                comparisons[card.stage, card.bloc, measure] = None
             elif role is Role.SLOT and None in (card.total.low, card.total.high):
-                slots[key[0]] = None
-    for stage, name, measure in compared:
-        every = evidence_of(bloc, stage)
+                slot_id = key[0]
+                slots[slot_id] = None
+    for stage, bloc_name, measure in comparisons:
+        evidence = evidence_of(bloc, stage)
         titles = [
             unit.registration.title
-            for unit in map(every.of, every.members.get(name, ()))
+            for unit in map(evidence.of, evidence.members.get(bloc_name, ()))
             if unit.is_compared(measure) and _lacks(measure, unit)
         ]
         if len(titles) > MAX_UNITS_NAMED:
@@ -44,6 +50,7 @@ def awaited_data_notes(bloc: Bloc, cards: Iterable[Scorecard]) -> Iterator[Text]
 
 
 def _lacks(measure: str, evidence: UnitEvidence) -> bool:
+    """Say whether a unit has no figure for *measure*, such as `late` or `late@h1`; a computed one may be a range."""
     if measure.partition("@")[0] in evidence.covenant.computed:
         return value_of(measure, evidence).exact is None
     return evidence.measure_value(measure) is None

@@ -31,8 +31,8 @@ def render_html_table(
     """Return a table as HTML, *kind* being its class; all cells but the first are amounts."""
     parts = [f'<table class="{kind}" lang="{language}">', f"<caption>{escape(caption)}</caption>"]
     if head:
-        named = "".join(f'<th scope="col">{escape(name)}</th>' for name in head)
-        parts.append(f"<thead><tr>{named}</tr></thead>")
+        header_cells = "".join(f'<th scope="col">{escape(name)}</th>' for name in head)
+        parts.append(f"<thead><tr>{header_cells}</tr></thead>")
     parts += ["<tbody>", *map(_row, rows), "</tbody>", "</table>", ""]
     return "\n".join(parts)
 

@@ -1,4 +1,13 @@
-"""The account of one unit: signed entries that sum to its total."""
+"""The account of one unit, as a *ledger* of signed entries that sum to its total.
+
+The points of a line, of a *node* (a content or criterion) and of the whole covenant each come about in *steps*:
+a first amount, then perhaps a cap, a waiver or rounding. A `Step` has its `kind` and the formula of the points after
+it. An entry is what one step changes. Its *path*, `of`, holds the ids of its content, criterion and line, as far as
+it has them.
+
+Points are an `Interval`, whose `exact` is None while a figure is missing. `late@h1` names `late` in the period h1.
+`card.filled` is the covenant with the unit's own rules in its slots.
+"""
 
 from __future__ import annotations
 
@@ -133,22 +142,24 @@ class Ledger(AddedFields):
             named = key_text(named)
             shown = criteria_of(self.card.filled, named)
         shown_ids = {criterion.id for criterion in shown}
-        inside = defaultdict[tuple[str, ...], list[Entry]](list)
+        # By (content, criterion), or by (content,) for a content's own steps.
+        entries = defaultdict[tuple[str, ...], list[Entry]](list)
         for entry in self.entries:
-            inside[entry.of[:2]].append(entry)
+            entries[entry.of[:2]].append(entry)
         headings = self._headings()
-        for content in (node for node in self.nodes if node.depth == 0):
-            parts = tuple(
+        contents = (node for node in self.nodes if node.depth == 0)
+        for content in contents:
+            criteria = tuple(
                 Chapter(
-                    node, tuple(inside[content.id, node.id]), headings=headings.get(node.id, ())
+                    node, tuple(entries[content.id, node.id]), headings=headings.get(node.id, ())
                 )
                 for node in self.nodes
-                if node.id in shown_ids and (content.id, node.id) in inside
+                if node.id in shown_ids and (content.id, node.id) in entries
             )
             if named in (None, content.id):
-                yield Chapter(content, tuple(inside[(content.id,)]), parts)
-            elif parts:
-                yield Chapter(content, (), parts)
+                yield Chapter(content, tuple(entries[(content.id,)]), criteria)
+            elif criteria:  # only a part of the content is shown, so its own steps are not
+                yield Chapter(content, (), criteria)
 
     def _headings(self) -> dict[str, tuple[Account, ...]]:
         """Return the subtotals by the id of the criterion with which they begin."""
@@ -157,11 +168,11 @@ class Ledger(AddedFields):
             criterion.id: tuple(
                 Account(heading.id, heading.title, heading.points, sums[heading.id], depth)
                 for depth, heading in enumerate(criterion.headings, 1)
-                if heading in opening and heading.id in sums
+                if heading in new_headings and heading.id in sums
             )
             for content in self.card.filled.contents
-            for opening, criterion in content.outline()
-            if opening
+            for new_headings, criterion in content.outline()
+            if new_headings
         }
 
     # Each takes the language and, but for the data, one content or criterion alone where it is named.
@@ -184,7 +195,9 @@ class Ledger(AddedFields):
         paths = {path}
         match path:
             case (content, part) if part not in self.card.criteria and part != content:
-                paths = {(content, one.id) for one in criteria_of(self.card.filled, part)}
+                # A heading is in no entry's path, so take those of its criteria.
+                criteria = criteria_of(self.card.filled, part)
+                paths = {(content, criterion.id) for criterion in criteria}
         return tuple(entry for entry in self.entries if entry.of[: len(path)] in paths)
 
 
@@ -201,7 +214,8 @@ class Accounts:
     """The accounts of a bloc at one stage; what its units have in common is worked out once for all."""
 
     def __init__(self, bloc: Bloc, stage: str) -> None:
-        self.bloc, self.evidence = bloc, evidence_of(bloc, stage)
+        self.bloc = bloc
+        self.evidence = evidence_of(bloc, stage)
 
     def of(self, card: Scorecard) -> Ledger:
         """Return the account of the unit that *card* is about.
@@ -211,10 +225,10 @@ class Accounts:
         """
         evidence = self.evidence.of(card.unit)
         steps = _steps(card.filled, evidence.participation.stated, _silent_lines(evidence))
-        account = _Writer(steps, evidence)
+        writer = _Writer(steps, evidence)
         title = self.bloc.covenant.title
         return Ledger(
-            card, title, tuple(account.nodes(card)), tuple(account.entries()), bloc=self.bloc
+            card, title, tuple(writer.nodes(card)), tuple(writer.entries()), bloc=self.bloc
         )
 
 
@@ -224,14 +238,18 @@ def _steps(covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -
 
 
 def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
-    """Return the lines and criteria that count in other periods only, as `build_whole_formula` names them."""
-    derived = {
+    """Return the lines, as `ID@PERIOD`, and criteria, as `node:ID@PERIOD`, that count in other periods only."""
+    # For each period, the lines whose points come from figures.
+    scored = {
         period: {line.id for criterion in criteria for line in criterion.lines}
         for period, criteria in evidence.participation.derived.items()
     }
-    ever = set[str]().union(*derived.values())
-    silent = {id_at_period(line, period) for period in derived for line in ever - derived[period]}
+    ever_scored = set[str]().union(*scored.values())
+    silent = {
+        id_at_period(line, period) for period in scored for line in ever_scored - scored[period]
+    }
     for criterion in evidence.covenant.criteria:
+        # In these periods, the criterion's content is exempt or has stated points.
         for period in evidence.participation.overridden.get(criterion.id, ()):
             silent.add(id_at_period(f"node:{criterion.id}", period))
             silent.update(id_at_period(line.id, period) for line in criterion.lines)
@@ -239,58 +257,75 @@ def _silent_lines(evidence: UnitEvidence) -> frozenset[str]:
 
 
 class _Steps:
-    """The steps of a covenant as formulas, in the order in which they are worked out for a unit."""
+    """The steps of a covenant as formulas, prepared once for all units that have the same stated and silent parts.
+
+    Attributes:
+        steps: by `("line", ID)`, by `("node", ID)`, and under `OVERALL` for the whole covenant.
+        line_nodes: the nodes of each line's own formula, in the order in which they are computed.
+        facts: the figures that each line rests on.
+    """
 
     def __init__(self, covenant: Covenant, stated: frozenset[str], silent: frozenset[str]) -> None:
         self.covenant = covenant
-        self.ways = build_whole_formula(covenant, stated, silent=silent).steps
-        self.roots = tuple(dict.fromkeys(step.points for way in self.ways.values() for step in way))
-        self.symbols, self.calculation = symbols(*self.roots), Calculation.of(self.roots)
-        self.orders = {
-            key[1]: arrange([way[0].points]) for key, way in self.ways.items() if key[0] == "line"
+        self.steps = build_whole_formula(covenant, stated, silent=silent).steps
+        formulas = (step.points for steps in self.steps.values() for step in steps)
+        self.roots = tuple(dict.fromkeys(formulas))
+        self.symbols = symbols(*self.roots)
+        self.calculation = Calculation.of(self.roots)
+        self.line_nodes = {
+            name: arrange([steps[0].points])
+            for (sort, name), steps in self.steps.items()
+            if sort == "line"
         }
         used = {symbol.name for symbol in self.symbols}
         self.facts = {line.id: tuple(self._facts(line, used)) for line in covenant.lines}
-        self.titles = {line.id: _called(line, c) for c in covenant.criteria for line in c.lines}
+        self.titles = {
+            line.id: _entry_title(line, criterion)
+            for criterion in covenant.criteria
+            for line in criterion.lines
+        }
         # Many units report the same of a line, such as no violation at all.
-        self.worked = lru_cache(MOST_KEPT)(self._worked)
+        self.arithmetic = lru_cache(MOST_KEPT)(self._arithmetic)
         self.value_text = lru_cache(MOST_KEPT)(_value_text)
 
     def _facts(self, line: Line, used: set[str]) -> Iterator[tuple[Symbol, Role | None, Figure]]:
-        """Yield what a line rests on, each once, still without its value and place."""
-        told: set[str] = set()  # a target is the same in every period
+        """Yield the figures, targets and figures of the bloc that a line rests on, still without value and place."""
+        seen: set[str] = set()
         measures = self.covenant.measures
-        periods = {str(one.id): one.title for one in self.covenant.periods}
-        for period in self.covenant.period_ids:
+        period_titles = {str(period.id): period.title for period in self.covenant.periods}
+        for period in self.covenant.period_ids:  # just None for a year without periods
             for symbol in symbols(line.formula):
                 role, key = split_variable_name(symbol.name)
+                # A target is the same in every period.
                 name = symbol.name if role is Role.TARGET else id_at_period(symbol.name, period)
-                if name in told or name not in used:
+                if name in seen or name not in used:
                     continue
-                told.add(name)
-                if role is None:
-                    title = (measures.get(key[0]) or BUILT_IN_MEASURES[key[0]]).title
-                    if period is not None and key[0] not in BUILT_IN_MEASURES:
-                        title = Text.same("{}, {}").filled(title, periods[period])
+                seen.add(name)
+                if role is None:  # the unit's own figure
+                    measure = key[0]
+                    title = (measures.get(measure) or BUILT_IN_MEASURES[measure]).title
+                    if period is not None and measure not in BUILT_IN_MEASURES:
+                        title = Text.same("{}, {}").filled(title, period_titles[period])
                 elif role is Role.TARGET:
                     title = word("ledger.target")
-                elif role is Role.BLOC:
-                    named = self.covenant.computed.get(key[1]) or measures.get(key[1])
-                    figure = key[1] if named is None else named.title
-                    title = word("ledger.of_bloc").filled(word(f"ledger.{key[0]}"), figure)
-                else:
+                elif role is Role.BLOC:  # "the mean of Revenue in the bloc"
+                    statistic, measure = key[0], key[1]
+                    declared = self.covenant.computed.get(measure) or measures.get(measure)
+                    figure = measure if declared is None else declared.title
+                    title = word("ledger.of_bloc").filled(word(f"ledger.{statistic}"), figure)
+                else:  # a switch that the engine sets, such as whether a line is waived
                     continue
                 yield symbol, role, Figure(name, title, NO_TEXT, target=role is Role.TARGET)
 
-    def _worked(self, line: str, values: tuple[Fraction, ...]) -> tuple[Text, ...]:
+    def _arithmetic(self, line: str, values: tuple[Fraction, ...]) -> tuple[Text, ...]:
         """Return the arithmetic of a line, its symbols having *values*."""
-        order = self.orders[line]
-        names = (node.name for node in order if isinstance(node, Symbol))
-        return arithmetic_steps(order, dict(zip(names, values, strict=True)))
+        nodes = self.line_nodes[line]
+        names = (node.name for node in nodes if isinstance(node, Symbol))
+        return arithmetic_steps(nodes, dict(zip(names, values, strict=True)))
 
 
-def _called(line: Line, criterion: Criterion) -> Text:
-    """Return what an account calls a line; one without a title of its own by what its rule does."""
+def _entry_title(line: Line, criterion: Criterion) -> Text:
+    """Return the title of a line's entry, such as "Bonus: Initiatives"; without a title of its own, its rule's."""
     title = line.rule.title if line.title == criterion.title else line.title
     return word(f"ledger.line_{line.effect}").filled(title)
 
@@ -299,10 +334,13 @@ class _Writer:
     """Writes the entries of one unit from the steps of its formula."""
 
     def __init__(self, prepared: _Steps, evidence: UnitEvidence) -> None:
-        self.prepared, self.covenant, self.steps = prepared, prepared.covenant, prepared.ways
-        self.registration, self.report = evidence.registration, evidence.report
+        self.prepared = prepared
+        self.covenant = prepared.covenant
+        self.steps = prepared.steps
+        self.registration = evidence.registration
+        self.report = evidence.report
         self.evidence = evidence
-        self.idle = evidence.idle
+        self.uncounted_periods = evidence.idle  # as endings of names, such as `@h2`
         self.exempt = evidence.participation.exempt_throughout
         self.known = known_values(prepared.covenant, prepared.symbols, evidence)
         self.values = values_of(prepared.roots, prepared.calculation, self.known)
@@ -313,11 +351,12 @@ class _Writer:
             points = card.contents[content.id].points
             source = self._source(content)
             yield Account(content.id, content.title, content.points, points, 0, source)
-            if content.id in self.report.stated:
+            if content.id in self.report.stated:  # its points were entered as a whole
                 continue
             for criterion in content.criteria:
                 points = card.criteria[criterion.id].points
-                standard, source = criterion.points, self._source(criterion)
+                standard = criterion.points
+                source = self._source(criterion)
                 depth = 1 + len(criterion.headings)
                 yield Account(
                     criterion.id, criterion.title, standard, points, depth, source, criterion.ready
@@ -334,139 +373,157 @@ class _Writer:
 
     def entries(self) -> Iterator[Entry]:
         """Yield all entries in the order of the covenant."""
-        found = [entry for c in self.covenant.contents for entry in self._content(c)]
-        yield from self._settled((), found, self.steps[OVERALL])
+        inner = [entry for content in self.covenant.contents for entry in self._content(content)]
+        yield from self._node_entries((), inner, self.steps[OVERALL])
 
     def _content(self, content: Content) -> Iterator[Entry]:
-        inner = [entry for c in content.criteria for entry in self._criterion(content, c)]
-        yield from self._settled((content.id,), inner, self.steps["node", content.id])
+        inner = [
+            entry for criterion in content.criteria for entry in self._criterion(content, criterion)
+        ]
+        yield from self._node_entries((content.id,), inner, self.steps["node", content.id])
 
     def _criterion(self, content: Content, criterion: Criterion) -> Iterator[Entry]:
-        of = (content.id, criterion.id)
+        path = (content.id, criterion.id)
         inner = [
             entry
             for line in criterion.lines
             if line.effect is not Effect.VETO
-            for entry in self._line(of, line)
+            for entry in self._line(path, line)
         ]
-        yield from self._settled(of, inner, self.steps["node", criterion.id])
+        yield from self._node_entries(path, inner, self.steps["node", criterion.id])
 
-    def _settled(
-        self, of: tuple[str, ...], inner: Sequence[Entry], way: Sequence[Step]
+    def _node_entries(
+        self, path: tuple[str, ...], inner: Sequence[Entry], steps: Sequence[Step]
     ) -> Iterator[Entry]:
-        """Yield the entries of a node: those inside it, then what its own steps change.
+        """Yield the entries of a node: the *inner* ones, then what its own *steps* change.
 
-        Where the points are known although something inside is not (stated, not applicable, or cut
-        off by a cap whatever the evidence may be), one entry says so instead.
+        One entry replaces them all where the points are stated, an empty slot's, or exempt. So it does where they
+        are *settled*: known although an inner entry is not, as when a cap is reached whatever the missing figure.
         """
-        values = [self.values[step.points] for step in way]
-        last = way[-1].kind
-        name = of[-1] if of else ""
-        replaced = last in ("stated", "slot") or name in self.exempt
-        unknown_inside = any(e.points.exact is None for e in inner)
-        if replaced or (values[-1].exact is not None and unknown_inside):
-            kind = last if replaced else "settled"
-            yield self._step(of, kind, values[-1])
+        values = [self.values[step.points] for step in steps]
+        last_kind = steps[-1].kind
+        name = path[-1] if path else ""
+        is_replaced = last_kind in ("stated", "slot") or name in self.exempt
+        has_open_entry = any(entry.points.exact is None for entry in inner)
+        if is_replaced or (values[-1].exact is not None and has_open_entry):
+            kind = last_kind if is_replaced else "settled"
+            yield self._step_entry(path, kind, values[-1])
             return
         yield from inner
-        marks = self.report.not_applicable
-        for step, change in _changes(way, values):
-            has_reason = step.kind == "not_applicable" and marks and self._reasons(marks, name).vi
+        exemptions = self.report.not_applicable
+        for step, change in _changes(steps, values):
+            # An exemption with a reason, or points stated for a period, are shown even if they change nothing.
+            has_reason = (
+                step.kind == "not_applicable" and exemptions and self._reasons(exemptions, name).vi
+            )
             if change is not NOTHING or has_reason or step.kind == "stated_in_period":
-                yield self._step(of, step.kind, change)
+                yield self._step_entry(path, step.kind, change)
 
-    def _line(self, of: tuple[str, ...], line: Line) -> Iterator[Entry]:
-        way = self.steps["line", line.id]
-        values = [self.values[step.points] for step in way]
+    def _line(self, criterion_path: tuple[str, ...], line: Line) -> Iterator[Entry]:
+        """Yield what the rule of a line gives, and then what each later step, such as its cap, changes."""
+        steps = self.steps["line", line.id]
+        values = [self.values[step.points] for step in steps]
         if line.effect is Effect.PENALTY:
             values = [-value for value in values]
-        here = (*of, line.id)
-        if values[0].exact is None and values[-1].exact is not None:
-            kind = next(s.kind for s, v in zip(way, values, strict=True) if v == values[-1])
-            yield self._step(here, kind, values[-1])
+        path = (*criterion_path, line.id)
+        by_rule, final = values[0], values[-1]
+        if by_rule.exact is None and final.exact is not None:
+            # A figure is missing, but a step such as a waiver settles the points: show only that step.
+            kinds = (step.kind for step, value in zip(steps, values, strict=True) if value == final)
+            yield self._step_entry(path, next(kinds), final)
             return
         facts = tuple(self._facts(line))
-        entry = Entry(
-            line.id, here, str(line.effect), values[0], self.prepared.titles[line.id], facts
-        )
-        order = self.prepared.orders[line.id]
-        known = tuple(self.known[node.name].exact for node in order if isinstance(node, Symbol))
-        if None not in known:
+        title = self.prepared.titles[line.id]
+        entry = Entry(line.id, path, str(line.effect), by_rule, title, facts)
+        nodes = self.prepared.line_nodes[line.id]
+        figures = tuple(self.known[node.name].exact for node in nodes if isinstance(node, Symbol))
+        if None not in figures:
             # The arithmetic is a quarter of the work of an account, and is printed only on request.
-            defer_field(entry, "steps", partial(self.prepared.worked, line.id, known))
+            defer_field(entry, "steps", partial(self.prepared.arithmetic, line.id, figures))
         yield entry
-        for step, change in _changes(way, values):
+        for step, change in _changes(steps, values):
+            # A waiver is shown even if there was nothing to waive.
             if change is not NOTHING or (step.kind == "waived" and line.id in self.report.waivers):
-                yield self._step(here, step.kind, change)
+                yield self._step_entry(path, step.kind, change)
 
     def _facts(self, line: Line) -> Iterator[Figure]:
+        """Yield the figures that a line rests on, with the unit's values and the places where these are written."""
         for symbol, role, fact in self.prepared.facts[line.id]:
-            if fact.name.endswith(self.idle):
-                continue  # of a period that does not count
-            if self.evidence.is_excused(symbol.name, fact.name.partition("@")[2] or None):
+            if fact.name.endswith(self.uncounted_periods):
+                continue
+            period = fact.name.partition("@")[2] or None
+            if self.evidence.is_excused(symbol.name, period):  # a juror's mark that does not count
                 continue
             place = None
             if fact.name in self.evidence.linked:
                 place = "links.yaml"
-            elif role is None:
+            elif role is None:  # a reported figure
                 place = self.report.places.get(fact.name)
             elif role is Role.TARGET:
-                _, (of, setting) = split_variable_name(fact.name)
-                place = self.registration.places.get((of, setting))
+                _, (line_id, setting) = split_variable_name(fact.name)
+                place = self.registration.places.get((line_id, setting))
             value = self.prepared.value_text(self.known[fact.name], symbol)
             yield Figure(fact.name, fact.title, value, place, fact.target)
 
-    def _step(self, of: tuple[str, ...], kind: str, points: Interval) -> Entry:
+    def _step_entry(self, path: tuple[str, ...], kind: str, points: Interval) -> Entry:
         """Return the entry of what a step did to the points of a line, of a node, or of the covenant."""
-        name = of[-1] if of else ""
-        return Entry(f"{name}:{kind}", of, kind, points, self._said(kind, name))
+        name = path[-1] if path else ""
+        return Entry(f"{name}:{kind}", path, kind, points, self._step_text(kind, name))
 
-    def _said(self, kind: str, name: str) -> Text:
-        """Return what a step did, with the authority and the reason where somebody decided it."""
+    def _step_text(self, kind: str, name: str) -> Text:
+        """Return what a step did to the line or node *name*, with any reason: "waived (Head of the bloc: a flood)"."""
         text = word(f"caps.{kind}_took" if kind in CAPS else f"ledger.step_{kind}")
         waiver = self.report.waivers.get(name)
         if kind == "waived" and waiver is not None:
-            told = Text.same(f"{waiver.authority}: {waiver.reason}")
-        elif kind == "waived":
-            waivers = {key: f"{w.authority}: {w.reason}" for key, w in self.report.waivers.items()}
-            told = self._reasons(waivers, name)
+            reason = Text.same(f"{waiver.authority}: {waiver.reason}")
+        elif kind == "waived":  # in single periods
+            waivers = {
+                key: f"{waiver.authority}: {waiver.reason}"
+                for key, waiver in self.report.waivers.items()
+            }
+            reason = self._reasons(waivers, name)
         elif kind == "not_applicable":
-            told = self._reasons(self.report.not_applicable, name)
+            reason = self._reasons(self.report.not_applicable, name)
         elif kind == "stated_in_period":
+            # The reason for stated points is the note on the report's row `points:ID`.
             notes = {key: self.report.notes.get(f"points:{key}", "") for key in self.report.stated}
-            told = self._reasons({**notes, **self.report.agreed}, name)
+            reason = self._reasons({**notes, **self.report.agreed}, name)
         elif kind == "stated" and name in self.report.agreed:
             return word("ledger.step_agreed").filled(self.report.agreed[name])
         elif kind == "stated":
-            told = Text.same(self.report.notes.get(f"points:{name}", ""))
+            reason = Text.same(self.report.notes.get(f"points:{name}", ""))
         else:
             return text
-        return Text.same("{} ({})").filled(text, told) if told.vi else text
+        return Text.same("{} ({})").filled(text, reason) if reason.vi else text
 
-    def _reasons(self, marks: Mapping[str, str], name: str) -> Text:
-        """Return the reasons of the marks on *name*, each after its period where it has one."""
-        reasons = [Text.same(marks[name])] if marks.get(name) else []
+    def _reasons(self, special_rows: Mapping[str, str], name: str) -> Text:
+        """Return the reasons that *special_rows* give under `NAME` and `NAME@PERIOD`, such as "First half: leave"."""
+        reasons = [Text.same(special_rows[name])] if special_rows.get(name) else []
         for period in self.covenant.periods:
-            reason = marks.get(id_at_period(name, period.id))
+            reason = special_rows.get(id_at_period(name, period.id))
             if reason:
                 reasons.append(Text.same("{}: {}").filled(period.title, reason))
-            elif reason is not None:
+            elif reason is not None:  # the row gives no reason
                 reasons.append(period.title)
         return Text.joined("; ", reasons)
 
 
-def _changes(way: Sequence[Step], values: Sequence[Interval]) -> Iterator[tuple[Step, Interval]]:
-    """Yield every step but the first, with what it changes of the running value: `NOTHING` or more."""
-    for step, (before, after) in zip(way[1:], pairwise(values), strict=True):
-        same = before.low is after.low and before.high is after.high  # as after a cap not reached
-        yield step, NOTHING if same or before == after else after - before
+def _changes(steps: Sequence[Step], values: Sequence[Interval]) -> Iterator[tuple[Step, Interval]]:
+    """Yield every step but the first with what it adds to the running *values*, or with `NOTHING` itself."""
+    for step, (before, after) in zip(steps[1:], pairwise(values), strict=True):
+        # Identity is quicker to test than equality, and is usual after a cap that is not reached.
+        is_same = (before.low is after.low and before.high is after.high) or before == after
+        yield step, NOTHING if is_same else after - before
 
 
 def _value_text(value: Interval, symbol: Symbol) -> Text:
+    """Return a figure in its unit of measure, such as "90 %", or its range, such as "0–…"."""
     quantity = symbol.quantity
 
-    def one(language: Language) -> str:
+    def in_language(language: Language) -> str:
         ends = [value.exact] if value.exact is not None else printed_ends(value, UNBOUNDED_FIGURE)
-        return "–".join("…" if e is None else format_figure(e, quantity, language) for e in ends)
+        return "–".join(
+            "…" if end is None else format_figure(end, quantity, language) for end in ends
+        )
 
-    return Text.each(one)
+    return Text.each(in_language)

@@ -1,8 +1,17 @@
-"""The workings of a criterion in an account: which of its lines need one, and the unit's figures for them."""
+"""Choose which lines of a criterion need a *working* in the account, and fill in the unit's figures.
+
+A working shows how a line gave its points, such as "Working: 30 × 4,000 / 5,000 = 24". It follows the criterion's
+*sentence*, which has already given the results.
+
+A line's *rule* is a `LineClause`. Its `clause` is an `Amount`, so much for `Each` step, a `Limit`, `Cases`, or a
+`CornerCase`. Its `figures` map each symbol of that clause to its `Source`, the formula over the unit's measures;
+`making` says how a computed one is made, such as a `ratio` or a `sum` of `parts`. Its `subject` is its only figure,
+if it has just one. `value_at` is None while a figure is missing.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
@@ -28,8 +37,9 @@ from covenant_rules.rules.indicators import TARGET
 from covenant_rules.scoring.evidence import ON, UnitEvidence, evidence_of
 from covenant_rules.scoring.scorecard import Scorecard
 from covenant_rules.text.language import Language, Text, decimal_places, say
-from covenant_rules.wording.clauses import Amount, Cases, CornerCase, Each, Limit, points_of
+from covenant_rules.wording.clauses import Amount, Cases, Clause, CornerCase, Each, Limit, points_of
 from covenant_rules.wording.conditions import FigureComparison, condition_holds, value_of
+from covenant_rules.wording.equations import Rounded
 from covenant_rules.wording.figure_names import (
     FigureNames,
     bloc_figure_name,
@@ -41,7 +51,7 @@ from covenant_rules.wording.line_clauses import GRADED, LineClause, line_clause_
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.workings import Working
 
-MET_OR_MISSED = 2  # cases
+MET_OR_MISSED = 2  # the number of cases of a plain target
 
 
 def workings_of(
@@ -53,12 +63,13 @@ def workings_of(
 ) -> Iterator[str]:
     """Yield a working for each computed figure and each line whose points do not go without saying.
 
-    The lines that *passed* lose nothing by their `only_if`, which is then left out.
+    A line's condition `only_if` follows in brackets, except for the lines that *passed* it.
     """
     covenant = evidence.covenant
     lines = [line for line in criterion.lines if _counts(line, evidence, period)]
     if covenant.computed:
-        yield from _computed_workings(lines, evidence, period, language)
+        yield from _workings_of_computed_figures(lines, evidence, period, language)
+        yield from _workings_of_sums(lines, evidence, period, language)
     for line in lines:
         if text := _headed_working(line, criterion, evidence, period, language):
             gate = "" if line.id in passed else Method(criterion, covenant, language).gate(line)
@@ -72,50 +83,70 @@ def vetoes_text(bloc: Bloc, card: Scorecard, lines: Iterable[str]) -> Text:
     return Text.joined(", ", dict.fromkeys(texts))
 
 
-def _veto_text(name: str, evidence: UnitEvidence, language: Language) -> str:
+def _veto_text(line_id: str, evidence: UnitEvidence, language: Language) -> str:
     """Return a veto that strikes: its own title, or else the unit's figures and the case that they fall in."""
     covenant = evidence.covenant
-    line = {line.id: line for line in covenant.lines}.get(name)
+    line = {line.id: line for line in covenant.lines}.get(line_id)
     texts = []
+    # A line without a title of its own has that of its criterion.
     if line is not None and any(line.title == criterion.title for criterion in covenant.criteria):
         rule = line_clause_of(covenant, line)
-        names = FigureNames(covenant, language, in_full=False)
         for period in evidence.participation.counting:
             values = _values(rule, evidence, period)
-            if not values or not value_at(line.formula, evidence, period):
-                continue
-            figures = []
-            for symbol, source in rule.figures.items():
-                value = values[symbol]
-                if decimal_places(value) is None:
-                    value = round_without_crossing(value, *rule.limits)
-                title = title_with_period(covenant, Text.same(names.name(source)), period or "")
-                figure = format_figure(value, symbol.quantity, language)
-                figures.append(f"{title.in_(language)}: {figure}")
-            text = ", ".join(figures)
-            case = _working(line, evidence, period, language, is_bare=True)
-            texts.append(f"{text} ({case})" if case else text)
-    return "; ".join(texts) or line_titles(covenant, [name]).in_(language)
+            if values and value_at(line.formula, evidence, period):  # it strikes in this period
+                figures = _figures_text(rule, values, evidence, period, language)
+                case = _working(line, evidence, period, language, follows_figures=True)
+                texts.append(f"{figures} ({case})" if case else figures)
+    return "; ".join(texts) or line_titles(covenant, [line_id]).in_(language)
 
 
-def _computed_workings(
+def _figures_text(
+    rule: LineClause,
+    values: dict[Node, Fraction],
+    evidence: UnitEvidence,
+    period: str | None,
+    language: Language,
+) -> str:
+    """Return the figures of *rule* with their *values*, such as "“Late reports”: 3"."""
+    covenant = evidence.covenant
+    names = FigureNames(covenant, language, in_full=False)
+    figures = []
+    for symbol, source in rule.figures.items():
+        value = values[symbol]
+        if decimal_places(value) is None:  # its decimals never end
+            value = round_without_crossing(value, *rule.limits)
+        title = title_with_period(covenant, Text.same(names.name(source)), period or "")
+        figure = format_figure(value, symbol.quantity, language)
+        figures.append(f"{title.in_(language)}: {figure}")
+    return ", ".join(figures)
+
+
+def _workings_of_computed_figures(
     lines: Sequence[Line], evidence: UnitEvidence, period: str | None, language: Language
 ) -> Iterator[str]:
-    """Yield how rules compute the figures of *lines*, and each sum that has weights or is not shown."""
+    """Yield "Working of “TITLE”: …" for each figure of *lines* that a rule computes."""
     covenant = evidence.covenant
     for line in reversed(list(computed_figure_lines(lines, covenant))):
         figure = covenant.computed[line.id]
         text = _working(line, evidence, period, language, gives=figure.source.quantity)
         if text:
             yield f"{say('clauses.working_value', language, figure.title)}: {text}"
+
+
+def _workings_of_sums(
+    lines: Sequence[Line], evidence: UnitEvidence, period: str | None, language: Language
+) -> Iterator[str]:
+    """Yield "Working of “Cases”: “Minor” (3) + 2 × “Serious” (1) = 5" for each computed sum behind *lines*."""
+    covenant = evidence.covenant
     sources = [source for line in lines for source in line.sources.values()]
-    shown = {source.clamped for source in sources}
+    used_directly = {source.clamped for source in sources}
     for figure in walk_computed_measures(sources, covenant):
         making = figure.source.making
         if making is None or making.kind != "sum":
             continue
-        if set(making.numbers) == {1} and figure.source.clamped in shown:
-            continue
+        weights = making.numbers
+        if set(weights) == {1} and figure.source.clamped in used_directly:
+            continue  # the sentence shows such a sum with its parts
         parts = [value_at(part.clamped, evidence, period) for part in making.parts]
         known = [part for part in parts if part is not None]
         value = value_at(figure.source.node, evidence, period)
@@ -128,7 +159,7 @@ def _computed_workings(
         ]
         heading = say("clauses.working_value", language, figure.title)
         total = format_number(value, language, exactly=True)
-        yield f"{heading}: {names.weighted(terms, making.numbers)} = {total}"
+        yield f"{heading}: {names.weighted(terms, weights)} = {total}"
 
 
 def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
@@ -139,16 +170,18 @@ def _counts(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
 def _headed_working(
     line: Line, criterion: Criterion, evidence: UnitEvidence, period: str | None, language: Language
 ) -> str:
-    """Return a working after its effect; the figure is named only to tell the line from others."""
+    """Return a working after "Working:", "Bonus:" or "Penalty:"; among several bonuses, "Bonus for “FIGURE”:"."""
     covenant = evidence.covenant
     others = [other for other in criterion.lines if other is not line and other.sources]
-    has_twin = any(other.effect is line.effect for other in others)
-    is_alone = all(set(other.measures) <= set(line.measures) for other in others)
-    text = _working(line, evidence, period, language, is_result=has_twin or is_alone)
+    shares_its_effect = any(other.effect is line.effect for other in others)
+    has_all_measures = all(set(other.measures) <= set(line.measures) for other in others)
+    # "The result" is clear if the heading names the figure, or no other line has another.
+    is_result = shares_its_effect or has_all_measures
+    text = _working(line, evidence, period, language, is_result=is_result)
     if not text:
         return ""
     heading = say(f"clauses.working_{line.effect}", language)
-    if has_twin:
+    if shares_its_effect:
         rule = line_clause_of(covenant, line)
         if rule.subject is not None:
             name = FigureNames(covenant, language, in_full=False).name(rule.figures[rule.subject])
@@ -156,15 +189,17 @@ def _headed_working(
     return f"{heading}: {text}"
 
 
-def _told_figures(rule: LineClause, evidence: UnitEvidence, period: str | None) -> Iterator[Symbol]:
-    """Yield the figures of *rule* that the sentence of its criterion gives as they count."""
+def _figures_in_sentence(
+    rule: LineClause, evidence: UnitEvidence, period: str | None
+) -> Iterator[Symbol]:
+    """Yield the figures of *rule* that the criterion's sentence gives, unless a cap makes them count otherwise."""
     results = [indicator.result for indicator in rule.indicators]
     for symbol, source in rule.figures.items():
         if source.node not in results:
             continue
-        counted = rule.nodes[symbol]
-        if counted is source.node or value_at(counted, evidence, period) == value_at(
-            source.node, evidence, period
+        capped = rule.nodes[symbol]
+        if capped is source.node or (
+            value_at(capped, evidence, period) == value_at(source.node, evidence, period)
         ):
             yield symbol
 
@@ -191,30 +226,34 @@ def _working(
     *,
     gives: Quantity | None = None,
     is_result: bool = False,
-    is_bare: bool = False,
+    follows_figures: bool = False,
 ) -> str:
-    """Return the working of *line*. If *is_result*, its one figure is called so; a bare one follows its figures."""
+    """Return the working of *line*, or "" if it needs none. *gives* is what it computes, where that is no points.
+
+    With *is_result*, its subject is called "the result". If it *follows_figures*, the subject goes unnamed.
+    """
     covenant = evidence.covenant
     rule = line_clause_of(covenant, line)
     values = _values(rule, evidence, period)
-    if values is None and value_at(line.formula, evidence, period) is None:
-        return "; ".join(_awaited(rule, evidence, period, language))
+    if values is None and value_at(line.formula, evidence, period) is None:  # the points are open
+        return "; ".join(_awaited_bloc_figures(rule, evidence, period, language))
     if not values or _goes_without_saying(line, rule, values):
         return ""
-    if (
-        line.rule.id == RELATIVE_BONUS
-        and line.effect is Effect.BONUS
-        and line.settings.get(TARGET) == 0
-    ):
+    is_bonus_per_cent_of_target = line.rule.id == RELATIVE_BONUS and line.effect is Effect.BONUS
+    if is_bonus_per_cent_of_target and line.settings.get(TARGET) == 0:
         return say("clauses.zero_target_no_bonus", language)
+
     names = {
         symbol: _name(source, evidence, period, language) for symbol, source in rule.figures.items()
     }
-    told = list(rule.figures if is_bare else _told_figures(rule, evidence, period))
-    if rule.subject is not None and is_bare:
+    printed = list(
+        rule.figures if follows_figures else _figures_in_sentence(rule, evidence, period)
+    )
+    if rule.subject is not None and follows_figures:
         del names[rule.subject]
-    elif rule.subject is not None and is_result and rule.subject in told:
+    elif rule.subject is not None and is_result and rule.subject in printed:
         names[rule.subject] = say("clauses.result", language)
+    # The shares that go by their numbers, such as 38/858, and that no cap changes.
     divisions = [
         symbol
         for symbol, source in rule.figures.items()
@@ -222,34 +261,40 @@ def _working(
         and values[symbol] == value_at(source.node, evidence, period)
     ]
     working = partial(
-        Working, rule, names, values, line.effect, language, told=told, divisions=divisions
+        Working, rule, names, values, line.effect, language, printed=printed, divisions=divisions
     )
-    rounded = (
-        partial(_printed, line.points, covenant.rounding)
-        if gives is None
-        else round_without_crossing
-    )
-    if line.round_to is None:
-        return working(rounded, gives).text()
-    mode = covenant.rounding.mode
-    points = points_of(rule.clause, values)
-    multiple = line.round_to * round_exact(points / line.round_to, 0, mode)
-    # Neither may the points seem to lie on the step, nor half way to the next.
-    edges = [multiple + line.round_to * halves / 2 for halves in range(-2, 3)]
+    if line.round_to is not None:
+        points = points_of(rule.clause, values)
+        return _working_with_rounding(working, points, line.round_to, covenant.rounding, language)
+    if gives is not None:
+        return working(round_without_crossing, gives).text()
+    return working(partial(_printed_points, line.points, covenant.rounding)).text()
+
+
+def _working_with_rounding(
+    working: Callable[[Rounded], Working],
+    points: Fraction,
+    step: Fraction,
+    rounding: Rounding,
+    language: Language,
+) -> str:
+    """Return a working of unrounded *points*, followed by "rounded to a multiple of 0.5 points, …, which gives 7"."""
+    mode = rounding.mode
+    multiple = step * round_exact(points / step, 0, mode)
+    # The printed points must not seem to lie on a step, or half way to the next.
+    edges = [multiple + step * halves / 2 for halves in range(-2, 3)]
     text = working(lambda exact: round_without_crossing(exact, *edges)).text()
     if multiple == points:
         return text
-    step = format_figure(line.round_to, POINTS, language)
-    rounding = say(
-        "clauses.rounded", language, say(f"choices.rounding.mode.{mode}", language), step
-    )
-    return say("clauses.gives", language, f"{text}; {rounding}", format_number(multiple, language))
+    mode_text = say(f"choices.rounding.mode.{mode}", language)
+    remark = say("clauses.rounded", language, mode_text, format_figure(step, POINTS, language))
+    return say("clauses.gives", language, f"{text}; {remark}", format_number(multiple, language))
 
 
-def _awaited(
+def _awaited_bloc_figures(
     rule: LineClause, evidence: UnitEvidence, period: str | None, language: Language
 ) -> Iterator[str]:
-    """Yield the figures of the bloc that a line waits for, where the unit has all its own."""
+    """Yield "the bloc's mean …: not known yet" for what a line waits for, if the unit has all its own figures."""
     waiting = [
         source
         for source in rule.figures.values()
@@ -261,7 +306,7 @@ def _awaited(
 
 
 def _name(source: Source, evidence: UnitEvidence, period: str | None, language: Language) -> str:
-    """Return the name of a figure; a share without a title goes by its numbers, which were just told."""
+    """Return the name of a figure; a share without a title goes by its numbers, which the sentence has given."""
     names = FigureNames(evidence.covenant, language, in_full=False)
     return _division(source, evidence, period, language) or names.name(source)
 
@@ -269,7 +314,7 @@ def _name(source: Source, evidence: UnitEvidence, period: str | None, language: 
 def _division(
     source: Source, evidence: UnitEvidence, period: str | None, language: Language
 ) -> str:
-    """Return a share without a title in numbers, such as `38/858`; "" for any other figure."""
+    """Return a share without a title in numbers, `38/858` or `(30 + 2 × 4) / 858`; "" for any other figure."""
     names = FigureNames(evidence.covenant, language, in_full=False)
     if source.making is None or source.making.kind != "ratio" or names.title(source):
         return ""
@@ -285,35 +330,35 @@ def _division(
             for value in values
             if value is not None and value >= 0
         ]
-        if len(terms) == len(values):
+        if len(terms) == len(values):  # all are known, and none has a minus of its own
             return f"({names.weighted(terms, dividend.making.numbers)}) / {divisor}"
     return f"{format_number(part, language)}/{divisor}"
 
 
 def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fraction]) -> bool:
-    """Return whether figure and points say all: a mark, a level, a target met or missed, all done, or no case."""
-    clause = rule.clause
-    points = points_of(clause, values)
-    if line.round_to is not None and points % line.round_to:
+    """Say whether the figure and the points that the account gives anyway leave nothing to work out."""
+    points = points_of(rule.clause, values)
+    if line.round_to is not None and points % line.round_to:  # rounding changes them
         return False
-    while isinstance(clause, CornerCase) and not clause.applies(values):
-        clause = clause.clause
-    while isinstance(clause, Limit) and points_of(clause.clause, values) == points:
-        clause = clause.clause
-    if line.rule.id == GRADED and isinstance(clause, Amount):
-        return True
-    figure, *others = rule.figures
-    is_extreme = not others and values[figure] in (figure.quantity.low, figure.quantity.high)
-    if line.effect is Effect.AWARD and points == line.points and is_extreme:
-        return True
-    if line.effect in (Effect.PENALTY, Effect.VETO) and points == 0:
+    clause = _without_unused_limits(rule.clause, points, values)
+    figure, *other_figures = rule.figures
+    is_mark = line.rule.id == GRADED and isinstance(clause, Amount)
+    # Such as 100 % on time, or no case at all.
+    is_at_an_end = not other_figures and values[figure] in (
+        figure.quantity.low,
+        figure.quantity.high,
+    )
+    is_perfect = line.effect is Effect.AWARD and points == line.points and is_at_an_end
+    costs_nothing = line.effect in (Effect.PENALTY, Effect.VETO) and points == 0
+    if is_mark or is_perfect or costs_nothing:
         return True
     if isinstance(clause, Each) and clause.start is None and not value_of(clause.figure, values):
-        return True
-    if not others and has_named_values(figure.quantity):
-        return True
+        return True  # so much for each case, and there is none
+    if not other_figures and has_named_values(figure.quantity):
+        return True  # a level, or yes or no
     if isinstance(clause, Each):
         clause = clause.spelt_out
+    # What is left to pass is a target that is met or missed for a fixed number of points.
     if not isinstance(clause, Cases) or len(clause.cases) > MET_OR_MISSED:
         return False
     applying = next(case.clause for case in clause.cases if condition_holds(case.condition, values))
@@ -321,8 +366,19 @@ def _goes_without_saying(line: Line, rule: LineClause, values: dict[Node, Fracti
     return is_fixed and _only_limit_is_target(rule)
 
 
+def _without_unused_limits(
+    clause: Clause, points: Fraction, values: dict[Node, Fraction]
+) -> Clause:
+    """Return *clause* without the corner cases and limits around it that do not bear on the unit's *points*."""
+    while isinstance(clause, CornerCase) and not clause.applies(values):
+        clause = clause.clause
+    while isinstance(clause, Limit) and points_of(clause.clause, values) == points:
+        clause = clause.clause
+    return clause
+
+
 def _only_limit_is_target(rule: LineClause) -> bool:
-    """Return whether the results of the account tell all that *rule* compares."""
+    """Say whether *rule* compares its subject with nothing but one target, which the sentence already names."""
     targets = [result.reference for result in rule.indicators if result.basis is Basis.TARGET]
     if len(targets) != 1 or rule.subject is None:
         return False
@@ -333,7 +389,7 @@ def _only_limit_is_target(rule: LineClause) -> bool:
     return {*compared, *map(Constant, rule.limits)} == set(targets)
 
 
-def _printed(standard: Fraction, rounding: Rounding, points: Fraction) -> Fraction:
+def _printed_points(standard: Fraction, rounding: Rounding, points: Fraction) -> Fraction:
     """Return points as the ledger prints them, unless they would then seem to be the standard, or nothing."""
     printed = printed_points(Interval.point(points), rounding).exact
     if printed is None or printed in (standard, 0):

@@ -1,4 +1,7 @@
-"""The arithmetic of weighted means: over periods, criteria or contents."""
+"""The workings of weighted means over periods, criteria or contents, such as "(80 × 2 + 90 × 3) / 5 = 86".
+
+The mean is built as a formula with a `Symbol` for each part, and `known` holds the points of these symbols.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ from covenant_rules.wording.equations import equation_text
 def mean_working(
     criterion: Criterion, total: Fraction, evidence: UnitEvidence, language: Language
 ) -> str:
-    """Return the mean of the points of the periods, in their order; "" unless that is the criterion's *total*."""
+    """Return "Mean of the periods' points: (8 + 10) / 2 = 9."; "" unless that mean is the criterion's *total*."""
     covenant = evidence.covenant
     periods = [
         period for period in covenant.periods if period.id in evidence.participation.counting
@@ -39,7 +42,7 @@ def mean_working(
     mean = _mean_of(known, [period.weight for period in periods])
     if value_of(mean, known) != total:
         return ""
-    if len({points[period.id] for period in periods}) == 1:
+    if len({points[period.id] for period in periods}) == 1:  # "Every period gives 9 points."
         each = printed_points(Interval.point(total), covenant.rounding).exact or Fraction(0)
         return say("clauses.working_same_periods", language, format_figure(each, POINTS, language))
     working = equation_text(mean, known, covenant.rounding, language)
@@ -49,15 +52,17 @@ def mean_working(
 def weights_text(
     card: Scorecard, node: Covenant | Content, language: Language, change: Interval | None = None
 ) -> list[str]:
-    """Return how the parts of *node* give their mean, which is their sum plus *change*; nothing for no mean.
+    """Return how the parts of a content or covenant give its mean: "Working: (80 + 90) / 2 = 85."; [] for no mean.
 
-    Where no single equation gives it, as while a figure is missing, the weights are only listed.
+    *change* is what the ledger adds to the sum of the parts to reach their mean. Where no single equation gives
+    that, as while a figure is missing, the weights are only listed: "The points are the mean of: …".
     """
     if node.combine is not Combine.MEAN:
         return []
     parts: Sequence[Content | Criterion] = (
         node.criteria if isinstance(node, Content) else node.contents
     )
+    # An exempt part is left out of the mean, unless its exemption keeps its standard points.
     counted = [
         part
         for part in parts
@@ -71,9 +76,8 @@ def weights_text(
 
     if change is not None and counted and len(known) == len(counted):
         mean = _mean_of(known, [part.weight for part in counted])
-        if value_of(mean, known) == exact_sum(
-            [change, *(card.score(part.id).points for part in parts)]
-        ):
+        in_ledger = exact_sum([change, *(card.score(part.id).points for part in parts)])
+        if value_of(mean, known) == in_ledger:
             working = equation_text(mean, known, card.filled.rounding, language)
             return [say("sentences.mean_working", language, working)]
 

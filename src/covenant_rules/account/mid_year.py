@@ -1,4 +1,4 @@
-"""What everything that is printed at mid-year says of itself."""
+"""The words that mark results as provisional when they are printed at mid-year."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ def mid_year_notice(stage: str, *, themed: bool) -> Text | None:
     """Return the sentence that calls the results of *stage* provisional; None at the year's end."""
     if not is_half_year(stage):
         return None
-    if themed:  # a movement is reviewed after weeks or years
+    if themed:  # a themed movement may last weeks or years, so it has no "mid-year"
         return word("standings.movement_interim")
     return word("standings.mid_year")
 

@@ -31,9 +31,10 @@ def figure_notes(ledger: Ledger) -> Iterator[FigureNote]:
     if ledger.bloc is None:
         return
     card = ledger.card
-    by_unit = ledger.bloc.at(card.stage)
-    signed = roster_of(ledger.bloc).registrations[card.unit]
-    reports = [by_unit[unit] for unit in (*signed.merged_from, card.unit) if unit in by_unit]
+    report_of = ledger.bloc.at(card.stage)
+    registration = roster_of(ledger.bloc).registrations[card.unit]
+    units = (*registration.merged_from, card.unit)
+    reports = [report_of[unit] for unit in units if unit in report_of]
     for criterion in card.filled.criteria:
         for key, title in dict(_figures(criterion, card.filled)).items():
             for report in reports:

@@ -1,4 +1,12 @@
-"""The indicators of a criterion with the values that one unit has."""
+"""What the lines of a criterion measure for one unit, such as "96.3 % against a target of 90 %".
+
+An `Indicator` has the formulas: of a line's `result`, and of a `reference` to compare it with. Its `basis` says
+whether that is a target, a plan or the figure of the period before, and is None without one. An *outcome* is an
+indicator with one unit's values.
+
+A *share* is a part in per cent of a whole. `Op.RATIO` takes the part, the whole, and what a *share of nothing*
+counts as, where the whole is 0. A symbol's *role* is None for the unit's own figure, and `BLOC` for one of the bloc.
+"""
 
 from __future__ import annotations
 
@@ -79,42 +87,26 @@ def outcomes_behind(
 
 
 def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None) -> list[Outcome]:
+    """Return the outcomes of *lines*; lines that compare the same result with the same reference share one."""
     outcomes: dict[object, Outcome] = {}
-    # Awards come first, since theirs is the target that a shared outcome keeps.
+    # Scoring lines come first, since theirs is the target that a shared outcome keeps.
     for line in sorted(lines, key=lambda line: line.effect is not Effect.AWARD):
         if not evidence.participation.in_force(line.valid):
             continue
         rule = line_clause_of(evidence.covenant, line)
-        limits = rule.limits
-        for indicator in _with_values(rule.indicators, evidence, period):
+        for indicator in _printable_indicators(rule.indicators, evidence, period):
             reference = value_at(indicator.reference, evidence, period)
-            basis = indicator.basis
-            key = (indicator.share or _whatever_of_nothing(indicator.result), basis, reference)
-            earlier = outcomes.get(key)
-            if earlier is not None:
-                relative = earlier.indicator.relative or indicator.relative
-                if (earlier.line.effect, line.effect) == (Effect.BONUS, Effect.PENALTY) and basis:
-                    # What costs points if missed is a goal; a bonus alone may be none.
-                    earlier = evolve(earlier, line=line, indicator=indicator)
-                merged = evolve(earlier.indicator, relative=relative)
-                outcomes[key] = evolve(earlier, indicator=merged, limits=earlier.limits + limits)
-                continue
-            figures = {
-                symbol: value_at(symbol, evidence, period)
-                for symbol in symbols(indicator.result)
-                if split_variable_name(symbol.name)[0] in (None, Role.BLOC)
-                and not evidence.is_excused(symbol.name, period)
-            }
-            result = value_at(indicator.result, evidence, period)
-            if result is not None and indicator.share and indicator.counted is not None:
-                result = min(result, value_at(indicator.counted, evidence, period) or result)
-            has_cases = value_at(_whole_of(indicator.result), evidence, period) != 0
-            outcomes[key] = Outcome(line, indicator, result, reference, figures, limits, has_cases)
+            key = (indicator.share or _result_key(indicator.result), indicator.basis, reference)
+            if key in outcomes:
+                outcomes[key] = _shared_outcome(outcomes[key], line, indicator, rule.limits)
+            else:
+                outcomes[key] = _outcome(line, indicator, reference, rule.limits, evidence, period)
+    # A figure is printed once, so it must be rounded without crossing the limits of any line.
+    limits = tuple(limit for outcome in outcomes.values() for limit in outcome.limits)
+    # A result that is compared with something is not also listed alone.
     compared = {
         outcome.indicator.result for outcome in outcomes.values() if outcome.indicator.basis
     }
-    # A figure is told once, yet rounded beside the limits of all lines that use it.
-    limits = tuple(limit for outcome in outcomes.values() for limit in outcome.limits)
     return [
         evolve(outcome, limits=limits)
         for outcome in outcomes.values()
@@ -122,21 +114,58 @@ def _outcomes(lines: Iterable[Line], evidence: UnitEvidence, period: str | None)
     ]
 
 
-def _with_values(
+def _outcome(
+    line: Line,
+    indicator: Indicator,
+    reference: Fraction | None,
+    limits: tuple[Fraction, ...],
+    evidence: UnitEvidence,
+    period: str | None,
+) -> Outcome:
+    """Return *indicator* with the unit's values; a juror's mark that does not count is left out."""
+    figures = {
+        symbol: value_at(symbol, evidence, period)
+        for symbol in symbols(indicator.result)
+        if split_variable_name(symbol.name)[0] in (None, Role.BLOC)
+        and not evidence.is_excused(symbol.name, period)
+    }
+    result = value_at(indicator.result, evidence, period)
+    if result is not None and indicator.share and indicator.counted is not None:
+        # The rule may cap the share, as at 100 %.
+        result = min(result, value_at(indicator.counted, evidence, period) or result)
+    has_cases = value_at(_whole_of(indicator.result), evidence, period) != 0
+    return Outcome(line, indicator, result, reference, figures, limits, has_cases)
+
+
+def _shared_outcome(
+    earlier: Outcome, line: Line, indicator: Indicator, limits: tuple[Fraction, ...]
+) -> Outcome:
+    """Return the *earlier* outcome, with what another *line* that has the same *indicator* adds to it."""
+    # If either line counts the excess in per cent of the target, the words must give that per cent.
+    relative = earlier.indicator.relative or indicator.relative
+    if earlier.line.effect is Effect.BONUS and line.effect is Effect.PENALTY and indicator.basis:
+        # What costs points if missed is a goal; a bonus alone may be none.
+        earlier = evolve(earlier, line=line, indicator=indicator)
+    merged = evolve(earlier.indicator, relative=relative)
+    return evolve(earlier, indicator=merged, limits=earlier.limits + limits)
+
+
+def _printable_indicators(
     indicators: Iterable[Indicator], evidence: UnitEvidence, period: str | None
 ) -> Iterator[Indicator]:
-    """Yield *indicators*; a share of nothing misses no target, so its figures stand in its place."""
+    """Yield *indicators*. A share of nothing misses no target, so the unit's own figures stand in its place."""
     for indicator in indicators:
         if any(value_at(whole, evidence, period) == 0 for whole in indicator.wholes):
             for symbol in symbols(indicator.result):
-                if split_variable_name(symbol.name)[0] is None:
+                role, _ = split_variable_name(symbol.name)
+                if role is None:
                     yield Indicator(symbol, symbol.quantity)
         else:
             yield indicator
 
 
-def _whatever_of_nothing(result: Node) -> object:
-    """Return what tells a share from others, whatever it counts as where its whole is 0."""
+def _result_key(result: Node) -> object:
+    """Return a key for a result, which is equal for shares that differ only in what a share of nothing counts as."""
     match result:
         case Apply(Op.MULTIPLY, (factor, Apply(Op.RATIO, (part, whole, _)))):
             return factor, part, whole
@@ -144,7 +173,7 @@ def _whatever_of_nothing(result: Node) -> object:
 
 
 def _whole_of(result: Node) -> Node | None:
-    """Return the whole of a share that counts as something where that whole is 0."""
+    """Return the whole of a share, such as `due` of `min(100 * ratio(done, due, 1), 100)`; else None."""
     match result:
         case Apply(Op.RATIO, (_, whole, _)):
             return whole
@@ -162,17 +191,18 @@ def value_at(node: Node | None, evidence: UnitEvidence, period: str | None) -> F
     if isinstance(node, Constant):
         return node.value
     calculation = _calculation(evidence.covenant, node, period)
+    # A calculation fills one (numerator, denominator) for each node, with None where it is unknown.
     numbers = list(calculation.start)
-    for place, name in calculation.symbols:
-        symbol = calculation.nodes[place]
+    for index, name in calculation.symbols:
+        symbol = calculation.nodes[index]
         assert isinstance(symbol, Symbol)
+        # A missing figure is still known if its limits allow only one value.
         value = (evidence.symbol_value(*split_variable_name(name)) or symbol.quantity.range).exact
-        numbers[place] = None if value is None else value.as_integer_ratio()
+        numbers[index] = None if value is None else value.as_integer_ratio()
     try:
         calculation.run(numbers, has_gaps=True)
-    except (
-        ZeroDivisionError
-    ):  # a merged figure may lie outside the range that the rule was proved for
+    except ZeroDivisionError:
+        # A merged figure may lie outside the range that the rule was proved for.
         return None
     result = numbers[calculation.results[0]]
     return None if result is None else Fraction(*result)

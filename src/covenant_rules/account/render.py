@@ -1,4 +1,9 @@
-"""A ledger as text, Markdown, HTML and plain data."""
+"""Print a unit's account, its *ledger*, as text, Markdown, HTML or plain data.
+
+There are two layouts: a sentence for each criterion, or with *arithmetic* every entry and its steps.
+Both are first made into `AccountRow`s, whose two cells are a text and an amount.
+*named* is the id of the one content or criterion to print, or None for the whole account.
+"""
 
 from __future__ import annotations
 
@@ -33,13 +38,13 @@ def _rows(
 
     if named is not None:
         named = key_text(named)
-    noted = list(figure_notes(ledger)) if notes else []
+    shown_notes = list(figure_notes(ledger)) if notes else []
     if arithmetic:
-        yield from _arithmetic_rows(ledger, language, named, noted)
+        yield from _arithmetic_rows(ledger, language, named, shown_notes)
         return
     for row in statement_rows(ledger, language, named):
         amount = row.amount(language)
-        if row.standard and row.points is not None:
+        if row.standard and row.points is not None:  # "17.5 of 20 points"
             amount = say("ledger.of", language, amount, points_number(row.standard, language))
         title = _with_id(row.id, row.title)
         if row.kind is RowKind.TOTAL:  # it is always the last line
@@ -49,17 +54,17 @@ def _rows(
         yield AccountRow(
             (f"{title}: {amount}", ""), row.depth, heading=row.kind is not RowKind.STEP
         )
-        for sentence in _sentences(row, noted, language):
+        for sentence in _sentences(row, shown_notes, language):
             yield AccountRow((sentence, ""), row.depth + 1)
 
 
 def _with_id(node: str, title: str) -> str:
-    """Return a title after the id by which its author knows it."""
+    """Return a title after its id, such as "1.2 Late reports"; an id that `import` made up is left out."""
     return title if is_made_up(node) else f"{node} {title}".lstrip()
 
 
 def _sentences(row: StatementRow, notes: Sequence[FigureNote], language: Language) -> Iterator[str]:
-    """Yield all that stands under *row*."""
+    """Yield all that stands under *row*: its sentences, the notes on its figures, and the article that it cites."""
     yield from row.sentences
     yield from _note_sentences(notes, row.id, language)
     if row.source is not None:
@@ -109,6 +114,7 @@ def _weights(ledger: Ledger, entry: Entry, language: Language) -> Iterator[Accou
     if entry.kind != "combine":
         return
     covenant = ledger.card.filled
+    # `entry.of` holds the id of the entry's content, and is empty for the whole covenant.
     node = next((content for content in covenant.contents if content.id in entry.of), covenant)
     for sentence in weights_text(ledger.card, node, language, entry.points):
         yield AccountRow((sentence, ""), len(entry.of) + 1)
@@ -117,11 +123,12 @@ def _weights(ledger: Ledger, entry: Entry, language: Language) -> Iterator[Accou
 def _heading(
     node: Account, reduced: Mapping[str, Fraction], language: Language
 ) -> Iterator[AccountRow]:
+    """Yield "1.2 Late reports: 17.5 of 20 points", and the cited article; exemptions may have *reduced* the 20."""
     points = points_text(node.points, language)
     standard = reduced.get(node.id, node.standard)
-    of = say("ledger.of", language, points, points_number(standard, language))
+    amount = say("ledger.of", language, points, points_number(standard, language))
     title = _with_id(node.id, node.title.in_(language))
-    yield AccountRow((f"{title}: {of}", ""), node.depth, heading=True)
+    yield AccountRow((f"{title}: {amount}", ""), node.depth, heading=True)
     if node.source is not None:
         yield AccountRow((say("ledger.rests_on", language, node.source), ""), node.depth + 1)
 
@@ -172,8 +179,8 @@ def text(
     for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
         if row.heading and row.depth == 0 and lines[-1]:
             lines.append("")
-        said, amount = row.cells
-        line = "    " * row.depth + said
+        label, amount = row.cells
+        line = "    " * row.depth + label
         gap = max(2, WIDTH - len(line) - len(amount)) if amount else 0
         lines.append(line + " " * gap + amount)
     return "\n".join(lines) + "\n"
@@ -190,15 +197,15 @@ def markdown(
     """Return the account as Markdown: nested lists, amounts in bold."""
     lines = [f"# {ledger.card.title.in_(language)}", "", _title(ledger, language), ""]
     for row in _rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes):
-        said, amount = map(_plain, row.cells)
-        shown = f"**{said}**" if row.heading else said
-        lines.append(f"{'  ' * row.depth}- {shown}" + (f" **{amount}**" if amount else ""))
+        label, amount = map(_escape_markdown, row.cells)
+        if row.heading:
+            label = f"**{label}**"
+        lines.append(f"{'  ' * row.depth}- {label}" + (f" **{amount}**" if amount else ""))
     return "\n".join(lines) + "\n"
 
 
-def _plain(words: str) -> str:
-    """Return *words* so that Markdown takes them as they are."""
-    return "".join(f"\\{c}" if c in "\\`*_{}[]<>#|" else c for c in words)
+def _escape_markdown(words: str) -> str:
+    return "".join(f"\\{char}" if char in "\\`*_{}[]<>#|" else char for char in words)
 
 
 def html(
@@ -213,7 +220,8 @@ def html(
     caption = f"{ledger.card.title.in_(language)} · {_title(ledger, language)}"
     rows = list(_rows(ledger, language, criterion, arithmetic=arithmetic, notes=notes))
     if criterion is None:
-        rows.insert(0, rows.pop())
+        total = rows.pop()
+        rows.insert(0, total)
     return render_html_table("ledger", caption, rows, language)
 
 
@@ -231,18 +239,22 @@ def data(
     'Total'
     """
     card = ledger.card
-    sums = {heading: _value(points) for heading, points in subtotals(card).items()}
+    sums = {heading: _points_data(points) for heading, points in subtotals(card).items()}
     account: dict[str, Any] = {
         "unit": card.unit,
         "stage": card.stage,
         "status": str(card.status),
-        "total": _value(card.total),
+        "total": _points_data(card.total),
         "nodes": [
-            {"id": node.id, "standard": exact_text(node.standard), "points": _value(node.points)}
+            {
+                "id": node.id,
+                "standard": exact_text(node.standard),
+                "points": _points_data(node.points),
+            }
             for node in ledger.nodes
         ],
         **({"subtotals": sums} if sums else {}),
-        "entries": [asdict(entry, value_serializer=_shown) for entry in ledger.entries],
+        "entries": [asdict(entry, value_serializer=_field_data) for entry in ledger.entries],
     }
     if notes:
         account["notes"] = [asdict(note) for note in figure_notes(ledger)]
@@ -254,7 +266,7 @@ def data(
 def _row_data(ledger: Ledger, language: Language, *, notes: bool) -> Iterator[dict[str, Any]]:
     from covenant_rules.account.rows import statement_rows  # noqa: PLC0415  (ranks need no words)
 
-    noted = list(figure_notes(ledger)) if notes else []
+    shown_notes = list(figure_notes(ledger)) if notes else []
     for row in statement_rows(ledger, language):
         yield {
             "kind": str(row.kind),
@@ -263,18 +275,18 @@ def _row_data(ledger: Ledger, language: Language, *, notes: bool) -> Iterator[di
             "title": row.title,
             "points": row.amount(language),
             "standard": points_number(row.standard, language) if row.standard else None,
-            "sentences": list(_sentences(row, noted, language)),
+            "sentences": list(_sentences(row, shown_notes, language)),
         }
 
 
-def _shown(_: object, __: Attribute[Any] | None, value: object) -> object:
+def _field_data(_: object, __: Attribute[Any] | None, value: object) -> object:
     """Return a field as JSON holds it; `asdict` goes on into what it returns."""
     if isinstance(value, Interval):
-        return _value(value)
+        return _points_data(value)
     return list(value) if isinstance(value, tuple) else value
 
 
-def _value(points: Interval) -> str | list[str | None]:
+def _points_data(points: Interval) -> str | list[str | None]:
     """Return an exact number as text, an interval as its two ends."""
     if points.exact is not None:
         return exact_text(points.exact)

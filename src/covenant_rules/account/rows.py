@@ -1,4 +1,10 @@
-"""The account of one unit as rows that add up as they are printed; every format shows these."""
+"""The account of one unit as rows that add up as they are printed; every format shows these.
+
+The *ledger* has the exact entries, and a *chapter* of it is a content or a criterion with its entries.
+A *step* is what changes a sum of parts, such as a cap, a mean (`combine`) or scaling up for exemptions (`rescale`).
+The scorecard's `filled` is the covenant with the unit's own rules in its slots, and points whose `exact` is None are
+a range. A ledger that an earlier release pickled has no `bloc`, and so no evidence.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +25,7 @@ from covenant_rules.account.sums import (
     printed_subtotal,
 )
 from covenant_rules.advice.requirements import Requirement, requirement_of
-from covenant_rules.compiled.covenant import Content, Covenant
+from covenant_rules.compiled.covenant import Content, Covenant, Criterion
 from covenant_rules.compiled.printed_numbers import format_number, format_points, printed_points
 from covenant_rules.compiled.titles import upper_first
 from covenant_rules.formula.interval import Interval
@@ -68,7 +74,8 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
         return {}
     card = ledger.card
     evidence = evidence_of(ledger.bloc, card.stage).of(card.unit)
-    shown = {entry.of[1] for entry in ledger.entries if entry.of[1:]}
+    # The criteria that have entries; `entry.of` is the path (content, criterion, line).
+    shown = {entry.of[1] for entry in ledger.entries if len(entry.of) > 1}
     if named is not None:
         shown &= {criterion.id for criterion in criteria_of(card.filled, named)}
     requirements = {}
@@ -82,7 +89,10 @@ def requirements_in(ledger: Ledger, named: str | None = None) -> dict[str, Requi
 
 
 def _ready_notes(ready: Ready | None, language: Language) -> list[str]:
-    """Return what an account says of a ready criterion; a press report is no authority for points."""
+    """Return the notes of a ready criterion that rests on a law, or else just how its source was read.
+
+    A press report is no authority for points.
+    """
     if ready is None:
         return []
     if ready.source.is_law:
@@ -100,14 +110,15 @@ def statement_rows(
 ) -> list[StatementRow]:
     """Return the rows of the whole account, or of the content or criterion that is *named*.
 
-    A page in two languages searches for the *requirements* once. See `Sentences` for *has_headings*.
+    *requirements* say what would earn more points; a page in two languages passes them, to search only once.
+    Without *has_headings*, which give each criterion's points, its sentence ends in "… in all".
     """
     card = ledger.card
     evidence = None if ledger.bloc is None else evidence_of(ledger.bloc, card.stage).of(card.unit)
     if evidence is not None and (
         evidence.participation.lacks_post or not evidence.participation.counting
-    ):
-        return [_total(card, language)]
+    ):  # a person's post is unknown, or no period counts: there is nothing to list
+        return [_total_row(card, language)]
     if requirements is None:
         requirements = requirements_in(ledger, named)
     sentences = Sentences(card, evidence, language, requirements, has_headings)
@@ -124,7 +135,7 @@ def statement_rows(
         if card.is_classified:
             parts = [earned.points for earned in card.contents.values()]
             rows += _step_rows(sentences, card.filled, parts, ledger.rest, card.total)
-        rows.append(_total(card, language))
+        rows.append(_total_row(card, language))
     return rows
 
 
@@ -137,6 +148,7 @@ def _with_standard(row: StatementRow, reduced: Mapping[str, Fraction]) -> Statem
 
 
 def _points(card: Scorecard, node: str) -> Interval | None:
+    """Return the printed points of a content or criterion; None if it has none because it does not apply."""
     points = card.score(node).points
     if points.exact == 0 and not applies_to_unit(card, node):
         return None
@@ -151,68 +163,86 @@ def _content_rows(
     *,
     is_whole: bool,
 ) -> Iterator[StatementRow]:
+    """Yield the row of a content, then its subtotals and criteria, and if it *is_whole* its steps."""
     card = sentences.card
-    language = sentences.language
     parts = {part.account.id: part for part in chapter.parts}
+    yield _content_row(sentences, content, chapter, is_whole=is_whole)
+    # One entry may stand for all its criteria, as where the points of the content are stated.
+    if not parts and (chapter.entries or card.contents[content.id].points.exact != 0):
+        return
+    for new_headings, criterion in content.outline():
+        part = parts.get(criterion.id)
+        # A veto has no entries, but its criterion is listed.
+        has_only_vetoes = all(line.effect == "veto" for line in criterion.lines)
+        if part is None and not (is_whole and has_only_vetoes):
+            continue
+        for heading in new_headings:
+            yield StatementRow(
+                RowKind.SUBTOTAL,
+                heading.id,
+                heading.title.in_(sentences.language),
+                printed_subtotal(card, content, heading),
+                heading.points,
+                depth=1 + criterion.headings.index(heading),
+            )
+        yield _criterion_row(sentences, quotations, criterion, part)
+    if is_whole:
+        points = [card.criteria[criterion].points for criterion in parts]
+        yield from _step_rows(sentences, content, points, chapter.entries, chapter.account.points)
+
+
+def _content_row(
+    sentences: Sentences, content: Content, chapter: Chapter, *, is_whole: bool
+) -> StatementRow:
+    """Return the row of a content, with remarks such as "Does not apply (REASON)."."""
+    card = sentences.card
+    # Where criteria follow, other steps get rows of their own after them.
     remarks = [
         upper_first(sentences.step(entry.kind, content, [entry])) + "."
         for entry in chapter.entries
-        if not parts or entry.kind in ("not_applicable", "stated_in_period")
+        if not chapter.parts or entry.kind in ("not_applicable", "stated_in_period")
     ]
-    is_stated = not parts and bool(remarks)
     if shortfall := sentences.short_of_standard(content):
         remarks.append(upper_first(shortfall) + ".")
-    if is_whole and chapter.account.points.exact is None:  # a range has no steps
-        remarks += weights_text(card, content, language)
-    yield StatementRow(
+    if is_whole and chapter.account.points.exact is None:
+        # A range has no rows of steps, so the weights of a mean stand here.
+        remarks += weights_text(card, content, sentences.language)
+    return StatementRow(
         RowKind.CONTENT,
         content.id,
-        content.title.in_(language),
+        content.title.in_(sentences.language),
         _points(card, content.id),
         content.points,
         sentences=tuple(remarks),
         source=chapter.account.source,
     )
-    if is_stated or (not parts and card.contents[content.id].points.exact != 0):
-        return
-    for headings, criterion in content.outline():
-        part = parts.get(criterion.id)
-        has_only_vetoes = all(line.effect == "veto" for line in criterion.lines)
-        if part is None and not (is_whole and has_only_vetoes):
-            continue
-        for heading in headings:
-            yield StatementRow(
-                RowKind.SUBTOTAL,
-                heading.id,
-                heading.title.in_(language),
-                printed_subtotal(card, content, heading),
-                heading.points,
-                depth=1 + criterion.headings.index(heading),
-            )
-        entries = part.entries if part else ()
-        texts = (
-            sentences.of(criterion, entries),
-            *(f"{working}." for working in sentences.workings(criterion, entries)),
-            *sentences.by_period(criterion, entries),
-            *sentences.needs(criterion),
-            # On one line, or the office's text could pass for rows of the account.
-            *(" ".join(text.split()) for text in quotations.of(criterion)),
-            *_ready_notes(criterion.ready, language),
-        )
-        yield StatementRow(
-            RowKind.CRITERION,
-            criterion.id,
-            criterion.title.in_(language),
-            _points(card, criterion.id),
-            criterion.points,
-            depth=1 + len(criterion.headings),
-            sentences=tuple(filter(None, texts)),
-            source=part.account.source if part else criterion.source,
-            entries=entries,
-        )
-    if is_whole:
-        points = [card.criteria[criterion].points for criterion in parts]
-        yield from _step_rows(sentences, content, points, chapter.entries, chapter.account.points)
+
+
+def _criterion_row(
+    sentences: Sentences, quotations: Quotations, criterion: Criterion, chapter: Chapter | None
+) -> StatementRow:
+    """Return the row of a criterion, with its sentence, its workings, advice, and the office's own words."""
+    entries = chapter.entries if chapter else ()
+    texts = (
+        sentences.of(criterion, entries),
+        *(f"{working}." for working in sentences.workings(criterion, entries)),
+        *sentences.by_period(criterion, entries),
+        *sentences.advice(criterion),
+        # On one line, or the office's text could pass for rows of the account.
+        *(" ".join(text.split()) for text in quotations.of(criterion)),
+        *_ready_notes(criterion.ready, sentences.language),
+    )
+    return StatementRow(
+        RowKind.CRITERION,
+        criterion.id,
+        criterion.title.in_(sentences.language),
+        _points(sentences.card, criterion.id),
+        criterion.points,
+        depth=1 + len(criterion.headings),
+        sentences=tuple(filter(None, texts)),
+        source=chapter.account.source if chapter else criterion.source,
+        entries=entries,
+    )
 
 
 def _step_rows(
@@ -222,11 +252,11 @@ def _step_rows(
     entries: Sequence[Entry],
     total: Interval,
 ) -> Iterator[StatementRow]:
-    # A ledger has one entry for the whole where a cap or a weight makes open parts irrelevant.
+    """Yield a row for each step between the printed *parts* of a content or covenant and its printed *total*."""
+    # `settled` is no step: it stands for the whole, where a cap or a weight makes open parts irrelevant.
     steps = {entry.kind: entry.points for entry in entries if entry.kind != "settled"}
-    for kind, change in balancing_steps(
-        parts, steps, total, sentences.card.filled.rounding
-    ).items():
+    changes = balancing_steps(parts, steps, total, sentences.card.filled.rounding)
+    for kind, change in changes.items():
         title = upper_first(sentences.step(kind, node, entries))
         if kind == "rescale":
             title += _scaling(sentences, node, steps[kind])
@@ -240,7 +270,10 @@ def _step_rows(
 
 
 def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) -> str:
-    """Return how the added points come about, where one factor gives them."""
+    """Return how scaling up gives the *added* points, such as " (72 × 20 / 80 = 18)"; "" if no one factor does.
+
+    That is the points earned without bonus and penalty, times the exempt standard points, over those that apply.
+    """
     card = sentences.card
     parts = node.criteria if isinstance(node, Content) else node.contents
     standards = {part.id: part.points for part in parts if card.score(part.id).applies}
@@ -255,31 +288,34 @@ def _scaling(sentences: Sentences, node: Covenant | Content, added: Interval) ->
     return f" ({equation_text(scaled, {base: earned}, card.filled.rounding, sentences.language)})"
 
 
-def _total(card: Scorecard, language: Language) -> StatementRow:
-    rounding = card.filled.rounding
+def _total_row(card: Scorecard, language: Language) -> StatementRow:
+    """Return the last row: the total, with remarks on the unit's status, its periods and any ranges."""
     remarks = []
     reason = card.status_reason
-    if reason is not None:
+    if reason is not None:  # "Not classified: REASON."
         status = upper_first(say(f"standings.status_{card.status}", language))
         remarks.append(f"{status}: {reason.in_(language)}.")
+    if period_totals := list(_period_totals(card, language)):
+        remarks.append(say("clauses.period_totals", language, "; ".join(period_totals)))
+    if card.is_classified and any(score.points.exact is None for score in card.contents.values()):
+        remarks += weights_text(card, card.filled, language)
+        remarks.append(say("sentences.ranges", language))  # "… ranges are not to be added."
+    total = printed_points(card.total, card.filled.rounding) if card.is_classified else None
+    return StatementRow(
+        RowKind.TOTAL, "", say("standings.total", language), total, sentences=tuple(remarks)
+    )
+
+
+def _period_totals(card: Scorecard, language: Language) -> Iterator[str]:
+    """Yield the total of each period, such as "First half: 88", with "(weight 2)" where the weights differ."""
     weights = {str(period.id): period.weight for period in card.filled.periods if period.weight}
-    periods = []
     for name, term in terms_of(card.filled).items():
         points = card.periods.get(name)
         if points is None:
             continue
-        total_text = format_points(printed_points(points, rounding), language)
-        text = f"{term.title.in_(language)}: {total_text}"
+        total = format_points(printed_points(points, card.filled.rounding), language)
+        text = f"{term.title.in_(language)}: {total}"
         if name in weights and len(set(weights.values())) > 1:
             weight = format_number(weights[name], language, exactly=True)
             text = say("clauses.period_weight", language, text, weight)
-        periods.append(text)
-    if periods:
-        remarks.append(say("clauses.period_totals", language, "; ".join(periods)))
-    if card.is_classified and any(earned.points.exact is None for earned in card.contents.values()):
-        remarks += weights_text(card, card.filled, language)
-        remarks.append(say("sentences.ranges", language))
-    total = printed_points(card.total, rounding) if card.is_classified else None
-    return StatementRow(
-        RowKind.TOTAL, "", say("standings.total", language), total, sentences=tuple(remarks)
-    )
+        yield text

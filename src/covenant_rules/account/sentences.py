@@ -1,4 +1,12 @@
-"""The sentence of a criterion: its results, then its points with every cap that applied."""
+"""The sentence of a criterion in an account: its results, then its points with every cap that applied.
+
+An example is "Late reports: 1; earns 17.5 points, a bonus of 5 (at most 5)."
+
+The points come from the ledger's *entries*. An entry's `of` is the path (content, criterion, line), without the line
+for a *step* of the criterion itself. Its `kind` is the line's effect, such as `bonus`, or the step: a cap, `combine`
+(a mean or the best of lines), `gate` (an unmet `only_if`) and so on. `Effect.AWARD` is that of a scoring line.
+`card.filled` is the unit's covenant, and points whose `exact` is None are a range.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +19,7 @@ from typing import TYPE_CHECKING
 
 from attrs import frozen
 
-from covenant_rules.account.advice_sentence import must_sentence
+from covenant_rules.account.advice_sentence import advice_sentence
 from covenant_rules.account.line_workings import workings_of
 from covenant_rules.account.means import mean_working
 from covenant_rules.account.phrases import Phrases, figure_title
@@ -67,7 +75,7 @@ class Sentences:
     has_headings: bool = True
 
     def of(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
-        """Return the sentence of *criterion*, whose ledger has *entries*; a heading says all of a mark."""
+        """Return the sentence of *criterion* from its *entries*; "" where a heading gives its only figure, a mark."""
         if self.has_headings and self._is_mark(criterion, entries):
             return ""
         clauses = [self._results(criterion, entries), *self._points(criterion, entries)]
@@ -92,7 +100,7 @@ class Sentences:
         )
 
     def short_of_standard(self, node: Content | Criterion) -> str:
-        """Return the unrounded points of *node* if they are printed as its standard, and miss it."""
+        """Return "19.996 before rounding, which is short of the standard" if *node* is printed as 20 of 20; else ""."""
         points = self.card.score(node.id).points
         printed = printed_points(points, self.card.filled.rounding).exact
         if points.exact is None or not points.exact < node.points == printed:
@@ -112,7 +120,7 @@ class Sentences:
             yield from workings_of(criterion, self.evidence, period, self.language, passed)
 
     def _origins(self, criterion: Criterion) -> Iterator[str]:
-        """Yield where each figure of *criterion* came from that another year gives."""
+        """Yield the origin of each figure of *criterion* that is linked to other results, or that waits for them."""
         if self.evidence is None:
             return
         for key, figure in self.evidence.linked.items():
@@ -122,14 +130,17 @@ class Sentences:
                 wording = "links.awaited" if figure.value.exact is None else "links.taken"
                 yield say(wording, self.language, title, figure.origin.in_(self.language))
 
-    def needs(self, criterion: Criterion) -> Iterator[str]:
+    def advice(self, criterion: Criterion) -> Iterator[str]:
         """Yield which figures would earn more, if the unit lacks standard points."""
         requirement = self.requirements.get(criterion.id)
         if self.evidence is not None and requirement is not None:
-            yield must_sentence(criterion, requirement, self.evidence, self.language)
+            yield advice_sentence(criterion, requirement, self.evidence, self.language)
 
     def by_period(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
-        """Yield the results of each period that counts; neighbours with the same results share a line."""
+        """Yield the results of each period that counts, and their mean.
+
+        Neighbours with the same results share a line, such as "January – March: 0."
+        """
         evidence = self.evidence
         if evidence is None:
             return
@@ -146,16 +157,18 @@ class Sentences:
             if participation.is_scored_from_evidence(criterion, period):
                 text = Phrases(evidence, period, self.language).of(criterion, brief=True)
                 return ". ".join([text, *self.workings(criterion, entries, period)])
+            # It applies but is not scored from figures, so its points are stated.
             if any(other.id == criterion.id for other in participation.applying[period]):
                 return say("ledger.step_stated", self.language)
             return say("ledger.step_not_applicable", self.language)
 
         lines = []
         for text, alike in groupby(periods, lambda period: results(period.id)):
-            first, *others = (period.title.in_(self.language) for period in alike)
+            titles = [period.title.in_(self.language) for period in alike]
+            span = titles[0] if len(titles) == 1 else f"{titles[0]} – {titles[-1]}"
             if text:
-                lines.append(f"{' – '.join([first, *others[-1:]])}: {text}")
-        if lines and max(map(len, lines)) <= MAX_RUN_ON:
+                lines.append(f"{span}: {text}")
+        if lines and max(map(len, lines)) <= MAX_RUN_ON:  # short ones run on in one line
             lines = ["; ".join(lines)]
         yield from (f"{line}." for line in lines)
         total = self.card.criteria[criterion.id].points.exact
@@ -176,13 +189,14 @@ class Sentences:
         return say(f"sentences.{key}", self.language, *values)
 
     def _in_each_period(self, cap: str) -> str:
-        """Return a *cap*; a mean of periods may lie below it, although it took points in one of them."""
+        """Return the words of a *cap*, with "in each period" if there are periods: their mean may lie below it."""
         return self._say("in_each_period", cap) if self.card.filled.periods else cap
 
     def _format(self, points: Interval) -> str:
         return format_points(printed_points(points, self.card.filled.rounding), self.language)
 
     def _amount(self, effect: Effect, points: Interval) -> str:
+        """Return "earns 8 points", "a bonus of 2" or "a penalty of 1"."""
         key = f"sentences.{effect}"
         printed = printed_points(points, self.card.filled.rounding).exact
         if effect is Effect.AWARD and printed is not None:
@@ -190,97 +204,115 @@ class Sentences:
         return say(key, self.language, self._format(points))
 
     def _results(self, criterion: Criterion, entries: Sequence[Entry]) -> str:
-        if self.evidence is None:
+        """Return the first part of the sentence: the unit's results, or just "mean of 4 periods"."""
+        if self.evidence is None:  # only the figures that the entries hold are known
             facts = dict.fromkeys(fact for entry in entries for fact in entry.facts)
             return "; ".join(
                 f"{fact.title.in_(self.language)}: {fact.value.in_(self.language)}"
                 for fact in facts
             )
-        derived = self.evidence.participation.derived
-        if not any(
-            self.evidence.participation.is_scored_from_evidence(criterion, period)
-            for period in derived
-        ):
+        participation = self.evidence.participation
+        counting = participation.derived.keys()
+        if not any(participation.is_scored_from_evidence(criterion, period) for period in counting):
             return ""
-        if self.card.filled.periods:
-            return self._say("mean_of_periods", len(derived)) if len(derived) > 1 else ""
+        if self.card.filled.periods:  # the results of each period follow the sentence
+            return self._say("mean_of_periods", len(counting)) if len(counting) > 1 else ""
         return Phrases(self.evidence, None, self.language).of(criterion)
 
     def _points(self, criterion: Criterion, entries: Sequence[Entry]) -> Iterator[str]:
-        total = self.card.criteria[criterion.id].points
-        own = [entry for entry in entries if len(entry.of) < LINE_DEPTH]
-        if len(own) == len(entries):
-            yield from (self.step(entry.kind, criterion, own) for entry in own)
-        if total.exact is None:
+        """Yield the second part of the sentence: what the criterion earns, or that its points are still open."""
+        score = self.card.criteria[criterion.id]
+        step_entries = [entry for entry in entries if len(entry.of) < LINE_DEPTH]
+        # Stated points or an exemption, for example, leave no entries of lines.
+        has_lines = len(step_entries) < len(entries)
+        if not has_lines:
+            yield from (self.step(entry.kind, criterion, step_entries) for entry in step_entries)
+        if score.points.exact is None:
             yield self._say("open")
-            return
-        if len(own) == len(entries):
-            if total.exact or self.card.criteria[criterion.id].applies:
-                yield self._amount(Effect.AWARD, total)
-            return
-        steps = {entry.kind: entry.points for entry in own}
-        terms = list(self._terms(criterion, entries, steps))
+        elif has_lines:
+            yield from self._points_of_lines(criterion, entries, step_entries)
+        elif score.points.exact or score.applies:
+            yield self._amount(Effect.AWARD, score.points)
+
+    def _points_of_lines(
+        self, criterion: Criterion, entries: Sequence[Entry], step_entries: Sequence[Entry]
+    ) -> Iterator[str]:
+        """Yield amounts that add up to the printed points: "earns 8 points, a bonus of 3, less 1 (REASON)"."""
+        total = self.card.criteria[criterion.id].points
+        steps = {entry.kind: entry.points for entry in step_entries}
+        terms = list(self._terms(criterion, entries, steps))  # this may take `combine` out of steps
         changes = balancing_steps(
             (points for points, _ in terms), steps, total, self.card.filled.rounding
         )
         clauses = [text for _, text in terms]
         for kind, change in changes.items():
             amount = format_points(abs(change), self.language)
-            reason = self.step(kind, criterion, own)
+            reason = self.step(kind, criterion, step_entries)
             if kind in ("penalty", "net_low"):
+                # A cap on penalties gives points back: "plus 2 (at most 5 may be taken off)"
                 cap = format_points(abs(getattr(criterion.limits, kind)), self.language)
                 clauses.append(self._in_each_period(self._say(f"returned_{kind}", amount, cap)))
-                continue
-            clauses.append(self._say("more" if change > 0 else "less", amount, reason))
+            else:
+                clauses.append(self._say("more" if change > 0 else "less", amount, reason))
         yield ", ".join(clauses)
+        # These two are mentioned even if they change nothing.
         for kind in ("not_applicable", "stated_in_period"):
             if kind in steps and kind not in changes:
-                yield self.step(kind, criterion, own)
+                yield self.step(kind, criterion, step_entries)
         if len(clauses) > 1 and not self.has_headings:
             yield self._say("in_all", self._format(total))
 
     def _terms(
         self, criterion: Criterion, entries: Sequence[Entry], steps: dict[str, Interval]
     ) -> Iterator[tuple[Interval, str]]:
-        """Yield award, bonus and penalty; a mean or a choice of lines moves from *steps* into its term."""
-        combining = {item.effect for item in criterion.items if isinstance(item, Group)}
+        """Yield the points and words of all scoring lines, all bonuses and all penalties: "a bonus of 5 (at most 5)".
+
+        Where the lines of just one of these are combined, as by a mean, that step is removed from *steps* and
+        becomes part of their amount.
+        """
+        combined_effects = {item.effect for item in criterion.items if isinstance(item, Group)}
         if criterion.combine is not Combine.SUM:
-            combining.add(Effect.AWARD)
+            combined_effects.add(Effect.AWARD)
         is_first = True
         for effect in (Effect.AWARD, Effect.BONUS, Effect.PENALTY):
             lines = {line.id for line in criterion.lines if line.effect is effect}
-            parts = [
+            of_lines = [
                 entry for entry in entries if len(entry.of) == LINE_DEPTH and entry.of[-1] in lines
             ]
-            if not parts:
+            if not of_lines:
                 continue
-            points = reduce(add, (entry.points for entry in parts))
-            remarks = [self._remark(entry, criterion) for entry in parts if entry.kind != effect]
-            if combining == {effect} and "combine" in steps:
+            points = reduce(add, (entry.points for entry in of_lines))
+            # An entry of another kind is a step of a line, such as its cap.
+            remarks = [self._remark(entry, criterion) for entry in of_lines if entry.kind != effect]
+            if combined_effects == {effect} and "combine" in steps:
                 points += steps.pop("combine")
                 remarks += self._combination(criterion, effect)
-            if not (points.exact or remarks or is_first):
+            if not (points.exact or remarks or is_first):  # a later amount of 0 is left out
                 continue
             is_first = False
             points = printed_points(points, self.card.filled.rounding)
             text = self._amount(effect, -points if effect is Effect.PENALTY else points)
-            yield points, f"{text} ({'; '.join(dict.fromkeys(remarks))})" if remarks else text
+            if remarks:
+                text += f" ({'; '.join(dict.fromkeys(remarks))})"
+            yield points, text
 
     def _remark(self, entry: Entry, criterion: Criterion) -> str:
+        """Return what a step did to one line, such as "at most 5" or "waived (REASON)"."""
         line = next(line for line in criterion.lines if line.id == entry.of[-1])
         if entry.kind == "cap" and line.at_most is not None:
             return self._cap(criterion, [line], line.at_most)
         remark = self.step(entry.kind, criterion, [entry])
+        # A missing figure or an unmet condition may concern just "one period or more".
         if entry.kind in ("absent", "gate") and self.card.filled.periods:
             remark = self._say("in_a_period", remark)
-        return self._said_of(criterion, [line], remark)
+        return self._with_line_titles(criterion, [line], remark)
 
     def _cap(self, criterion: Criterion, capped: Sequence[Line], cap: Fraction) -> str:
         remark = self._say("at_most", format_points(cap, self.language))
-        return self._said_of(criterion, capped, self._in_each_period(remark))
+        return self._with_line_titles(criterion, capped, self._in_each_period(remark))
 
-    def _said_of(self, criterion: Criterion, lines: Sequence[Line], remark: str) -> str:
-        """Return a *remark* on some *lines*; beside a sum that has further lines, it names its own."""
+    def _with_line_titles(self, criterion: Criterion, lines: Sequence[Line], remark: str) -> str:
+        """Return a *remark* on some *lines*; if others add to the same amount, as "“Initiatives” alone: at most 5"."""
         others = [
             line for line in criterion.lines if line.effect is lines[0].effect and line not in lines
         ]
@@ -289,6 +321,7 @@ class Sentences:
         shared = {measure for line in others for measure in line.measures}
         titles = []
         for line in lines:
+            # A line without a title of its own goes by its measure, if that tells it from the others.
             if line.title == criterion.title and line.measures and line.measures[0] not in shared:
                 titles.append(figure_title(self.card.filled, line.measures[0], self.language))
             else:
@@ -296,13 +329,15 @@ class Sentences:
         return self._say("of_lines", "”, “".join(dict.fromkeys(titles)), remark)
 
     def _combination(self, criterion: Criterion, effect: Effect) -> Iterator[str]:
+        """Yield how lines are combined other than by adding, such as "the best of its parts", and groups' caps."""
         if effect is Effect.AWARD and criterion.combine is not Combine.SUM:
             awards = [item for item in criterion.items if item.effect is Effect.AWARD]
             yield self._combined(criterion.combine, awards)
         for group in groups_of(criterion.items):
             lines = list(lines_of(group.members))
             if group.combine is not Combine.SUM:
-                yield self._said_of(criterion, lines, self._combined(group.combine, group.members))
+                remark = self._combined(group.combine, group.members)
+                yield self._with_line_titles(criterion, lines, remark)
             if group.at_most is not None:
                 yield self._cap(criterion, lines, group.at_most)
 

@@ -1,4 +1,7 @@
-"""What stands between printed parts and their printed sum: means, scaling, caps and rounding."""
+"""The *steps* that lead from the printed points of parts to their printed sum: means, scaling, caps and rounding.
+
+A step goes by its *kind*, such as `combine`, `rescale` or `ceiling`. Points whose `exact` is None are a range.
+"""
 
 from __future__ import annotations
 
@@ -42,9 +45,14 @@ class RowKind(StrEnum):
 
 def applies_to_unit(card: Scorecard, node: str) -> bool:
     """Say whether a criterion applies to a unit, or something of a content does."""
-    earned = card.score(node)
-    if earned.stated or not earned.applies or earned.points.exact != 0 or node not in card.contents:
-        return earned.stated or earned.applies
+    score = card.score(node)
+    if score.stated:  # stated points count in spite of an exemption
+        return True
+    if not score.applies:
+        return False
+    if score.points.exact != 0 or node not in card.contents:
+        return True
+    # A content without points may be one whose criteria are all exempt.
     content = next(content for content in card.filled.contents if content.id == node)
     return any(applies_to_unit(card, criterion.id) for criterion in content.criteria)
 
@@ -96,7 +104,10 @@ def total_adjustment(card: Scorecard) -> Fraction:
 
 
 def changes_by_step(evidence: UnitEvidence, content: Content | None) -> dict[str, Interval]:
-    """Return what each step of a content, or of the whole covenant, changes; cheaper than a ledger."""
+    """Return what each step of a content, or of the whole covenant, changes; cheaper than a ledger.
+
+    The first step is the sum of the parts, and so changes nothing.
+    """
     key = OVERALL if content is None else ("node", content.id)
     kinds, formulas = _running_points(evidence.covenant, evidence.participation.stated, key)
     values = evaluate_with_generated_code(formulas, evidence).values()
@@ -107,12 +118,13 @@ def changes_by_step(evidence: UnitEvidence, content: Content | None) -> dict[str
 def _running_points(
     covenant: Covenant, stated: frozenset[str], key: tuple[str, str]
 ) -> tuple[list[str], Formulas]:
+    """Return the kinds of the steps under *key*, and the formulas of the points after each."""
     steps = compile_covenant(covenant, stated).formula.steps[key]
     return [step.kind for step in steps], Formulas(step.points for step in steps)
 
 
 def step_title(kind: str, node: Covenant | Content | Criterion, language: Language) -> str:
-    """Return what a step of *node* does; a cap is named with its number."""
+    """Return what a step of *node* does; a cap is named with its number: "above the ceiling, which is 20"."""
     if kind in CAPS:
         cap = format_points(getattr(node.limits, kind), language)
         return say("sentences.cap", language, say(f"caps.{kind}_took", language), cap)

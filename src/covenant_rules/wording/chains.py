@@ -1,7 +1,11 @@
-"""Finds the chain of cases that an author wrote in the nested choices of its trace.
+"""Recover the if-elif-else that an author wrote from the nested choices in a rule's formula.
 
-A trace repeats the later cases under each failed part of an `and`. This is for the words alone: a stored formula
-stays as it was traced.
+A *choice* is `when(condition, then, otherwise)`, and a *test* is one comparison in its condition. A formula is traced
+from Python, which repeats the later cases under each failed part of an `and`: `10 if a and b else 5` becomes
+`when(a, when(b, 10, 5), 5)`. A *chain* has further cases only in its `otherwise`: `when(a and b, 10, 5)`.
+
+*Answers* say which tests hold, and a *path* is one way through the formula, with its answers and its result.
+This is for the words alone: a stored formula stays as it was traced.
 """
 
 from __future__ import annotations
@@ -18,7 +22,7 @@ from covenant_rules.formula.tree import Apply, Node, Op, arrange, rewrite, symbo
 
 # Larger rules would be slow to take apart, and too long to read in any form.
 MOST_TESTS = 24
-MOST_OUTCOMES = 150
+MOST_PATHS = 150
 _CONNECTIVES = (Op.ALL, Op.ANY, Op.NOT)
 
 Answers = Mapping[Node, bool]  # whether each of some tests holds
@@ -26,7 +30,7 @@ Fold = Callable[[Node], Node]
 
 
 @frozen(eq=False)
-class _Outcome:
+class _Path:
     """The *result* of a formula wherever its tests have these *answers*."""
 
     answers: Answers
@@ -39,11 +43,12 @@ def as_chain(formula: Node, fold: Fold) -> Node:
     if not isinstance(formula, Apply) or not _is_tangled(formula, choices):
         return formula
     is_choice = formula.op is Op.WHEN
-    if is_choice and not _is_nested(formula):
+    if is_choice and not _is_nested(formula):  # the first case is in order, so go on with the rest
         condition, result, rest = formula.args
         return _with_first_case(condition, result, as_chain(rest, fold))
     if is_choice and (by_level := _level_by_level(formula, fold)) is not None:
         return by_level
+    # Arithmetic on several choices, such as their sum, may also be shorter as one chain.
     if is_choice or sum(bool(_choices_in(arg)) for arg in formula.args) > 1:
         chain = _chain_of(formula, choices, fold)
         if _count_of_choices(chain) < _count_of_choices(formula):
@@ -54,14 +59,16 @@ def as_chain(formula: Node, fold: Fold) -> Node:
 
 
 def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
-    """Return a case for each level, if *formula* first chooses a level and two levels have tests of their own.
+    """Return a case for each named level, if *formula* first chooses a level and two levels have tests of their own.
 
-    Cases that are grouped by their result would put one zone's limit beside another zone.
+    An example is a limit for towns and another for the countryside. Cases that are grouped by their result would
+    put one zone's limit beside another zone.
     """
     figures = symbols(formula.args[0])
-    if len(figures) != 1 or figures[0].quantity.grain != 1:
+    if len(figures) != 1 or figures[0].quantity.grain != 1:  # levels are the numbers 0, 1, 2, …
         return None
     (level,) = figures
+    # What is left of the formula at each level, with the conditions `level == n` that lead to it.
     cases: dict[Node, list[Node]] = {}
     for value in map(tree.constant, range(len(level.quantity.names))):
         try:
@@ -69,11 +76,12 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
         except ZeroDivisionError:
             return None
         cases.setdefault(result, []).append(tree.apply(Op.EQUAL, level, value))
-    tests = [
+    tests_by_case = [
         {test for choice in _choices_in(result) for test in _tests_in(choice.args[0])}
         for result in cases
     ]
-    if not any(one - other and other - one for one, other in combinations(tests, 2)):
+    pairs = combinations(tests_by_case, 2)
+    if not any(first - second and second - first for first, second in pairs):
         return None
     *earlier, last = cases
     chain = as_chain(last, fold)
@@ -83,6 +91,7 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
 
 
 def _with_first_case(condition: Node, result: Node, rest: Node) -> Node:
+    """Return the chain *rest* after one more case; if its first case has the same result, the two join by "or"."""
     match rest:
         case Apply(Op.WHEN, (second, same, later)) if same == result:
             return tree.when(tree.any_of(condition, second), result, later)
@@ -107,9 +116,9 @@ def _count_of_choices(formula: Node) -> int:
 
 def _is_tangled(formula: Node, choices: Sequence[Apply]) -> bool:
     """Say whether a case has cases of its own, in a formula that is small enough and whose tests hold no choices."""
-    if _count_of_choices(formula) > MOST_OUTCOMES or not any(map(_is_nested, choices)):
+    if _count_of_choices(formula) > MOST_PATHS or not any(map(_is_nested, choices)):
         return False
-    return not any(_choices_in(test) for one in choices for test in _tests_in(one.args[0]))
+    return not any(_choices_in(test) for choice in choices for test in _tests_in(choice.args[0]))
 
 
 def _is_nested(choice: Apply) -> bool:
@@ -126,37 +135,39 @@ def _tests_in(condition: Node) -> Iterator[Node]:
 
 
 def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
-    tests = list(dict.fromkeys(test for one in choices for test in _tests_in(one.args[0])))
+    """Return *formula* as a chain with one case for each of its results, or unchanged if it is too large."""
+    tests = list(dict.fromkeys(test for choice in choices for test in _tests_in(choice.args[0])))
     figures = symbols(formula)
     if len(tests) > MOST_TESTS or len(figures) == 1:  # one figure is printed band by band
         return formula
+    # Conditions will list their tests in the order of the figures.
     tests.sort(key=lambda test: sorted(map(figures.index, symbols(test))))
     try:
-        found = islice(_outcomes(formula, tests, {}, Facts()), MOST_OUTCOMES + 1)
-        outcomes = [_Outcome(one.answers, rewrite(one.result, fold)) for one in found]
+        unfolded = islice(_paths(formula, tests, {}, Facts()), MOST_PATHS + 1)
+        paths = [_Path(path.answers, rewrite(path.result, fold)) for path in unfolded]
     except ZeroDivisionError:
         return formula
-    if not 0 < len(outcomes) <= MOST_OUTCOMES:
+    if not 0 < len(paths) <= MOST_PATHS:
         return formula
 
     cases = []
-    results = list(dict.fromkeys(outcome.result for outcome in outcomes))
+    results = list(dict.fromkeys(path.result for path in paths))
     while len(results) > 1:
-        ways = {result: _ways_to(result, outcomes) for result in results}
+        alternatives = {result: _alternatives_for(result, paths) for result in results}
         # The author's next case is the one that need not say which other tests have failed.
-        result = min(results, key=lambda one: _count_of_failed(ways[one]))
-        condition = tree.any_of(*(_condition(way, tests) for way in ways[result]))
+        result = min(results, key=lambda result: _count_of_failed(alternatives[result]))
+        condition = tree.any_of(*(_condition(answers, tests) for answers in alternatives[result]))
         cases.append((condition, result))
         results.remove(result)
-        outcomes = [outcome for outcome in outcomes if outcome.result != result]
-    chain = results[0]
+        paths = [path for path in paths if path.result != result]
+    (chain,) = results  # the last result is the `else`
     for condition, result in reversed(cases):
         chain = tree.when(condition, result, chain)
     return chain
 
 
-def _count_of_failed(ways: Sequence[Answers]) -> int:
-    return sum(not holds for way in ways for holds in way.values())
+def _count_of_failed(alternatives: Sequence[Answers]) -> int:
+    return sum(not holds for answers in alternatives for holds in answers.values())
 
 
 def _condition(answers: Answers, order: Sequence[Node]) -> Node:
@@ -164,29 +175,34 @@ def _condition(answers: Answers, order: Sequence[Node]) -> Node:
     return tree.all_of(*(test if answers[test] else Apply(Op.NOT, (test,)) for test in tests))
 
 
-def _outcomes(
-    formula: Node, tests: Sequence[Node], answers: Answers, facts: Facts
-) -> Iterator[_Outcome]:
-    """Yield each way through *formula*, with all the answers that follow from it."""
+def _paths(formula: Node, tests: Sequence[Node], answers: Answers, facts: Facts) -> Iterator[_Path]:
+    """Yield each path through *formula* that agrees with the *answers* so far, whose consequences are *facts*.
+
+    `facts.given` is None for an answer that contradicts them, as `x < 80` does after `x >= 90`.
+    """
     formula = rewrite(formula, partial(_chosen, answers))
     choices = _choices_in(formula)
     if not choices:
-        yield _Outcome(answers, formula)
+        yield _Path(answers, formula)
         return
-    test = next(one for one in _tests_in(choices[0].args[0]) if one not in answers)
+    outermost_condition = choices[0].args[0]
+    test = next(test for test in _tests_in(outermost_condition) if test not in answers)
     figures = set(symbols(test))
-    related = [one for one in tests if one not in answers and figures.intersection(symbols(one))]
+    related = [
+        other for other in tests if other not in answers and figures.intersection(symbols(other))
+    ]
     for holds in (True, False):
         known = facts.given(test, holds=holds)
         if known is None:
             continue
+        # Another test has its answer too if the opposite answer is impossible.
         implied = {
             other: answer
             for other in related
             for answer in (True, False)
             if other != test and known.given(other, holds=not answer) is None
         }
-        yield from _outcomes(formula, tests, {**answers, **implied, test: holds}, known)
+        yield from _paths(formula, tests, {**answers, **implied, test: holds}, known)
 
 
 def _chosen(answers: Answers, node: Node) -> Node:
@@ -200,44 +216,47 @@ def _chosen(answers: Answers, node: Node) -> Node:
 
 
 def _truth(condition: Node, answers: Answers) -> bool | None:
+    """Return whether *condition* holds, or None if the *answers* do not decide it."""
     if not isinstance(condition, Apply) or condition.op not in _CONNECTIVES:
         return answers.get(condition)
     parts = [_truth(part, answers) for part in condition.args]
     if condition.op is Op.NOT:
         return None if parts[0] is None else not parts[0]
-    deciding = condition.op is Op.ANY
+    deciding = condition.op is Op.ANY  # one True decides an "or", and one False an "and"
     if deciding in parts:
         return deciding
     return None if None in parts else not deciding
 
 
-def _ways_to(result: Node, outcomes: Sequence[_Outcome]) -> list[Answers]:
-    """Return a few sets of answers that tell the *outcomes* with this *result* from all others."""
-    wanted = [outcome.answers for outcome in outcomes if outcome.result == result]
-    others = [outcome.answers for outcome in outcomes if outcome.result != result]
-    ways = []
-    while wanted:
-        way = _widest_way(wanted, others)
-        ways.append(way)
-        wanted = [answers for answers in wanted if not way.items() <= answers.items()]
-    return ways
+def _alternatives_for(result: Node, paths: Sequence[_Path]) -> list[Answers]:
+    """Return a few sets of answers, to be joined by "or", that tell the *paths* to *result* from all others."""
+    uncovered = [path.answers for path in paths if path.result == result]
+    others = [path.answers for path in paths if path.result != result]
+    alternatives = []
+    while uncovered:
+        shared = _fewest_answers(uncovered, others)
+        alternatives.append(shared)
+        uncovered = [answers for answers in uncovered if not shared.items() <= answers.items()]
+    return alternatives
 
 
-def _widest_way(wanted: Sequence[Answers], others: Sequence[Answers]) -> Answers:
-    """Return the few answers that the first of *wanted* shares with many more, and that rule out all *others*."""
+def _fewest_answers(wanted: Sequence[Answers], others: Sequence[Answers]) -> Answers:
+    """Return a few answers of the first *wanted* path that cover many more of them, and rule out all *others*."""
 
-    def suffices(answers: Answers) -> bool:
+    def rules_out_others(answers: Answers) -> bool:
         opposites = {(test, not holds) for test, holds in answers.items()}
         return not any(opposites.isdisjoint(other.items()) for other in others)
 
-    answers, *alike = wanted
-    for own in alike:
-        shared = {test: holds for test, holds in answers.items() if own.get(test) == holds}
-        if suffices(shared):
+    # First keep only what the path shares with each further one, as long as that is enough.
+    answers, *further = wanted
+    for path in further:
+        shared = {test: holds for test, holds in answers.items() if path.get(test) == holds}
+        if rules_out_others(shared):
             answers = shared
+    # Then drop each answer that is not needed, beginning with the tests that fail.
     failed_first = sorted(answers, key=answers.__getitem__)
-    for spare in failed_first:
-        fewer = {test: holds for test, holds in answers.items() if test != spare}
-        if suffices(fewer):
+    for dropped in failed_first:
+        fewer = {test: holds for test, holds in answers.items() if test != dropped}
+        if rules_out_others(fewer):
             answers = fewer
     return answers

@@ -1,4 +1,13 @@
-"""The one printer of rules: clauses in the words of an office, with letters for what would nest."""
+"""Put a rule into the words of an office, such as "90 % or more: 10 points; less than 90 %: 5 points".
+
+A rule is made of *clauses*: an `Amount` of points, so much for `Each` step, a `Limit` on another clause, `Cases`
+with a condition each, and a rare `CornerCase`. Their numbers are nodes of a formula: a `Constant`, a `Symbol` for a
+figure, or an `Apply` of an operator. The rule's *subject* is its only figure, which is called "the result".
+The *effect* says whether the points are those of a scoring line (`AWARD`), a bonus, a penalty or a veto.
+
+*gives* is None where a clause gives points, and else the quantity that it computes, such as a level.
+What would nest or repeat gets a *letter*, which is explained at the end: "points = 2 × a. Here a is …".
+"""
 
 from __future__ import annotations
 
@@ -82,7 +91,12 @@ class ClauseWords:
         names: what each symbol is called.
         gives: the values that the rule computes, where these are no points.
         has_short_names: whether a letter would be no shorter than a name.
-        standard: which points are told in terms of the standard points.
+        standard: which points are worded in terms of the standard points.
+        _repeated: the figures that conditions name so often that they get letters.
+        _in_formulas: the figures that were printed inside arithmetic.
+        _levels: the operators whose value is a named level, with those levels.
+        _corners: the corner cases that were passed over, to be worded at the end.
+        _just_named: the target that the sentence before has named, and that is now "that level".
     """
 
     rule: LineClause
@@ -113,14 +127,16 @@ class ClauseWords:
         return f"{text}." if has_sentences else text
 
     def _with_letters(self, text: str) -> str:
-        """Return *text* with the meaning of each letter; a meaning may bring further letters."""
+        """Return *text* followed by "Here a is …; b is …"."""
         meanings: list[str] = []
+        # Wording one meaning may give out further letters.
         while len(meanings) < len(self._letters):
-            meanings.append(self._meaning(*list(self._letters.items())[len(meanings)]))
+            part, letter = list(self._letters.items())[len(meanings)]
+            meanings.append(self._meaning(part, letter))
         # Only now is it known which figures stand in a formula, and so need their numbers.
-        for place, (part, letter) in enumerate(self._letters.items()):
+        for index, (part, letter) in enumerate(self._letters.items()):
             if isinstance(part, Symbol):
-                meanings[place] = self._meaning(part, letter)
+                meanings[index] = self._meaning(part, letter)
         if not meanings:
             return text
         has_cases = any("; " in meaning for meaning in meanings)
@@ -128,7 +144,7 @@ class ClauseWords:
         return self._say("where", text, separator.join(meanings))
 
     def operand(self, node: Node, beside: Quantity = ANY) -> str:
-        """Return a number, a figure by its name, or a formula."""
+        """Return a figure by its name, a formula, or a number in the unit of the figure that it stands *beside*."""
         if isinstance(node, Constant):
             return format_figure(node.value, quantity_of(node, beside), self.language, exactly=True)
         if isinstance(node, Symbol) and node == self.rule.subject:
@@ -141,6 +157,7 @@ class ClauseWords:
         return say(f"clauses.{key}", self.language, *values)
 
     def _clause(self, clause: Clause, gives: Quantity | None, *, is_inner: bool = False) -> str:
+        """Return the words of any clause; one that *is_inner* stands inside a case or the meaning of a letter."""
         match clause:
             case Amount(formula):
                 return self._amount(formula, gives)
@@ -149,21 +166,28 @@ class ClauseWords:
             case Cases():
                 return self._cases(clause, gives, is_inner=is_inner)
             case CornerCase():
-                self._corners.append(clause)
+                self._corners.append(clause)  # `completed` words it last
                 return self._clause(clause.clause, gives, is_inner=is_inner)
-        text = self._clause(clause.clause, gives, is_inner=is_inner)
-        ends = {"floor": clause.least, "most": clause.most}
-        is_apart = isinstance(clause.clause, Cases | Limit)
-        # Apart from its amount, a limit could be taken for that of the whole criterion.
-        names_effect = is_apart and gives is None and self.effect in (Effect.BONUS, Effect.PENALTY)
-        suffix = f"_{self.effect}" if names_effect else ""
-        if adds_to_base(clause.clause) and clause.least is None:
-            suffix = "_in_all"
-        elif isinstance(clause.clause, Each) and clause.clause.start and clause.least is None:
-            suffix = "_of_steps"
+        return self._limit(clause, gives, is_inner=is_inner)
+
+    def _limit(self, limit: Limit, gives: Quantity | None, *, is_inner: bool) -> str:
+        """Return a clause with its floor and cap: "…, never below 0 points", or "…; in every case at most 5 points"."""
+        inner = limit.clause
+        text = self._clause(inner, gives, is_inner=is_inner)
+        is_apart = isinstance(inner, Cases | Limit)
+        has_only_cap = limit.least is None
+        if has_only_cap and adds_to_base(inner):
+            suffix = "_in_all"  # "up to 10 points in all"
+        elif has_only_cap and isinstance(inner, Each) and inner.start:
+            suffix = "_of_steps"  # "up to 5 points"
+        elif is_apart and gives is None and self.effect in (Effect.BONUS, Effect.PENALTY):
+            # Apart from its amount, a limit could be taken for that of the whole criterion.
+            suffix = f"_{self.effect}"
+        else:
+            suffix = ""
         limits = ", ".join(
             self._say(key + suffix, self._size(end, gives))
-            for key, end in ends.items()
+            for key, end in (("floor", limit.least), ("most", limit.most))
             if end is not None
         )
         if is_apart:
@@ -171,9 +195,10 @@ class ClauseWords:
         return f"{text}, {limits}"
 
     def _corner(self, corner: CornerCase) -> str:
-        if corner.instead != NOTHING:
+        """Return a corner case, such as "a target of 0 counts as met" or "there are no points if …"."""
+        if corner.instead != NOTHING:  # it gives the points for meeting the target
             outcome = "met"
-        elif corner.miss != ALWAYS:
+        elif corner.miss != ALWAYS:  # it applies only to a missed target
             outcome = "missed"
         else:
             outcome = "no_bonus" if self.effect is Effect.BONUS else "nothing"
@@ -184,22 +209,24 @@ class ClauseWords:
         return self._say(f"corner_{outcome}", self._condition(corner.condition, None))
 
     def _sentences(self, first: str, second: str) -> str:
+        """Join two sentences, and note that the whole text now needs a full stop."""
         self._has_sentences = True
         return f"{first}. {upper_first(second)}"
 
     def _in_standard_points(self, node: Node) -> str:
+        """Return a number as "the standard points" or "5 % of the standard points"; "" where it stays a number."""
         if not isinstance(node, Constant):
             return ""
         return self.standard.name(node.value, self.effect, self.language)
 
     def _size(self, node: Node, gives: Quantity | None) -> str:
-        """Return so many points, or a value of what the rule *gives*."""
+        """Return a limit or a rate: "5 points", "as many points as …", or a value of what the rule *gives*."""
         if gives is not None:
             return self.operand(node, gives)
         if isinstance(node, Constant):
             return self._in_standard_points(node) or self.operand(node, POINTS)
         if self.rule.is_stated and self.rule.registered_setting(node):
-            return self.operand(node)  # Its noun says that it is points.
+            return self.operand(node)  # its noun, such as "the registered points", says so already
         return self._say("points_of", self.operand(node))
 
     def _value(self, node: Node, gives: Quantity) -> str:
@@ -211,7 +238,7 @@ class ClauseWords:
         return self._say("formula_value", self._formula(node))
 
     def _level(self, node: Node, levels: Quantity) -> str:
-        """Return an operand that is one of the *levels*, and remember that for the meaning of its letter."""
+        """Return a node whose value is one of the named *levels*: as a name, a figure, a letter or arithmetic."""
         if isinstance(node, Constant):
             return self.operand(node, levels)
         if (
@@ -221,11 +248,12 @@ class ClauseWords:
         ):
             return self.operand(node)
         if isinstance(node, Apply) and node.op in (*BRANCHING, Op.MINIMUM, Op.MAXIMUM):
-            self._levels[node] = levels
+            self._levels[node] = levels  # so that the letter's meaning names levels too
             return self._letter(node)
         return self._numbered(self._formula(node), levels)
 
     def _amount(self, node: Node, gives: Quantity | None) -> str:
+        """Return an amount with its effect, such as "10 points", "minus 2 points" or "bonus = 2 × result"."""
         if gives is not None:
             return self._value(node, gives)
         if size := self._in_standard_points(node):
@@ -238,22 +266,24 @@ class ClauseWords:
             and self.effect is Effect.AWARD
             and self._in_standard_points(node.args[0])
         ):
+            # "standard points × …" instead of "30 × …"
             node = Apply(Op.MULTIPLY, (STANDARD_POINTS, node.args[1]))
-        if isinstance(node, Apply) and node.op is Op.ROUND:
+        if isinstance(node, Apply) and node.op is Op.ROUND:  # "points = …, rounded to …"
             return self._say(f"formula_{self.effect}", self._operation(node))
         if node == self.rule.subject and quantity_of(node).unit is Unit.POINTS:
-            return self._say(f"given_{self.effect}")
+            return self._say(f"given_{self.effect}")  # "the points that were given"
         return self._say(f"formula_{self.effect}", self._formula(node))
 
     def _each(self, each: Each, gives: Quantity | None) -> str:
+        """Return steps after any base that they add to or are taken from: "20 points, 2 points less for each case"."""
         quantity = quantity_of(each.figure)
-        if each.start is None:
+        if each.start is None:  # counted from zero
             text = self._steps("each", each, gives)
-        else:
+        else:  # "each 1 percentage point above 90 % adds 2 points"
             key = "each_below" if each.is_downwards else "each_above"
             if quantity.unit is Unit.DATE:
-                key += "_day"
-            elif each.is_relative:
+                key += "_day"  # "after" or "before"
+            elif each.is_relative:  # "each 1 % of the target by which the result exceeds it …"
                 key += "_target" if self.rule.registered_setting(each.start) else "_relative"
             text = self._steps(key, each, gives, self.operand(each.start, quantity))
         if each.base == ZERO and not each.is_taken:
@@ -263,30 +293,39 @@ class ClauseWords:
         return self._sentences(self._amount(each.base, gives), text)
 
     def _steps(self, key: str, each: Each, gives: Quantity | None, start: str = "") -> str:
-        """Return what each step gives in the sentence *key*, and whether a part of a step counts."""
+        """Return the sentence *key* with what one step gives, its size and its *start*: "plus 2 points for each case".
+
+        Where a figure can lie between two steps, it says whether a part of a step counts.
+        """
         rate = self._size(each.rate, gives)
-        if each.is_of_base:
+        if each.is_of_base:  # "10 % of those points"
             rate = self._say("of_base", self.operand(each.rate, PERCENT))
-        # Only a penalty "deducts" and only a bonus "adds", since caps and tie-breakers count those alone.
-        verb = "earns" if self.effect is Effect.AWARD else str(self.effect)
-        if each.is_taken:
-            verb = "less"
-        elif each.base != ZERO:
-            verb = f"more_{self.effect}"
-        elif each.start is not None:
-            verb = f"step_{self.effect}"
+        gain = self._say(self._verb_key(each), rate)
         if self._counts_cases(each):
-            return self._say(key, self._say(verb, rate), self._counted_noun(each.figure), start)
+            return self._say(key, gain, self._counted_noun(each.figure), start)
         step = self._step(each, quantity_of(each.figure))
-        if _has_part_steps(each) and each.is_whole:
-            step = self._say("whole_step", step)
-        text = self._say(key, self._say(verb, rate), step, start)
-        if _has_part_steps(each) and not each.is_whole:
-            return self._say("part_steps", text)
-        return text
+        if not _has_part_steps(each):
+            return self._say(key, gain, step, start)
+        if each.is_whole:  # "… for each full 5 days"
+            return self._say(key, gain, self._say("whole_step", step), start)
+        # "…, a part of a step counting in proportion"
+        return self._say("part_steps", self._say(key, gain, step, start))
+
+    def _verb_key(self, each: Each) -> str:
+        """Return the key of the words around the points of one step.
+
+        Only a penalty "deducts" and only a bonus "adds", since caps and tie-breakers count those alone.
+        """
+        if each.is_taken:
+            return "less"  # "2 points less"
+        if each.base != ZERO:
+            return f"more_{self.effect}"  # "adds 2 points more"
+        if each.start is not None:
+            return f"step_{self.effect}"  # "adds 2 points"
+        return "earns" if self.effect is Effect.AWARD else str(self.effect)  # "plus 2 points"
 
     def _counts_cases(self, each: Each) -> bool:
-        """Say whether each step is one of a rule's `count`, for which no measure gives another unit."""
+        """Say whether each step is one case: the rule's parameter `count`, where no measure declares another unit."""
         line = self.rule.line
         if line is None or each.step != ONE or each.start is not None or each.is_whole:
             return False
@@ -298,69 +337,74 @@ class ClauseWords:
         )
 
     def _step(self, each: Each, quantity: Quantity) -> str:
+        """Return the size of one step of a figure in *quantity*, to follow "each": "case", "5 percentage points"."""
         if not isinstance(each.step, Constant):
-            size = self._say("step_of", self.operand(each.step))
-            if self.rule.registered_setting(each.step):
-                size = self._say("one_registered_step")
-            if each.is_relative:
-                return self._say("step_in_per_cent", size)
-            return self._say("step_in_points", size) if quantity.unit is Unit.PERCENT else size
-        if each.is_relative:
+            return self._open_step(each, quantity)
+        if each.is_relative:  # a per cent of the start
             return self.operand(each.step, PERCENT)
         if each.step == ONE and quantity.unit is Unit.COUNT:
+            # "for each case", but "each 1 case above 3"
             noun = self._counted_noun(each.figure)
             return noun if each.start is None else f"1 {noun}"
         if quantity.unit is Unit.LEVEL:
             key = key_for_count("sentences.levels", each.step.value)
             return say(key, self.language, format_number(each.step.value, self.language))
+        is_one_from_zero = each.step == ONE and each.start is None
+        # Rates differ by percentage points, and dates by days.
         if quantity.unit is Unit.PERCENT:
             quantity = Quantity(Unit.PERCENTAGE_POINT)
         elif quantity.unit is Unit.DATE:
             quantity = DAYS
-        elif each.step == ONE and quantity.unit in UNPRINTED_UNITS and each.start is None:
-            return self._say("unit")
-        elif each.step == ONE and quantity.unit is Unit.DAY and each.start is None:
+        elif is_one_from_zero and quantity.unit in UNPRINTED_UNITS:
+            return self._say("unit")  # "for each unit of measure"
+        elif is_one_from_zero and quantity.unit is Unit.DAY:
             return self._say("day")
         return self.operand(each.step, ANY if quantity.unit in UNITS_IN_WORDS else quantity)
 
+    def _open_step(self, each: Each, quantity: Quantity) -> str:
+        """Return a step that is no fixed number, such as "registered step in percentage points"."""
+        size = self._say("step_of", self.operand(each.step))
+        if self.rule.registered_setting(each.step):
+            size = self._say("one_registered_step")
+        if each.is_relative:
+            return self._say("step_in_per_cent", size)
+        return self._say("step_in_points", size) if quantity.unit is Unit.PERCENT else size
+
     def _counted_noun(self, figure: Node) -> str:
-        """Return what one of a count is called: a month where its title counts months, and else a case."""
+        """Return what one of a count is called: "month" for the title “Number of months late”, and else "case"."""
         title = self.names[figure] if isinstance(figure, Symbol) else ""
-        counted = title.strip("“").lower().removeprefix(self._say("number_of")).partition(" ")[0]
-        nouns = self._say("counted_in").split()
-        return next((noun for noun in nouns if counted in (noun, f"{noun}s")), self._say("case"))
+        first_word = title.strip("“").lower().removeprefix(self._say("number_of")).partition(" ")[0]
+        for noun in self._say("counted_in").split():  # day, week, month, …
+            if first_word in (noun, f"{noun}s"):
+                return noun
+        return self._say("case")
 
     def _cases(self, cases: Cases, gives: Quantity | None, *, is_inner: bool) -> str:
-        told = list(cases.cases)
+        """Return "CONDITION: POINTS; CONDITION: POINTS", and that the first applies if several can hold."""
+        printed = list(cases.cases)
         if gives is None and self.effect is not Effect.AWARD:
-            # Where nothing is said, nothing is added or taken; but a case that stands before others must stay.
-            has_rest = told[-1].condition == ALWAYS and told[-1].clause != NOTHING
-            if not cases.overlap and not has_rest:
-                told = [case for case in told if case.clause != NOTHING] or told
-            elif told[-1].clause == NOTHING:
-                told.pop()
+            printed = _without_empty_cases(cases)
         # The subject goes unnamed only where every case is about it.
-        figures = {part.figure for case in told for part in simple_parts(case.condition)}
+        figures = {part.figure for case in printed for part in simple_parts(case.condition)}
         subject = self.rule.subject if not is_inner and figures == {self.rule.subject} else None
-        if subject is not None and (text := self._met_or_missed(told, gives)):
+        if subject is not None and (text := self._met_or_missed(printed, gives)):
             return text
-        if (
-            subject is not None
-            and subject.quantity.unit is Unit.LEVEL
-            and self.effect is not Effect.PENALTY
-            and not cases.overlap
-        ):
-            told = _best_first(told)
-        self._note_repeated(told)
+        is_by_level = subject is not None and subject.quantity.unit is Unit.LEVEL
+        if is_by_level and self.effect is not Effect.PENALTY and not cases.overlap:
+            printed = _best_first(printed)
+        self._note_repeated(printed)
         texts = []
-        for case in told:
+        for case in printed:
             condition = self._condition(case.condition, subject)
             texts.append(f"{condition}: {self._outcome(case, gives)}")
         text = "; ".join(texts)
         return self._say("first_applies", text) if cases.overlap else text
 
     def _met_or_missed(self, cases: Sequence[Case], gives: Quantity | None) -> str:
-        """Return the two sides of a named target as two sentences that name it once; "" for other cases."""
+        """Return "at or above the target: 10 points. Below it: …", if *cases* are the two sides of a named target.
+
+        For any other cases, and for a target that is a date, this is "".
+        """
         met = cases[0].condition
         if (
             not isinstance(met, FigureComparison)
@@ -374,7 +418,7 @@ class ClauseWords:
         first = self._say(
             f"met_{met.side}", self.operand(met.other), self._outcome(cases[0], gives)
         )
-        self._just_named = met.other
+        self._just_named = met.other  # a formula in the second sentence calls it "that level"
         second = self._say(f"missed_{met.side}", self._outcome(cases[1], gives))
         self._just_named = None
         return self._sentences(first, second)
@@ -388,10 +432,15 @@ class ClauseWords:
             and adds_to_base(each)
             and case.condition == compared(each.figure, Side.ABOVE, each.start)
         ):
+            # After "more than 3:" comes "5 points, and each … above that level earns 1 point more".
             return self._steps("each_further", each, gives, self._amount(each.base, gives))
         return self._clause(case.clause, gives, is_inner=True)
 
     def _note_repeated(self, cases: Sequence[Case]) -> None:
+        """Mark the figures in the conditions of *cases* for letters, if one of them is named too often.
+
+        The subject and registered settings have short names, and need none.
+        """
         mentions = Counter[Node]()
         for case in cases:
             for comparison in simple_parts(case.condition):
@@ -406,9 +455,11 @@ class ClauseWords:
             self._repeated.update(mentions)
 
     def _condition(self, condition: Condition, subject: Node | None) -> str:
+        """Return a condition such as "“Late reports” is 3 or more"; of the *subject*, just "3 or more"."""
         if condition == ALWAYS:
             return self._say("otherwise")
-        if isinstance(condition, Joined) and _lists_names(condition):
+        if isinstance(condition, Joined) and _lists_levels(condition):
+            # The figure is named once: "“Grade” is good or fair"
             figure = next(simple_parts(condition)).figure
             names = self._say("or").join(
                 self._condition(member, figure) for member in condition.members
@@ -419,18 +470,19 @@ class ClauseWords:
             return self._say("and" if condition.is_all else "or").join(members)
         quantity = quantity_of(condition.figure)
         if isinstance(condition, InBand):
-            where = band_words(condition.band, quantity, self.language)
-        else:
+            predicate = band_words(condition.band, quantity, self.language)
+        else:  # against another figure: "at least the target", or for dates "not before …"
             day = "_day" if quantity.unit is Unit.DATE else ""
-            where = self._say(f"{condition.side}{day}", self.operand(condition.other))
+            predicate = self._say(f"{condition.side}{day}", self.operand(condition.other))
         if condition.figure == subject:
-            return where
-        return stated(self.operand(condition.figure), where, quantity, self.language)
+            return predicate
+        return figure_is(self.operand(condition.figure), predicate, quantity, self.language)
 
     def _members(self, joined: Joined, subject: Node | None) -> Iterator[str]:
+        """Yield the members of an "and" or "or". A compound one gets brackets, or a letter if it has some inside."""
         for member in joined.members:
             text = self._condition(member, subject)
-            if not isinstance(member, Joined) or _lists_names(member):
+            if not isinstance(member, Joined) or _lists_levels(member):
                 yield text
             elif "(" in text:
                 yield self._say("condition_holds", self._letter(member))
@@ -438,26 +490,28 @@ class ClauseWords:
                 yield f"({text})"
 
     def _formula(self, node: Node) -> str:
-        """Return a formula with the names of its figures where it is short, and else with letters."""
+        """Return arithmetic such as "30 × result / target"; titles give way to letters unless it is short."""
+        # Its shape is the arithmetic with "#" for each part that is no number, such as " × # / #".
         shape = arithmetic(node, lambda part: "" if isinstance(part, Constant) else "#", _divides)
+        is_short = "(" not in shape and shape.count("#") <= MOST_TITLES
         short_names = {symbol: self._short_name(symbol) for symbol in symbols(node)}
-        others = [symbol for symbol, name in short_names.items() if not name]
-        has_names = not others or ("(" not in shape and shape.count("#") <= MOST_TITLES)
-        if any(symbol in self._letters for symbol in others):
-            has_names = False
+        titled = [symbol for symbol, name in short_names.items() if not name]
+        # Titles and letters are not mixed.
+        has_titles = is_short and not any(symbol in self._letters for symbol in titled)
 
         def part_text(part: Node) -> str:
+            # Only a core rule *is_stated*, so that its numbers have units; elsewhere 90 % is just 90.
             if isinstance(part, Constant):
                 is_per_cent = self.rule.is_stated and part.quantity.unit is Unit.PERCENT
                 return self.operand(part, PERCENT if is_per_cent else ANY)
-            if not isinstance(part, Symbol):
+            if not isinstance(part, Symbol):  # an operator without a sign, or what would nest
                 return self._letter(part)
             self._in_formulas.add(part)
             is_subject = part == self.rule.subject
             if is_subject and part.quantity.unit is Unit.PERCENT and not self.rule.is_stated:
                 return self._say("percentage")
-            is_short = short_names[part] or has_names or self.has_short_names
-            if self._remark_is_needed(part) or not is_short:
+            goes_by_name = short_names[part] or has_titles or self.has_short_names
+            if self._remark_is_needed(part) or not goes_by_name:
                 return self._letter(part)
             return short_names[part] or self.operand(part)
 
@@ -472,18 +526,20 @@ class ClauseWords:
         return self._say("that_level") if symbol == self._just_named else ""
 
     def _remark_is_needed(self, symbol: Symbol) -> bool:
-        """Return whether a reader could not tell which number a figure is in a formula."""
+        """Say whether a formula must explain which number a figure is: a level, a yes, or a per cent as 90 or 0.9."""
         if symbol.quantity.unit is Unit.PERCENT:
             return not self.rule.is_stated
         return symbol.quantity.unit in (Unit.LEVEL, Unit.YES_NO)
 
     def _letter(self, part: Node | Condition) -> str:
+        """Return the letter of *part*, giving it the next if it has none; after the last come a1, b1 and so on."""
         if part not in self._letters:
-            round_, place = divmod(len(self._letters), len(LETTERS))
-            self._letters[part] = f"{LETTERS[place]}{round_ or ''}"
+            repeat, index = divmod(len(self._letters), len(LETTERS))
+            self._letters[part] = f"{LETTERS[index]}{repeat or ''}"
         return self._letters[part]
 
     def _meaning(self, part: Node | Condition, letter: str) -> str:
+        """Return what a *letter* stands for: "a is …", "a = …" for arithmetic, or "a is found so: CASES"."""
         if isinstance(part, Condition):
             return self._say("letter", letter, self._condition(part, None))
         if isinstance(part, Symbol):
@@ -497,32 +553,37 @@ class ClauseWords:
         return self._say("letter", letter, self._operation(part))
 
     def _operation(self, node: Apply) -> str:
+        """Return an operator that has no sign in words, such as "the least of a and 5"."""
         if signed := under_absolute_value(node):
             return self._say("absolute", self.operand(signed))
-        if node in self._levels:
+        if node in self._levels:  # "the lowest level of …"
             levels = [self._level(arg, self._levels[node]) for arg in node.args]
             return self._say(f"level_{node.op}", listed(levels, self.language))
-        beside = next((quantity_of(arg) for arg in node.args if not isinstance(arg, Constant)), ANY)
-        if beside.unit is not Unit.DATE:
-            beside = ANY
-        operands = []
-        for arg in node.args:
-            if isinstance(arg, Constant):
-                is_date = quantity_of(arg, beside).unit is Unit.DATE
-                operands.append(self.operand(arg, beside if is_date else ANY))
-            elif node.op is Op.RATIO and isinstance(arg, Apply):
-                operands.append(self._letter(arg))
-            else:
-                operands.append(self._formula(arg))
-        text = operation_text(node, operands, self.language)
+        text = operation_text(node, list(self._operands(node)), self.language)
         if node.op not in (Op.ROOT, Op.LOGARITHM):
             return text
         low = range_of(node.args[0]).low
-        if low is None or low < int(node.op is Op.LOGARITHM):
+        lowest_usual = 1 if node.op is Op.LOGARITHM else 0
+        if low is None or low < lowest_usual:  # "…; 0 for a number that is not positive"
             return self._say("zero_unless_positive", text)
         return text
 
+    def _operands(self, node: Apply) -> Iterator[str]:
+        """Yield the arguments of an operator in words. A number has no unit, unless it is a date beside a date."""
+        beside = next((quantity_of(arg) for arg in node.args if not isinstance(arg, Constant)), ANY)
+        if beside.unit is not Unit.DATE:
+            beside = ANY
+        for arg in node.args:
+            if isinstance(arg, Constant):
+                is_date = quantity_of(arg, beside).unit is Unit.DATE
+                yield self.operand(arg, beside if is_date else ANY)
+            elif node.op is Op.RATIO and isinstance(arg, Apply):
+                yield self._letter(arg)  # its words "a / b" have no brackets
+            else:
+                yield self._formula(arg)
+
     def _with_remark(self, symbol: Symbol) -> str:
+        """Return the name of a figure, with a remark such as "counting 100 % as 100" if a formula needs it."""
         name = self.names[symbol]
         quantity = symbol.quantity
         if symbol not in self._in_formulas or not self._remark_is_needed(symbol):
@@ -532,7 +593,7 @@ class ClauseWords:
         return self._numbered(name, quantity)
 
     def _numbered(self, name: str, quantity: Quantity) -> str:
-        """Return *name* with the number that each level or answer counts as in arithmetic."""
+        """Return "NAME, counting no as 0, yes as 1", or the same for named levels."""
         numbers = (
             self._say("counts_as", quantity.format(Fraction(number), self.language), number)
             for number in range(len(quantity.names) or 2)
@@ -541,17 +602,17 @@ class ClauseWords:
 
 
 def amount_text(points: Fraction, effect: Effect, language: Language) -> str:
-    """Return a fixed number of points as what it does to the total."""
+    """Return a fixed number of points with its effect: "2 points", "plus 2 points", "minus 2 points" or "vetoed"."""
     if effect is Effect.VETO:
         return say("clauses.vetoed" if points > 0 else "clauses.not_vetoed", language)
-    if points <= 0:
+    if points <= 0:  # no "plus" or "minus" before 0 or a negative number
         effect = Effect.AWARD
     size = format_figure(points, POINTS, language, exactly=True)
     return say(f"clauses.{effect}", language, size)
 
 
 def band_words(band: Band, quantity: Quantity, language: Language) -> str:
-    """Return where a figure lies, as it follows the figure's name."""
+    """Return the words for a band after "… is", such as "90 % or more", or "exactly 3" for a single number."""
     text = format_band(band, quantity, language)
     single_values = (
         format_figure(end, quantity, language, exactly=True) for end in (*band.limits, Fraction(0))
@@ -561,15 +622,27 @@ def band_words(band: Band, quantity: Quantity, language: Language) -> str:
     return say("clauses.exactly", language, text)
 
 
-def stated(figure: str, where: str, quantity: Quantity, language: Language) -> str:
-    """Return that a figure lies in a band or on a side of another, which is given in words."""
-    return say(
-        "clauses.is" if has_named_values(quantity) else "clauses.in_band", language, figure, where
-    )
+def figure_is(figure: str, predicate: str, quantity: Quantity, language: Language) -> str:
+    """Return "FIGURE is PREDICATE"; Vietnamese has one form for a named value and another for a number."""
+    key = "clauses.is" if has_named_values(quantity) else "clauses.in_band"
+    return say(key, language, figure, predicate)
+
+
+def _without_empty_cases(cases: Cases) -> list[Case]:
+    """Return the cases of a bonus, penalty or veto that need words: where nothing is said, nothing is given.
+
+    A case that gives nothing must stay if its figures would otherwise seem to fall under a later case.
+    """
+    all_cases = list(cases.cases)
+    last = all_cases[-1]
+    otherwise_gives = last.condition == ALWAYS and last.clause != NOTHING
+    if not cases.overlap and not otherwise_gives:
+        return [case for case in all_cases if case.clause != NOTHING] or all_cases
+    return all_cases[:-1] if last.clause == NOTHING else all_cases
 
 
 def _best_first(cases: list[Case]) -> list[Case]:
-    """Return levels as offices list them, with the most points first."""
+    """Return levels as offices list them, with the most points first; unchanged unless each has fixed points."""
     points = {}
     for case in cases:
         match case.clause:
@@ -580,7 +653,7 @@ def _best_first(cases: list[Case]) -> list[Case]:
     return sorted(cases, key=points.__getitem__, reverse=True)
 
 
-def _lists_names(condition: Joined) -> bool:
+def _lists_levels(condition: Joined) -> bool:
     """Return whether *condition* only says that one figure has one of several levels."""
     figures = {
         member.figure if isinstance(member, InBand) else None for member in condition.members
@@ -592,11 +665,12 @@ def _lists_names(condition: Joined) -> bool:
 
 
 def _divides(ratio: Apply) -> bool:
+    """Say whether a ratio is a plain division, because its divisor is never 0 where it counts."""
     return ratio.data == GUARDED
 
 
 def _has_part_steps(each: Each) -> bool:
-    """Return whether a figure can lie between two steps."""
+    """Say whether a figure can lie between two steps; it cannot if steps of 1 count whole numbers from a whole one."""
     if each.is_relative or each.step != ONE or quantity_of(each.figure).grain != 1:
         return True
     if isinstance(each.start, Constant):

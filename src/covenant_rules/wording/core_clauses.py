@@ -1,6 +1,11 @@
 """The clauses of each rule of `core.py`, from which its words and its working are printed.
 
 A function has the name and the parameters of its rule. A test compares the two at the edges of their figures.
+A parameter is a node of a formula: a `Constant` where the covenant fixes it, and else a symbol with its limits.
+*better* is `higher` or `lower`. A case that those limits rule out is left out, so that it needs no words.
+
+A *clause* is an `Amount`, so much for `Each` step, a `Limit`, `Cases` of which the first that holds applies, or a
+`CornerCase`, which `unless(condition, usual, instead)` makes.
 """
 
 from __future__ import annotations
@@ -41,7 +46,7 @@ from covenant_rules.wording.conditions import (
 )
 
 TWO = tree.constant(2)
-ALL = Constant(Fraction(100), PERCENT)
+HUNDRED_PERCENT = Constant(Fraction(100), PERCENT)
 
 
 def _times(points: Node, factor: Node) -> Node:
@@ -75,6 +80,7 @@ def _full(points: Node) -> Clause:
 
 
 def _proportional(actual: Node, target: Node, exceed: str, points: Node) -> Clause:
+    """Return points × actual / target, which ends at the full points unless *exceed* is `continue`."""
     share = _share(points, actual, target)
     if exceed == "continue":
         return share
@@ -82,6 +88,7 @@ def _proportional(actual: Node, target: Node, exceed: str, points: Node) -> Clau
 
 
 def _achievement(actual: Node, target: Node, points: Node) -> Clause:
+    """Return points × actual / target, up to the full points; a target of 0 or less counts as met."""
     clause = _proportional(actual, target, "stop", points)
     if not _can_be(actual, Side.BELOW, ZERO):
         return clause  # it meets a target of zero anyway
@@ -89,15 +96,18 @@ def _achievement(actual: Node, target: Node, points: Node) -> Clause:
 
 
 def _reduction(actual: Node, target: Node, points: Node) -> Clause:
+    """Return the full points up to the target, and above it points × (2 − actual / target), down to 0."""
     share = Amount(_times(points, _minus(TWO, quotient(actual, target))))
     return _either(_meets(actual, target, "lower"), points, limited(share, least=ZERO))
 
 
 def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
+    """Return points on a straight line from 0 at *worst* to the full points at *best*; 0 if the two are equal."""
     if not isinstance(worst, Constant) or not isinstance(best, Constant):
+        # It is not known which end is higher, so one formula with limits serves both.
         share = quotient(_minus(actual, worst), _minus(best, worst))
-        usual = Limit(Amount(_times(points, share)), ZERO, points)
-        if isinstance(best, Constant):
+        usual = Limit(Amount(_times(points, share)), least=ZERO, most=points)
+        if isinstance(best, Constant):  # a condition names the open end first
             return unless(compared(worst, Side.EQUAL, best), usual)
         return unless(compared(best, Side.EQUAL, worst), usual)
     if worst == best:
@@ -105,12 +115,12 @@ def _scaled(actual: Node, worst: Node, best: Node, points: Node) -> Clause:
     if best.value > worst.value:
         share = quotient(_minus(actual, worst), _minus(best, worst))
         at_best = _meets(actual, best, "higher")
-        above_worst = compared(actual, Side.ABOVE, worst)
+        beats_worst = compared(actual, Side.ABOVE, worst)
     else:
         share = quotient(_minus(worst, actual), _minus(worst, best))
         at_best = _meets(actual, best, "lower")
-        above_worst = compared(actual, Side.BELOW, worst)
-    cases = [Case(at_best, Amount(points)), Case(above_worst, Amount(_times(points, share)))]
+        beats_worst = compared(actual, Side.BELOW, worst)
+    cases = [Case(at_best, Amount(points)), Case(beats_worst, Amount(_times(points, share)))]
     return first_of(cases, NOTHING)
 
 
@@ -119,7 +129,8 @@ def _target_met(actual: Node, target: Node, better: str, points: Node) -> Clause
 
 
 def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Clause:
-    if _can_be(target, Side.BELOW, ZERO):
+    """Return the full points for meeting the target; a miss costs the share of them by which it misses."""
+    if _can_be(target, Side.BELOW, ZERO):  # points × (1 − miss / |target|)
         miss = _minus(target, actual) if better == "higher" else _minus(actual, target)
         size = tree.maximum(target, tree.subtract(ZERO, target))
         missed = limited(Amount(_times(points, _minus(ONE, quotient(miss, size)))), least=ZERO)
@@ -132,13 +143,15 @@ def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Cl
 
 
 def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clause:
+    """Return the full points for meeting the target, and else points × actual / target, or its inverse for `lower`."""
     missed = _share(points, actual, target)
     if better == "lower":
         missed = Amount(_times(points, quotient(target, actual)))
+    # Missing a target of 0 or less earns nothing; "or less" is said only if it can happen.
     side = Side.TO if _can_be(target, Side.BELOW, ZERO) else Side.EQUAL
     has_no_share = compared(target, side, ZERO)
     if better == "lower" and side is Side.EQUAL and has_no_share != ALWAYS:
-        has_no_share = NEVER  # The formula itself gives nothing for a ceiling of 0.
+        has_no_share = NEVER  # points × 0 / actual is nothing anyway
     return _met_or_missed(actual, target, better, points, missed, has_no_share)
 
 
@@ -159,16 +172,24 @@ def _met_or_missed(
 def _against_leader(
     actual: Node, target: Node, best_rate: Node, best_result: Node, points: Node
 ) -> Clause:
+    """Return half the points for reaching the target, and the other half for the excess beside the bloc's best.
+
+    *best_rate* is the bloc's highest result in per cent of its target. A unit whose target is 0 is instead compared
+    with the *best_result* of such units.
+    """
     half = tree.apply(Op.DIVIDE, points, TWO)
-    rate = _times(quotient(actual, target), ALL)
-    excess = _times(half, quotient(_minus(rate, ALL), _minus(best_rate, ALL)))
+    rate = _times(quotient(actual, target), HUNDRED_PERCENT)
+    share_of_best = quotient(_minus(rate, HUNDRED_PERCENT), _minus(best_rate, HUNDRED_PERCENT))
+    excess = _times(half, share_of_best)
     has_no_target = compared(target, Side.TO, ZERO)
     nobody_has_a_result = joined([has_no_target, compared(best_result, Side.TO, ZERO)], is_all=True)
     cases = [
         Case(nobody_has_a_result, NOTHING),
         Case(has_no_target, limited(_share(points, actual, best_result), most=points)),
         Case(compared(actual, Side.BELOW, target), _share(half, actual, target)),
-        Case(compared(best_rate, Side.TO, ALL), Amount(half)),
+        Case(
+            compared(best_rate, Side.TO, HUNDRED_PERCENT), Amount(half)
+        ),  # nobody exceeds a target
     ]
     return first_of(cases, Limit(Amount(Apply(Op.ADD, (half, excess))), most=points))
 
@@ -176,9 +197,10 @@ def _against_leader(
 def without_work(
     clause: Clause, work: list[Node], actual: Node, leader: Mapping[str, Node] | None
 ) -> Clause:
-    """Return *clause* with the case of a unit whose *work* is all 0.
+    """Return *clause* with the case of a unit that had nothing to do: the figures of its *work* are all 0.
 
-    *leader* holds the settings of `against_leader`; it is None for a bonus.
+    It gets no bonus, and there *leader* is None. Under the rule `against_leader`, whose settings *leader* holds,
+    it gets nothing without a target, and only half the points for meeting one.
     """
     has_none = [compared(amount, Side.EQUAL, ZERO) for amount in work]
     if leader is None:
@@ -197,6 +219,8 @@ def _banded(value: Node, table: Table) -> Clause:
 
 
 def _banded_share(value: Node, table: Table, target: Node) -> Clause:
+    """Return, for each band of *table*, its points × value / target, kept between 0 and those points."""
+
     def share_of_band(band: Clause) -> Clause:
         assert isinstance(band, Amount)
         assert isinstance(band.formula, Constant)
@@ -232,12 +256,14 @@ def _none_allowed(count: Node, points: Node) -> Clause:
 
 
 def _declining(count: Node, each: Node, points: Node) -> Clause:
+    """Return the full points less *each* for every case, down to 0; a negative count adds nothing."""
     most = points if _can_be(count, Side.BELOW, ZERO) else None
     return Limit(Each(count, each, base=points, is_taken=True), ZERO, most)
 
 
 def _stepped(value: Node, over: Node, first: Node, step: Node, each: Node) -> Clause:
-    steps = Each(value, each, step, over, first, is_whole=True)
+    """Return *first* as soon as the value is above *over*, and *each* for every whole step above it."""
+    steps = Each(value, rate=each, step=step, start=over, base=first, is_whole=True)
     if first == ZERO:
         return steps
     return first_of([Case(compared(value, Side.ABOVE, over), steps)], NOTHING)
@@ -253,6 +279,7 @@ def _base_and_steps(  # noqa: PLR0913, PLR0917  (the parameters of its rule)
     better: str,
     steps_of: str,
 ) -> Clause:
+    """Return *base*, and *each* for every step beyond the threshold, up to *most* in all."""
     steps = _exceed_points(value, threshold, step, each, better, steps_of)
     return Limit(evolve(steps, base=base), most=most)
 
@@ -260,6 +287,7 @@ def _base_and_steps(  # noqa: PLR0913, PLR0917  (the parameters of its rule)
 def _exceed_points(
     actual: Node, target: Node, per: Node, each: Node, better: str, steps_of: str
 ) -> Each:
+    """Return *each* for every step of size *per* by which the result beats the target."""
     is_downwards = better == "lower"
     return Each(actual, each, per, target, is_downwards=is_downwards, is_whole=steps_of == "whole")
 
@@ -267,13 +295,14 @@ def _exceed_points(
 def _exceed_relative(
     actual: Node, target: Node, per: Node, each: Node, better: str, steps_of: str
 ) -> Clause:
+    """Return *each* for every *per* per cent of the target by which the result beats it; 0 for a target of 0."""
     steps = evolve(_exceed_points(actual, target, per, each, better, steps_of), is_relative=True)
     if (
         better == "lower"
         and not isinstance(target, Constant)
         and not _can_be(actual, Side.BELOW, ZERO)
     ):
-        return steps  # No result stays under a ceiling of 0.
+        return steps  # no result beats a ceiling of 0, so that case needs no words
     return unless(compared(target, Side.EQUAL, ZERO), steps)
 
 
@@ -302,7 +331,7 @@ def _percent_deduction(count: Node, each: Node, points: Node) -> Clause:
 
 
 def _percentage(value: Node, points: Node) -> Clause:
-    return Amount(_times(points, quotient(value, ALL)))
+    return Amount(_times(points, quotient(value, HUNDRED_PERCENT)))
 
 
 CORE_CLAUSES: Mapping[str, Callable[..., Clause]] = FrozenDict(

@@ -1,4 +1,10 @@
-"""Arithmetic with a unit's figures, in as many decimals as it takes to come out as printed."""
+"""Print a formula with one unit's figures, such as "30 × 82.5 / 90 = 27.5".
+
+A reader must be able to redo the arithmetic, so a number gets as many decimals as it takes to come out as printed.
+A formula is a tree of a `Constant`, a `Symbol`, or an `Apply` of an operator to its `args`. What is *arithmetic* is
+printed with signs. Anything else in it is a *part*, which is printed as its value; an operator such as a minimum is
+first worked out in a *step* of its own. `Op.RATIO` is a division that also has a value for a divisor of 0.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +23,7 @@ from covenant_rules.compiled.printed_numbers import (
     round_without_crossing,
 )
 from covenant_rules.formula.interval import Interval
-from covenant_rules.formula.quantity import ANY, Unit
+from covenant_rules.formula.quantity import ANY, Quantity, Unit
 from covenant_rules.formula.rounding import RoundingMode, round_exact
 from covenant_rules.formula.tree import ONE, ZERO, Apply, Constant, Node, Op, Symbol, arrange
 from covenant_rules.model.terms import Rounding
@@ -57,10 +63,10 @@ class Equations:
         return say(f"clauses.{key}", self.language, *values)
 
     def without_idle_parts(self, node: Node) -> Node:
-        """Return *node* without a limit, a factor or a worked term that changes nothing for this unit."""
+        """Return *node* without a factor of 1, or a limit or a long term of 0 that changes nothing for this unit."""
         match node:
             case Apply(Op.MULTIPLY, (Apply(Op.SUBTRACT | Op.RATIO) as steps, Constant(1))):
-                return steps
+                return steps  # "75 − 70" for 1 point a step, not "(75 − 70) × 1"
         if not isinstance(node, Apply) or node.op not in (Op.MINIMUM, Op.MAXIMUM, Op.ADD):
             return node
         try:
@@ -68,17 +74,18 @@ class Equations:
         except ZeroDivisionError:  # it lies in a branch that is not taken
             return node
         if node.op is Op.ADD:
+            if not any(values):
+                return node
             terms = [
                 term
                 for term, value in zip(node.args, values, strict=True)
                 if value or not _needs_steps(term)
             ]
-            if not any(values):
-                return node
             return terms[0] if len(terms) == 1 else Apply(Op.ADD, tuple(terms))
-        free = [arg for arg in node.args if not isinstance(arg, Constant)]
-        if len(free) == 1 and value_of(free[0], self.known) == value_of(node, self.known):
-            return free[0]
+        # `min(x, 10)` is just x while x stays within the limit.
+        figures = [arg for arg in node.args if not isinstance(arg, Constant)]
+        if len(figures) == 1 and value_of(figures[0], self.known) == value_of(node, self.known):
+            return figures[0]
         return node
 
     def divides(self, ratio: Apply) -> bool:
@@ -86,43 +93,48 @@ class Equations:
         return value_of(ratio.args[1], self.known) != 0
 
     def equation(self, formula: Node, rounded: Rounded) -> str:
-        """Return arithmetic and its result, with as many decimals as it takes to give that result."""
+        """Return "10 × 2 / 3 ≈ 6.67", with the result as *rounded* prints it, and add the steps of its parts."""
         parts: list[Node] = []
 
-        def noted(part: Node) -> str:
+        def collect(part: Node) -> str:
             parts.append(part)
             return format_number(value_of(part, self.known), self.language)
 
-        arithmetic(formula, noted, self.divides)
+        # A first printing only finds the parts, which depend on the lengths of the texts.
+        arithmetic(formula, collect, self.divides)
         for part in parts:
-            self.work(part)
+            self.add_steps(part)
         result = rounded(value_of(formula, self.known))
-        printed, comes_out = self._as_printed(
+        printed, result_as_printed = self._as_printed(
             formula, parts, lambda value: rounded(value) == result
         )
 
         def number(part: Node) -> str:
             return format_number(value_of(part, printed), self.language, exactly=True)
 
-        sign = "=" if comes_out == result else ABOUT
-        shown = format_number(result, self.language, exactly=True)
-        return f"{arithmetic(formula, number, self.divides)} {sign} {shown}"
+        sign = "=" if result_as_printed == result else ABOUT
+        result_text = format_number(result, self.language, exactly=True)
+        return f"{arithmetic(formula, number, self.divides)} {sign} {result_text}"
 
     def _as_printed(
         self, formula: Node, parts: list[Node], is_right: Callable[[Fraction], bool]
     ) -> tuple[dict[Node, Fraction], Fraction]:
-        """Return the shortest decimals for *parts* with which *formula* is right, and what it gives with them."""
+        """Return *parts* in the fewest decimals with which the result of *formula* *is_right*, and that result.
+
+        If no number of decimals will do, the parts stay exact.
+        """
         exact: dict[Node, Fraction] = {
             part: value_of(part, self.known) for part in parts if not isinstance(part, Constant)
         }
         for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
             printed = {part: _to_decimals(value, decimals) for part, value in exact.items()}
-            values = dict(printed)
+            values = dict(printed)  # `value_of` adds each node that it computes
             try:
                 result = value_of(formula, values)
             except ZeroDivisionError:
                 continue
             computed = (node for node in values if node not in printed and isinstance(node, Apply))
+            # Rounding must not turn a divisor into 0, or one that is 0 into something.
             divides_alike = all(
                 self.divides(node) == bool(value_of(node.args[1], values))
                 for node in computed
@@ -132,8 +144,8 @@ class Equations:
                 return printed, result
         return exact, value_of(formula, self.known)
 
-    def work(self, part: Node) -> None:
-        """Add the steps that give the value of *part*, unless it is a figure or was worked already."""
+    def add_steps(self, part: Node) -> None:
+        """Add the steps that give the value of *part*, unless it is a figure or was worked out already."""
         if not isinstance(part, Apply) or part in self._worked:
             return
         self._worked.add(part)
@@ -141,9 +153,10 @@ class Equations:
         if isinstance(signed, Symbol):
             if self.known[signed] >= 0:
                 return
-            shown = format_number(self.known[signed], self.language, exactly=True)
+            # "the absolute value of −3 is 3"
+            negative = format_number(self.known[signed], self.language, exactly=True)
             size = format_number(-self.known[signed], self.language, exactly=True)
-            step = self._say("is", self._say("absolute", shown), size)
+            step = self._say("is", self._say("absolute", negative), size)
         elif is_arithmetic(part, self.divides):
             step = self.equation(part, shortened)
         elif part.op in BRANCHING:
@@ -152,62 +165,76 @@ class Equations:
             step = self._whole_steps(part)
         else:
             step = self._operation(part)
+        # A step that is only the number says nothing.
         if step != format_number(value_of(part, self.known), self.language, exactly=True):
             self.steps.append(step)
 
     def _whole_steps(self, node: Apply) -> str:
+        """Return how many whole steps a figure lies above a start: "(97 − 90) / 2 = 3.5, or 3 full steps"."""
         figure, start, step = node.args
         count = figure if start == ZERO else Apply(Op.SUBTRACT, (figure, start))
         if step != ONE:
             count = quotient(count, step)
         whole = value_of(node, self.known)
+        # The count must not be rounded onto a whole number: 3.999 is 3 full steps.
         if is_arithmetic(count, self.divides):
             text = self.equation(count, lambda value: shortened(value, whole, whole + 1))
         else:
-            self.work(count)
-            shown = shortened(value_of(count, self.known), whole, whole + 1)
-            text = format_number(shown, self.language, exactly=True)
+            self.add_steps(count)
+            printed = shortened(value_of(count, self.known), whole, whole + 1)
+            text = format_number(printed, self.language, exactly=True)
         if value_of(count, self.known) == whole:
             return text
         key = key_for_count("whole_count", whole) if whole else "no_whole_step"
         return self._say(key, text, format_number(whole, self.language))
 
     def _operation(self, node: Apply) -> str:
+        """Return an operator that has no sign with its result, such as "the least of 3 and 5, which gives 3"."""
         for arg in node.args:
             if not is_arithmetic(arg, self.divides):
-                self.work(arg)
+                self.add_steps(arg)
         value = value_of(node, self.known)
         result = shortened(value)
+        date_quantity = next((quantity_of(arg) for arg in node.args if is_day(arg)), ANY)
+        operands = self._operands(node, result, date_quantity)
+        result_text = format_figure(result, date_quantity if is_day(node) else ANY, self.language)
+        figures = [arg for arg in node.args if not isinstance(arg, Constant)]
+        if node.op in (Op.MINIMUM, Op.MAXIMUM, Op.ROUND) and len(figures) == 1:
+            (figure,) = figures
+            operand = operands[node.args.index(figure)]
+            if value_of(figure, self.known) == value:  # the limit or the rounding changes nothing
+                return operand
+            if node.op is not Op.ROUND:  # "7, counted as at most 5"
+                return self._say(f"held_{node.op}", operand, result_text)
+        if node.op is Op.SUBTRACT and not is_day(node):  # two dates: "FIRST to LAST is 3 days"
+            days = format_figure(result, DAYS, self.language)
+            return self._say("days_counted" if value >= 0 else "days_before", *operands, days)
+        return self._say("gives", operation_text(node, operands, self.language), result_text)
+
+    def _operands(self, node: Apply, result: Fraction, date_quantity: Quantity) -> list[str]:
+        """Return the arguments of an operator as dates or bare numbers, in decimals that give its *result*.
+
+        Arithmetic in the only argument that is no constant stands in its place. With several, each becomes a step.
+        """
         printed, _ = self._as_printed(
             node, list(node.args), lambda other: shortened(other) == result
         )
-        beside = next((quantity_of(arg) for arg in node.args if is_day(arg)), ANY)
-        free = [arg for arg in node.args if not isinstance(arg, Constant)]
+        figure_count = sum(not isinstance(arg, Constant) for arg in node.args)
         operands = []
         for arg in node.args:
-            shown = value_of(arg, printed)
-            quantity = quantity_of(arg, beside)
-            text = format_figure(
-                shown, quantity if quantity.unit is Unit.DATE else ANY, self.language, exactly=True
-            )
+            value = value_of(arg, printed)
+            quantity = quantity_of(arg, date_quantity)
+            if quantity.unit is not Unit.DATE:
+                quantity = ANY
+            text = format_figure(value, quantity, self.language, exactly=True)
             if is_arithmetic(arg, self.divides):
-                equation = self.equation(arg, partial(_rounded_like, shown))
-                if len(free) == 1:
+                equation = self.equation(arg, partial(_rounded_like, value))
+                if figure_count == 1:
                     text = equation
                 else:
                     self.steps.append(equation)
             operands.append(text)
-        shown_result = format_figure(result, beside if is_day(node) else ANY, self.language)
-        if node.op in (Op.MINIMUM, Op.MAXIMUM, Op.ROUND) and len(free) == 1:
-            operand = operands[node.args.index(free[0])]
-            if value_of(free[0], self.known) == value:
-                return operand
-            if node.op is not Op.ROUND:
-                return self._say(f"held_{node.op}", operand, shown_result)
-        if node.op is Op.SUBTRACT and not is_day(node):
-            days = format_figure(result, DAYS, self.language)
-            return self._say("days_counted" if value >= 0 else "days_before", *operands, days)
-        return self._say("gives", operation_text(node, operands, self.language), shown_result)
+        return operands
 
 
 def equation_text(
@@ -223,19 +250,20 @@ def equation_text(
 
 
 def _needs_steps(term: Node) -> bool:
-    """Return whether *term* takes steps of its own, none of which says what the unit missed."""
+    """Say whether *term* has a limit, rounding or whole steps to work out, but no case that says what was missed."""
     operators = {node.op for node in arrange([term]) if isinstance(node, Apply)}
     return operators.isdisjoint(BRANCHING) and not operators.isdisjoint(_STEPPED)
 
 
 def _to_decimals(value: Fraction, decimals: int) -> Fraction:
-    """Return a figure as it was reported, and a quotient at so many decimals."""
+    """Return *value* at so many *decimals* if its own never end; a reported figure stays as it is."""
     if decimal_places(value) is not None:
         return value
     return round_exact(value, decimals, RoundingMode.HALF_UP)
 
 
 def _rounded_like(shown: Fraction, value: Fraction) -> Fraction:
+    """Return *value* in as many decimals as *shown* has, and at least the usual ones."""
     decimals = decimal_places(shown)
     if decimals is None:
         return value

@@ -1,4 +1,9 @@
-"""The words of one applied rule with the names of its figures, and how each computed figure comes about."""
+"""Word a line's rule with the names of its figures, and say how each computed figure comes about.
+
+A `Source` is a figure that a line takes. A computed figure is a formula such as a sum, or the `application` of a rule.
+`line.bound` holds the value of each setting: a `Constant` if the covenant fixes it, and a `Symbol` or an `Apply` if
+it is *open*, as a registered target is. A rule's *terms* are its author's own sentence, with a gap for each setting.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +42,7 @@ def figure_texts(
     for figure in walk_computed_measures(sources, covenant):
         name = f"“{bare_title(figure.title.in_(language))}”"
         line = figure.application
-        if line is None:
+        if line is None:  # "“Cases” is the sum “Minor” + “Serious”"
             making = FigureNames(covenant, language).making(figure.source)
             yield say("clauses.figure_is", language, name, making)
         elif terms := terms_text(line, open_settings(line, covenant, language), language):
@@ -46,7 +51,7 @@ def figure_texts(
             rule = line_clause_of(covenant, line)
             words = words_for(line, rule, FigureNames(covenant, language), figure.source.quantity)
             text = words.text()
-            if rule.subject is not None:
+            if rule.subject is not None:  # it has one figure: "“Grade” follows from “Rate”: …"
                 name = say("clauses.figure_by", language, name, words.names[rule.subject])
             yield words.completed(f"{name}: {text}")
 
@@ -66,7 +71,7 @@ def open_settings(
 
 
 def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Language) -> str:
-    """Return how *line* scores in the words of its rule's author; "" if there are none, or a setting is open.
+    """Return how *line* scores in the words of its rule's author; "" if there are none, or a gap stays empty.
 
     *settings* has the value or the name of those that the covenant does not fix.
     """
@@ -78,9 +83,10 @@ def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Lan
         bound: Fraction | Node | object = settings.get(setting.name, line.bound.get(setting.name))
         value = bound.value if isinstance(bound, Constant) else bound
         if isinstance(value, Fraction):
+            # A setting that is declared to be like a figure is printed in that figure's unit.
             quantity = line.sources.get(setting.like or "", setting).quantity
             texts[setting.name] = format_figure(value, quantity, language)
         elif isinstance(value, str):
             texts[setting.name] = value
-    named = {name for _, name, _, _ in Formatter().parse(terms) if name}
-    return terms.format_map(texts) if named <= texts.keys() else ""
+    gaps = {name for _, name, _, _ in Formatter().parse(terms) if name}
+    return terms.format_map(texts) if gaps <= texts.keys() else ""

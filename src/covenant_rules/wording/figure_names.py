@@ -1,4 +1,12 @@
-"""What the words of a rule call a figure: a measure by its title, and any other by how it is made."""
+"""What the words of a rule call a figure: a measure by its title, and any other by how it is made.
+
+A `Source` is a figure: its `node` is the formula, and its `making` says how the covenant wrote a computed one.
+That has a `kind` such as `ratio` or `sum`, its `parts`, and `numbers`: the weights of a sum, or what a ratio counts as
+where its whole is 0. A unit with such a whole has *no cases*.
+
+A symbol's name splits into a *role* and a *key*: None and ("late",) for the unit's own figure, `BLOC` and
+("mean", "late") for the bloc's mean of it, `TARGET` and (line, setting) for what a unit registers.
+"""
 
 from __future__ import annotations
 
@@ -30,14 +38,14 @@ _LISTS = {"least": "lowest_of", "greatest": "highest_of"}
 class FigureNames:
     """Names the figures of a covenant; *in_full* adds what decides rare cases, such as 0 of 0.
 
-    The figure that is *told* already is not named again in the bloc's mean or best of it.
+    The *subject*, which the sentence has named already, is not named again in the bloc's mean or best of it.
     Where the general terms of a paper say what 0 of 0 counts as, that is *usual_if_zero*.
     """
 
     covenant: Covenant
     language: Language
     in_full: bool = True
-    told: Source | None = None
+    subject: Source | None = None
     usual_if_zero: Fraction | None = None
 
     def title(self, source: Source) -> str:
@@ -56,7 +64,7 @@ class FigureNames:
         return f"“{title}”" if title else self.making(source)
 
     def making(self, source: Source) -> str:
-        """Return how a figure is made of others."""
+        """Return how a figure is made of others, such as "“Solved” in per cent of “Received”"."""
         if isinstance(source.node, Symbol):
             return self._of_symbol(source.node)
         if source.making is None:  # a release that did not keep it loaded this covenant
@@ -65,19 +73,22 @@ class FigureNames:
             )
         making = source.making
         names = [self._inner_name(part, making) for part in making.parts]
-        if making.kind == WITH_WORK:
-            return self._say(WITH_WORK, names[0], " + ".join(names[1:]))
+        if making.kind == WITH_WORK:  # "A (leaving out units whose B + C is 0)"
+            figure, *work = names
+            return self._say(WITH_WORK, figure, " + ".join(work))
         if making.kind == "ratio":
             return self._ratio(making, names)
         if making.kind == "days" and sorted(making.numbers) == [-1, 1]:
+            # One date minus another: "the days by which A is after B (else 0)"
             later_first = names if making.numbers[0] > 0 else names[::-1]
             return self._say("days_late", *later_first)
-        if making.kind == "sum" and min(making.numbers) < 0:
+        if making.kind == "sum" and min(making.numbers) < 0:  # "the difference A − B"
             return self._say("difference", self.weighted(names, making.numbers))
-        if making.kind in ("sum", "days"):
+        if making.kind in ("sum", "days"):  # "the sum A + 2 × B"
             return self._say(making.kind, self.weighted(names, making.numbers))
         if making.kind.startswith("jury_"):
             return self._jury(source, making.kind, names)
+        # "the mean of A and B", "the lowest of A and B", …
         return self._say(_LISTS.get(making.kind, making.kind), listed(names, self.language))
 
     def kind(self, source: Source, making: Making) -> str:
@@ -100,27 +111,36 @@ class FigureNames:
         return self.name(part)
 
     def _of_symbol(self, symbol: Symbol) -> str:
+        """Return the name of a registered setting, of a measure, or of a figure of the bloc."""
         role, key = split_variable_name(symbol.name)
         if role is Role.TARGET:
             return self._registered(*key)
-        title = bare_title(measure_title(self.covenant, key[-1]).in_(self.language))
-        name = f"“{title}”"
-        if role is not Role.BLOC:
-            return name
-        computed = self.covenant.computed.get(key[-1])
+        measure = key[-1]
+        name = f"“{bare_title(measure_title(self.covenant, measure).in_(self.language))}”"
+        if role is Role.BLOC:
+            return self._of_bloc(symbol, key[0], measure, name)
+        return name
+
+    def _of_bloc(self, symbol: Symbol, statistic: str, measure: str, name: str) -> str:
+        """Return "the bloc's mean in “Revenue”"; *statistic* is `mean`, and *name* the measure's quoted title."""
+        computed = self.covenant.computed.get(measure)
+        # A formula that stands right inside the comparison with the bloc has no title, and goes by its making.
         making = computed.source.making if computed and computed.id.startswith(UNNAMED) else None
         if making is not None and making.kind in LEADER_SETTINGS:
-            return self._say(making.kind)
-        statistic = bloc_figure_name(symbol, self.language)
+            return self._say(making.kind)  # `against_leader` has fixed words for its two
+        text = bloc_figure_name(symbol, self.language)
         if computed is not None and making is not None:
-            if self._is_told_with_cases(computed.source, key[0]):
-                return self._say("bloc_with_cases", statistic)
+            if self._is_subject_among_units_with_cases(computed.source, statistic):
+                return self._say("bloc_with_cases", text)  # "… among divisors other than 0"
             name = self.making(computed.source)
-        if self.told is not None and name == evolve(self, told=None).name(self.told):
-            name = statistic
-        else:
-            name = self._say("bloc_in", statistic, name)
-        return self._say(key[0], name) if self.in_full and key[0].startswith("rank") else name
+        is_of_subject = self.subject is not None and (
+            name == evolve(self, subject=None).name(self.subject)
+        )
+        if not is_of_subject:
+            text = self._say("bloc_in", text, name)
+        if self.in_full and statistic.startswith("rank"):
+            return self._say(statistic, text)  # "… (1 plus the number of units with …)"
+        return text
 
     def _registered(self, line_id: str, setting: str) -> str:
         """Return the noun for a setting that each unit registers; no two in a line have the same."""
@@ -132,28 +152,32 @@ class FigureNames:
             return self._say("number_registered_as", setting)
         return self._say("registered_target")
 
-    def _is_told_with_cases(self, share: Source, statistic: str) -> bool:
-        """Say whether *share* is the told one, but that a unit without cases cannot be the best in it."""
-        if share.making is not None and share.making.kind == WITH_WORK:
-            return share.making.parts[0] == self.told
-        told = self.told.making if self.told else None
-        if told is None or told.kind != "ratio" or share.making == told:
+    def _is_subject_among_units_with_cases(self, share: Source, statistic: str) -> bool:
+        """Say whether *share* is the subject, except that a unit without cases cannot be the bloc's best in it."""
+        if share.making is not None and share.making.kind == WITH_WORK:  # such units are left out
+            return share.making.parts[0] == self.subject
+        subject = self.subject.making if self.subject else None
+        if subject is None or subject.kind != "ratio" or share.making == subject:
             return False
+        # Or it is the same ratio, but counts as the worst value where its whole is 0.
         worst = {"maximum": share.quantity.low, "minimum": share.quantity.high}.get(statistic)
-        return worst is not None and share.making == evolve(told, numbers=(worst,))
+        return worst is not None and share.making == evolve(subject, numbers=(worst,))
 
     def _ratio(self, making: Making, names: list[str]) -> str:
+        """Return "A in per cent of B", with what a B of 0 means unless the general terms say so."""
         text = self._say("ratio", *names)
         if not (self.in_full and may_lack_cases(making)):
             return text
         if not making.numbers:  # its rule has a case of its own for zero
             return text if self.usual_if_zero is None else self._say("not_if_zero", text)
-        if making.numbers[0] == self.usual_if_zero:
+        if_zero = making.numbers[0]
+        if if_zero == self.usual_if_zero:
             return text
-        return self._say("if_zero", text, format_figure(making.numbers[0], PERCENT, self.language))
+        # This adds "(counted as 100 % where the divisor is 0)".
+        return self._say("if_zero", text, format_figure(if_zero, PERCENT, self.language))
 
     def weighted(self, names: list[str], weights: Iterable[Fraction]) -> str:
-        """Return the sum of *names*, each times its weight."""
+        """Return the sum of *names*, each times its weight, such as "A + 2 × B − C"."""
         text = ""
         for name, weight in zip(names, weights, strict=True):
             factor = format_number(abs(weight), self.language, exactly=True)
@@ -162,6 +186,7 @@ class FigureNames:
         return text.removeprefix(" +").strip()
 
     def _jury(self, source: Source, kind: str, names: list[str]) -> str:
+        """Return the name of a jury's mark; in full, with its jurors and what happens when some are absent."""
         name = say(f"standings.{kind}", self.language)
         if not self.in_full:
             return name
@@ -199,11 +224,11 @@ def _computed_by_node(covenant: Covenant) -> Mapping[Node, Computed]:
 
 
 def walk_computed_measures(sources: Iterable[Source], covenant: Covenant) -> Iterator[Computed]:
-    """Yield the computed measures among *sources*, each before those that it is made of."""
-    waiting = list(sources)
+    """Yield the computed measures among and behind *sources*, breadth first."""
+    queue = list(sources)
     seen = set()
-    while waiting:
-        source = waiting.pop(0)
+    while queue:
+        source = queue.pop(0)
         if source in seen:
             continue
         seen.add(source)
@@ -212,16 +237,14 @@ def walk_computed_measures(sources: Iterable[Source], covenant: Covenant) -> Ite
             yield figure
             source = figure.source
         if figure is not None and figure.application is not None:
-            waiting += figure.application.sources.values()
-            settings = (
-                node for node in figure.application.bound.values() if isinstance(node, Node)
-            )
-            waiting += (
-                known.source for known in map(_computed_by_node(covenant).get, settings) if known
-            )
+            # A rule computes it: follow the rule's figures, and its settings that are computed measures.
+            queue += figure.application.sources.values()
+            for setting in figure.application.bound.values():
+                if isinstance(setting, Node) and setting in _computed_by_node(covenant):
+                    queue.append(_computed_by_node(covenant)[setting].source)
         if source.making is not None:
-            waiting += source.making.parts
+            queue += source.making.parts
         if isinstance(source.node, Symbol):
             role, key = split_variable_name(source.node.name)
-            if role is Role.BLOC and key[-1] in covenant.computed:
-                waiting.append(covenant.computed[key[-1]].source)
+            if role is Role.BLOC and key[-1] in covenant.computed:  # such as the bloc's mean of one
+                queue.append(covenant.computed[key[-1]].source)

@@ -16,24 +16,24 @@ from covenant_rules.wording.slot_rules import slot_rule_texts
 
 @frozen
 class RuleTexts:
-    """The rules that are told beside their measure, and the rest of a criterion's method."""
+    """The rules that are printed beside their measure, and the rest of a criterion's method."""
 
     by_measure: Mapping[str, str]
     rest: str
 
 
 def rule_texts(method: Method) -> RuleTexts:
-    """Return the words of a criterion's *method* for a form."""
+    """Return the words of a criterion's *method* for a form; a line on one measure stands beside that measure."""
     criterion = method.criterion
-    told_alone = []
+    beside_measure = []
     line_texts = defaultdict(list)
     for line in criterion.lines:
         measure = only_measure(line)
         if measure and stands_alone(line, criterion):
-            told_alone.append(line)
+            beside_measure.append(line)
             line_texts[measure].append(method.line_text(line))
-    rest = [*method.texts(without=told_alone), *method.limits()]
-    if not criterion.items:
+    rest = [*method.texts(without=beside_measure), *method.limits()]
+    if not criterion.items:  # it has no lines, as a slot has until it is filled
         rest += slot_rule_texts(criterion, method.language)
     by_measure = {measure: "\n".join(texts) for measure, texts in line_texts.items()}
     return RuleTexts(by_measure, "\n".join(filter(None, rest)))
@@ -47,4 +47,4 @@ def only_measure(line: Line) -> str | None:
     if not isinstance(source.node, Symbol):
         return None
     role, names = split_variable_name(source.node.name)
-    return names[0] if role is None else None
+    return names[0] if role is None else None  # a figure of the bloc, say, has a role

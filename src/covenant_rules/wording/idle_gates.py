@@ -1,4 +1,8 @@
-"""When the condition of a bonus decides nothing: whoever beats a target has the points for meeting it."""
+"""Find where a bonus's *gate*, `only_if: full`, decides nothing and needs no words.
+
+The gate grants the bonus only with the full standard points, but whoever beats a target has the points for meeting it.
+An *award* here is a scoring line. `line.bound` holds its settings, and *targets* are those that a unit registered.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,8 @@ def has_idle_gate(criterion: Criterion, targets: Targets, rounding: Rounding) ->
 
 def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -> bool:
     """Return whether meeting the target of *award* earns all the standard points."""
-    if not any(rule.startswith(f"{award.rule.id}@") for rule in RULE_BY_BELOW.values()):
+    is_target_rule = any(rule.startswith(f"{award.rule.id}@") for rule in RULE_BY_BELOW.values())
+    if not is_target_rule:
         return False
     if award.at_most is not None or award.round_to is not None or award.valid != ALWAYS:
         return False
@@ -41,7 +46,7 @@ def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -
 
 
 def _have_one_figure(award: Line, bonus: Line) -> bool:
-    """Return whether both lines read one figure; for the bonus, a share of nothing may be at its worst."""
+    """Say whether both lines read one figure; for the bonus, a ratio may count as its worst where its whole is 0."""
     scored = award.sources["actual"]
     beaten = bonus.sources["actual"]
     if scored == beaten:
@@ -55,11 +60,14 @@ def _have_one_figure(award: Line, bonus: Line) -> bool:
 
 
 def _have_one_target(award: Line, bonus: Line, targets: Targets) -> bool:
+    """Say whether both lines hold the same figure against the same target, in the same direction."""
     if award.bound["better"] != bonus.bound["better"] or not _have_one_figure(award, bonus):
         return False
-    first, second = (setting_value(line, TARGET, targets) for line in (award, bonus))
-    if first is not None or second is not None:
-        return first == second
+    award_target = setting_value(award, TARGET, targets)
+    bonus_target = setting_value(bonus, TARGET, targets)
+    if award_target is not None or bonus_target is not None:
+        return award_target == bonus_target
     if all((Role.TARGET, (line.id, TARGET)) in line.roles for line in (award, bonus)):
-        return award.is_of_indicator  # Other lines have a target each.
-    return award.bound[TARGET] == bonus.bound[TARGET]
+        # Both are still to be registered. An indicator's lines share one target; others have one each.
+        return award.is_of_indicator
+    return award.bound[TARGET] == bonus.bound[TARGET]  # such as the same reported plan

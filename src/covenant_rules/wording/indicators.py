@@ -1,6 +1,11 @@
-"""What a line measures, and the target, plan or earlier figure that it is held against.
+"""Find what a line measures, its *result*, and the *reference* that it is held against: a target, plan or last figure.
 
-These are the parameters with the documented names. What a rule does with them is said by its clauses.
+An account prints these as "96 %, above the target of 90 %". They are recognised by the documented names of a rule's
+parameters, such as `target`, `plan` and `before`. What the rule does with them is said by its clauses.
+
+`line.sources` maps each parameter to its figure, a `Source`, whose `node` is a formula over measures. A computed
+figure's `making` has its `parts`, and in `numbers` what a ratio counts as where its whole is 0.
+A *direction* is 1 where more is better, -1 where less is, and 0 where that is not known.
 """
 
 from __future__ import annotations
@@ -91,30 +96,27 @@ class Indicator:
     def is_index(self) -> bool:
         """Whether the result is given on a fixed base, so that only its per cent means something."""
         base, _ = self.reference_and_due_share
-        is_pair = (
+        is_amount_with_base = (
             self.basis in (Basis.PLAN, Basis.BEFORE) and self.quantity.unit is not Unit.PERCENT
         )
-        return is_pair and isinstance(base, Symbol) and base.quantity.range.exact in INDEX_BASES
+        if not is_amount_with_base or not isinstance(base, Symbol):
+            return False
+        return base.quantity.range.exact in INDEX_BASES  # its limits allow just that one value
 
 
 def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, ...]:
-    """Return the indicators of *line*, whose clauses have *figures*; each piece of its evidence is in one."""
+    """Return the indicators of *line*, so that each of its parameters is in one.
+
+    In order: results beside a plan or an earlier figure, results with a target, shares that the rule computes,
+    sums, and any parameter that is left. *figures* are those of the line's clauses, which include such shares.
+    """
     has_only_terms = line.rule.terms is not None and line.rule.wording is None
-    if has_only_terms or line.rule.id == LEADER_RULE:  # their figures are listed, and words follow
+    if has_only_terms or line.rule.id == LEADER_RULE:
+        # The account lists their figures one by one, and the rule's words follow.
         return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
     reader = _Reader(line)
     indicators = [*reader.pairs(), *(_with_wholes(target, figures) for target in reader.targets())]
-    told = {symbol for name in reader.covered for symbol in symbols(line.sources[name].node)}
-    for figure in figures:
-        is_own_share = figure.making is not None and figure not in line.sources.values()
-        if figure.making is not None and is_own_share and not told.issuperset(symbols(figure.node)):
-            has_zero = bool(figure.making.numbers)
-            indicators.append(
-                Indicator(figure.node, PERCENT, counted=figure.clamped, has_zero=has_zero)
-            )
-            reader.covered.update(
-                name for name in line.sources if line.sources[name] in figure.making.parts
-            )
+    indicators += reader.shares(figures)
     indicators += reader.sums()
     for name, source in line.sources.items():
         if name not in reader.covered:
@@ -142,9 +144,13 @@ def is_sum(node: Node) -> bool:
 
 
 class _Reader:
-    """Reads the formula of a rule, whose symbols are its parameters."""
+    """Finds indicators in the formula of a line's rule, whose symbols are its parameters.
+
+    Each method adds the parameters that it uses to *covered*, so that later ones can pass them over.
+    """
 
     def __init__(self, line: Line) -> None:
+        # Settings that are words, such as `better: lower`, choose among the rule's formulas.
         choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
         formula = line.rule.reading.formula(choices)
         self.line = line
@@ -156,24 +162,28 @@ class _Reader:
         self.covered: set[str] = set()
 
     def pairs(self) -> Iterator[Indicator]:
-        """Yield figures that stand beside their plan, or beside the same figure of the period before."""
+        """Yield figures that stand beside their plan, or beside the same figure of the period before.
+
+        `cases_before` belongs to `cases`. A parameter `plan` or `before` belongs to the only other one.
+        """
         sources = self.line.sources
         for name, reference in sources.items():
-            others = [other for other in sources if other != name]
+            partners = [other for other in sources if other != name]
             if name.endswith(f"_{BEFORE}"):
-                others = [other for other in others if name == f"{other}_{BEFORE}"]
+                partners = [other for other in partners if name == f"{other}_{BEFORE}"]
             elif name not in (BEFORE, *PLAN_NAMES):
                 continue
-            if len(others) != 1 or others[0] not in self.symbols:
+            if len(partners) != 1 or partners[0] not in self.symbols:
                 continue
-            result = sources[others[0]]
+            (partner,) = partners
+            result = sources[partner]
             if result.quantity.unit is reference.quantity.unit:
-                self.covered |= {name, others[0]}
+                self.covered |= {name, partner}
                 basis = Basis.PLAN if name in PLAN_NAMES else Basis.BEFORE
-                better = self.directions[self.symbols[others[0]]]
-                if not better and basis is Basis.PLAN:
-                    better = self._declared_direction(others[0])
-                yield Indicator(result.node, result.quantity, basis, reference.node, better)
+                direction = self.directions[self.symbols[partner]]
+                if not direction and basis is Basis.PLAN:
+                    direction = self._declared_direction(partner)
+                yield Indicator(result.node, result.quantity, basis, reference.node, direction)
 
     def _declared_direction(self, parameter: str) -> int:
         """Return the direction that the rule's `better` gives to a figure; it speaks of the first one only."""
@@ -183,30 +193,47 @@ class _Reader:
         return 1 if rule.better == Better.HIGHER else -1
 
     def targets(self) -> Iterator[Indicator]:
-        """Yield results that the formula holds against a target."""
+        """Yield the results that the formula holds against a target, such as `done / due` in `done / due >= target`."""
         for target in targets_of(self.line):
             if target.setting not in TARGET_NAMES or target.use.operation is None:
                 continue
-            plain = target.use.plain_result
-            if plain is None or (_is_weighted(plain) and not _divides(plain)):
+            result = target.use.plain_result
+            if result is None or (_is_weighted(result) and not _divides(result)):
                 continue  # twice a mark is no result that anybody has
             setting = self.symbols[target.setting]
-            divides = any(
-                n.op in DIVISION_OPS and setting in symbols(n.args[1]) for n in self.operations
+            is_divisor = any(
+                operation.op in DIVISION_OPS and setting in symbols(operation.args[1])
+                for operation in self.operations
             )
             yield Indicator(
-                self._over_measures(plain),
+                self._over_measures(result),
                 target.quantity,
                 Basis.TARGET,
                 target.node,
                 target.direction,
                 strict=target.is_strict,
-                relative=divides and self.line.effect is Effect.BONUS,
+                # A bonus that divides by the target counts the excess in per cent of it.
+                relative=is_divisor and self.line.effect is Effect.BONUS,
                 counted=target.counted,
             )
 
+    def shares(self, figures: Collection[Source]) -> Iterator[Indicator]:
+        """Yield the shares among *figures* that the rule computes itself, unless all their measures are covered."""
+        sources = self.line.sources
+        covered_measures = {
+            symbol for name in self.covered for symbol in symbols(sources[name].node)
+        }
+        for figure in figures:
+            making = figure.making
+            if making is None or figure in sources.values():
+                continue
+            if not covered_measures.issuperset(symbols(figure.node)):
+                self.covered.update(name for name in sources if sources[name] in making.parts)
+                has_zero = bool(making.numbers)
+                yield Indicator(figure.node, PERCENT, counted=figure.clamped, has_zero=has_zero)
+
     def sums(self) -> Iterator[Indicator]:
-        """Yield the sums of like figures that nothing else covers, the outermost first."""
+        """Yield the sums of counts, or of money, whose parameters nothing else covers, the outermost first."""
         for operation in reversed(self.operations):
             if not is_sum(operation) or not self._is_evidence(operation):
                 continue
@@ -221,6 +248,7 @@ class _Reader:
         return bool(names) and names <= self.evidence.keys()
 
     def _over_measures(self, node: Node) -> Node:
+        """Return a formula over parameters as one over their measures, and mark those parameters as covered."""
         self.covered |= {symbol.name for symbol in symbols(node)}
         return tree.substitute(node, self.evidence)
 

@@ -1,4 +1,12 @@
-"""The clauses of one line of a covenant, over a symbol for each of its figures."""
+"""Turn one line of a covenant into *clauses*, the form in which an office states a rule.
+
+A clause is an `Amount`, so much for `Each` step, a `Limit`, `Cases`, or a rare `CornerCase`. A core rule *states* its
+clauses in `core_clauses.py`; those of any other rule are worked out from its formula.
+
+In a clause, each figure and each setting that is no fixed number is a `Symbol`. *figures* maps that to its `Source`,
+the formula over measures, and is filled as the symbols are made. `line.bound` holds the line's settings, and
+*targets* are the settings that a unit registered, by (line, setting).
+"""
 
 from __future__ import annotations
 
@@ -73,18 +81,19 @@ class LineClause:
 
     @property
     def needs_cases(self) -> bool:
-        """Whether the subject is a share that surely gives no points where its whole is zero."""
+        """Whether the subject is a share that surely gives no points where its whole is 0, as with 0 of 0 cases."""
         making = self.subject_source.making if self.subject_source else None
         if self.subject is None or making is None or making.kind != "ratio" or not making.numbers:
             return False
-        known: dict[Node, Fraction] = {self.subject: making.numbers[0]}
-        *_, steps = clauses_in(self.clause)
-        if isinstance(steps, Each) and isinstance(steps.start, Symbol):
-            # Steps from an open mark give most where that mark is easiest.
-            marks = steps.start.quantity
-            easiest = marks.high if steps.is_downwards else marks.low
+        value_at_zero = making.numbers[0]
+        known: dict[Node, Fraction] = {self.subject: value_at_zero}
+        *_, innermost = clauses_in(self.clause)
+        if isinstance(innermost, Each) and isinstance(innermost.start, Symbol):
+            # Steps from a target that is not yet known give most where that target is easiest.
+            targets = innermost.start.quantity
+            easiest = targets.high if innermost.is_downwards else targets.low
             if easiest is not None:
-                known.setdefault(steps.start, easiest)
+                known.setdefault(innermost.start, easiest)
         return len(known) == len(self.figures) and not points_of(self.clause, known)
 
     @cached_property
@@ -119,55 +128,64 @@ def line_clause(
 ) -> LineClause:
     """Return the clauses of *line*, with those of its *targets* in place that a unit registered.
 
-    A target that is told elsewhere, as a number or a plan, is worded as an open one.
+    With *is_target_told*, the paper prints the target elsewhere, so the words only call it "the target".
     """
     figures: dict[Symbol, Source] = {}
-    evidence = {}
-    for name, source in line.sources.items():
-        evidence[name] = _symbol(name, source, figures)
-    results = list(figures)
+    evidence = {name: _symbol(name, source, figures) for name, source in line.sources.items()}
+    results = list(figures)  # the figures that are no settings
     settings = _settings(line, targets, figures)
     if is_target_told:
         settings[TARGET] = _as_open_target(line, settings[TARGET], figures)
-    state = CORE_CLAUSES.get(line.rule.id)
-    if state is None or (line.effect is Effect.VETO and not _is_table(line)):
-        formula = bind_rule(line.rule, evidence, settings)
-        if line.effect is Effect.VETO:  # it strikes or not, however many points its rule gives
-            formula = tree.when(tree.apply(Op.MORE, _same_sign(formula), ZERO), ONE, ZERO)
-        formula = with_shares_named(simplify_formula(formula), figures)
+
+    core_clause = CORE_CLAUSES.get(line.rule.id)
+    if line.effect is Effect.VETO and not _is_table(line):
+        core_clause = None  # that speaks of points, but a veto only strikes or not
+    if core_clause is None:
+        formula = with_shares_named(_simple_formula(line, evidence, settings), figures)
         figures = {symbol: figures[symbol] for symbol in symbols(formula)}
         results = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
-        state = None
-    elif line.rule.takes_every_evidence:
-        clause = state(*settings.values(), **evidence)
+    elif line.rule.takes_every_evidence:  # a table of decisions, with a figure for each column
+        clause = core_clause(*settings.values(), **evidence)
     else:
-        clause = state(**evidence, **settings)
-    if line.work:
+        clause = core_clause(**evidence, **settings)
+
+    if line.work:  # the figures that are all 0 for a unit that had nothing to do
         work = [_symbol(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
         numbers = {name: node for name, node in settings.items() if isinstance(node, Node)}
         leader = numbers if line.rule.id == LEADER_RULE else None
         clause = without_work(clause, work, results[0], leader)
     if line.rule.id == GRADED and line.points == NO_MAXIMUM and isinstance(clause, Limit):
-        clause = clause.clause  # it stands where an office's table has no maximum
+        clause = clause.clause  # that limit is a placeholder: the office's table has no maximum
     if line.at_most is not None:
         clause = _capped(clause, line.at_most)
     subject = results[0] if len(results) == 1 else None
-    return LineClause(clause, FrozenDict(figures), subject, is_stated=state is not None, line=line)
+    is_stated = core_clause is not None
+    return LineClause(clause, FrozenDict(figures), subject, is_stated=is_stated, line=line)
+
+
+def _simple_formula(
+    line: Line, evidence: Mapping[str, Node], settings: Mapping[str, Node | Table | str]
+) -> Node:
+    """Return the formula of a line's rule, simplified for wording; that of a veto is 1 where it strikes, else 0."""
+    formula = bind_rule(line.rule, evidence, settings)
+    if line.effect is Effect.VETO:
+        formula = tree.when(tree.apply(Op.MORE, _same_sign(formula), ZERO), ONE, ZERO)
+    return simplify_formula(formula)
 
 
 def line_clause_of(covenant: Covenant, line: Line) -> LineClause:
     """Return the clauses of a line of *covenant*, which are made once for all its units."""
-    made = _made(covenant)
+    cache = _clause_cache(covenant)
     # A computed figure may have the id of a line.
     key = (line.id, line.formula)
-    if key not in made:
-        made[key] = line_clause(line)
-    return made[key]
+    if key not in cache:
+        cache[key] = line_clause(line)
+    return cache[key]
 
 
 @once_per_value
-def _made(_covenant: Covenant) -> dict[tuple[str, Node], LineClause]:
+def _clause_cache(_covenant: Covenant) -> dict[tuple[str, Node], LineClause]:
     return {}
 
 
@@ -187,17 +205,21 @@ def _symbol(name: str, source: Source, figures: dict[Symbol, Source]) -> Node:
 def _settings(
     line: Line, targets: Targets, figures: dict[Symbol, Source]
 ) -> dict[str, Node | Table | str]:
+    """Return the settings of *line*: a number with its unit, or a symbol that is entered among *figures*."""
     settings: dict[str, Node | Table | str] = {}
     for parameter in line.rule.settings:
         bound = line.bound[parameter.name]
+        # A setting that is declared to be like a figure has that figure's unit.
         quantity = line.sources.get(parameter.like or "", parameter).quantity
-        if isinstance(bound, Symbol) and split_variable_name(bound.name)[1] in targets:
-            bound = Constant(targets[line.id, parameter.name])
+        if isinstance(bound, Symbol):
+            _, key = split_variable_name(bound.name)
+            if key in targets:  # the unit has registered it
+                bound = Constant(targets[line.id, parameter.name])
         if isinstance(bound, Constant):
             bound = Constant(bound.value, quantity)
-        elif isinstance(bound, Symbol):
+        elif isinstance(bound, Symbol):  # still to be registered, or a figure such as a plan
             bound = _symbol(parameter.name, Source(bound, bound.quantity), figures)
-        elif isinstance(bound, Node):
+        elif isinstance(bound, Node):  # computed from figures
             limits = range_of(bound)
             quantity = evolve(quantity, low=limits.low, high=limits.high, decimals=None, step=None)
             bound = _symbol(parameter.name, Source(bound, quantity), figures)
@@ -236,6 +258,7 @@ def _is_table(line: Line) -> bool:
 
 
 def _capped(clause: Clause, cap: Fraction) -> Clause:
+    """Return *clause* under the line's *cap*, which joins a limit that it has already."""
     if isinstance(clause, CornerCase):
         instead = NOTHING if clause.instead == NOTHING else _capped(clause.instead, cap)
         return evolve(clause, clause=_capped(clause.clause, cap), instead=instead)

@@ -1,6 +1,8 @@
-"""The straight pieces of a formula of one figure.
+"""Split a formula of one figure into straight *pieces*.
 
-Between two neighbouring limits such a formula is a straight line, so a few pieces say all of it.
+A *cut* is a value of the figure at which the formula may turn or jump. Between two neighbouring cuts lies a *span*,
+over which the formula is a straight line, so two samples inside it give that line.
+For `min(rate / 9, 10)` the only cut is 90, and there is a sloping piece and a flat one.
 """
 
 from __future__ import annotations
@@ -8,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from itertools import combinations, pairwise
+from typing import Any
 
 from attrs import evolve, frozen
 
@@ -28,31 +31,32 @@ from covenant_rules.formula.tree import (
 )
 from covenant_rules.text.diagnostics import SpecError
 
-_BENT = (Op.ROUND, Op.ROOT, Op.LOGARITHM, Op.STEPS)
+_NOT_STRAIGHT = (Op.ROUND, Op.ROOT, Op.LOGARITHM, Op.STEPS)
 
 
 @frozen
 class Piece:
-    """Some answers and their worth: so many points at *start*, and *slope* for each unit above it."""
+    """A straight line over the values in *band*: so many *points* at *start*, and *slope* for each unit above it."""
 
     band: Band
     points: Fraction
     slope: Fraction = Fraction(0)
     start: Fraction = Fraction(0)
 
-    def worth(self, answer: Fraction) -> Fraction:
-        """Return the points for *answer*."""
-        return self.points + self.slope * (answer - self.start)
+    def points_at(self, value: Fraction) -> Fraction:
+        """Return the points for a *value* of the figure."""
+        return self.points + self.slope * (value - self.start)
 
 
-def straight_pieces(root: Node, answer: Symbol) -> list[Piece]:
-    """Return the points for every *answer*, least answers first; nothing where no straight lines say it."""
-    limits = answer.quantity.range
+def straight_pieces(formula: Node, figure: Symbol) -> list[Piece]:
+    """Return the pieces of *formula*, from the lowest values of *figure* up; [] if it is not made of straight lines."""
+    limits = figure.quantity.range
     try:
-        if answer.quantity.unit in UNITS_IN_WORDS and answer.quantity.unit is not Unit.DATE:
-            answers = map(Fraction, range(int(limits.high or 0) + 1))
-            return [Piece(Band(value, value), _at(root, answer, value)) for value in answers]
-        return list(_joined(root, answer, sorted(_limits(root, answer, limits)), limits))
+        if figure.quantity.unit in UNITS_IN_WORDS and figure.quantity.unit is not Unit.DATE:
+            # Each level, or no and yes, is a piece of its own.
+            values = map(Fraction, range(int(limits.high or 0) + 1))
+            return [Piece(Band(value, value), _at(formula, figure, value)) for value in values]
+        return _pieces(formula, figure, sorted(_cuts(formula, figure, limits)), limits)
     except (SpecError, _NotStraight):
         return []
 
@@ -61,95 +65,124 @@ class _NotStraight(Exception):  # noqa: N818  (no error: it ends the search)
     pass
 
 
-def _at(node: Node, answer: Symbol, value: Fraction) -> Fraction:
-    return evaluate([node], {answer.name: value})[0]
+def _at(node: Node, figure: Symbol, value: Fraction) -> Fraction:
+    return evaluate([node], {figure.name: value})[0]
 
 
-def _within(
+def _spans(
     cuts: Iterable[Fraction], limits: Interval
 ) -> Iterator[tuple[Interval, Fraction, Fraction]]:
-    """Yield the spaces between neighbouring *cuts*, each with two values inside it."""
-    ends = [
-        limits.low,
-        *sorted(cut for cut in cuts if cut not in (limits.low, limits.high)),
-        limits.high,
-    ]
-    for low, high in pairwise(ends):
-        if low is None or high is None:
-            near = low + 1 if low is not None else high - 2 if high is not None else Fraction(0)
-            yield Interval(low, high), near, near + 1
-        elif low < high:
-            yield Interval(low, high), low + (high - low) / 3, high - (high - low) / 3
+    """Yield the spans into which *cuts* divide the figure's *limits*, each with two samples inside it."""
+    inner_cuts = sorted(cut for cut in cuts if cut not in (limits.low, limits.high))
+    for low, high in pairwise([limits.low, *inner_cuts, limits.high]):
+        span = Interval(low, high)
+        if low is not None and high is not None:
+            if low < high:
+                third = (high - low) / 3
+                yield span, low + third, high - third
+        elif low is not None:
+            yield span, low + 1, low + 2
+        elif high is not None:
+            yield span, high - 2, high - 1
+        else:
+            yield span, Fraction(0), Fraction(1)
 
 
-def _limits(root: Node, answer: Symbol, limits: Interval) -> set[Fraction]:
-    """Return the answers at which the formula may turn or jump.
+def _cuts(formula: Node, figure: Symbol, limits: Interval) -> set[Fraction]:
+    """Return the values of *figure* at which two things that *formula* compares are equal.
 
     Raises:
         _NotStraight: between them it is no straight line.
     """
     cuts = set[Fraction]()
-    for node in arrange([root]):
+    # Inner nodes come first, so the arguments of a node are straight between the cuts found so far.
+    for node in arrange([formula]):
         if not isinstance(node, Apply):
             continue
-        moving = [arg for arg in node.args if symbols(arg)]
-        divides = node.op in (Op.DIVIDE, Op.RATIO) and symbols(*node.args[1:])
-        if divides or (node.op is Op.MULTIPLY and len(moving) > 1) or (moving and node.op in _BENT):
+        if _is_curved(node):
             raise _NotStraight
-        pairs: Iterable[tuple[Node, Node]] = ()
-        if node.op in COMPARING:
-            pairs = combinations(node.args, 2)
-        elif node.op in (Op.WHEN, Op.ALL, Op.ANY, Op.NOT):
-            pairs = [(arg, constant(0)) for arg in node.args[: 1 if node.op is Op.WHEN else None]]
-        elif isinstance(node.data, Table):
-            columns = [[row.bands[n] for row in node.data.rows] for n in range(len(node.args))]
-            pairs = [
-                (arg, Constant(limit))
-                for arg, bands in zip(node.args, columns, strict=True)
-                for band in bands
-                for limit in band.limits
-            ]
-        for one, other in pairs:
-            for space, *values in [*_within(cuts, limits)]:
-                a, b = (_at(one, answer, x) - _at(other, answer, x) for x in values)
-                meets = values[0] - a * (values[1] - values[0]) / (b - a) if a != b else None
-                if meets is not None and space.contains(meets):
-                    cuts.add(meets)
+        for left, right in _compared_pairs(node):
+            for span, x1, x2 in list(_spans(cuts, limits)):
+                gap1 = _at(left, figure, x1) - _at(right, figure, x1)
+                gap2 = _at(left, figure, x2) - _at(right, figure, x2)
+                if gap1 == gap2:  # parallel lines
+                    continue
+                crossing = x1 - gap1 * (x2 - x1) / (gap2 - gap1)
+                if span.contains(crossing):
+                    cuts.add(crossing)
     return cuts
 
 
-def _joined(root: Node, answer: Symbol, cuts: list[Fraction], limits: Interval) -> Iterator[Piece]:
-    """Yield the pieces between and on the *cuts*, neighbours that are one line as one."""
-    now: Piece | None = None
-    for space, one, other in _within(cuts, limits):
-        a, b = _at(root, answer, one), _at(root, answer, other)
-        slope = (b - a) / (other - one)
-        start = next((end for end in (space.low, space.high) if end is not None), Fraction(0))
-        line = Piece(
-            Band(space.low, space.high, with_high=False), a + slope * (start - one), slope, start
-        )
-        if space.low is not None:
-            point = _at(root, answer, space.low)
-            if now is not None and now.worth(space.low) == point:
-                now = evolve(now, band=evolve(now.band, with_high=True))
-                if (now.slope, now.worth(one)) == (slope, a):
-                    now = evolve(now, band=evolve(now.band, high=space.high, with_high=False))
+def _is_curved(node: Apply) -> bool:
+    """Say whether *node* divides by the figure, multiplies it by itself, or takes its root, rounds it or the like."""
+    varying = [arg for arg in node.args if symbols(arg)]
+    if node.op in (Op.DIVIDE, Op.RATIO):
+        return bool(symbols(*node.args[1:]))
+    if node.op is Op.MULTIPLY:
+        return len(varying) > 1
+    return bool(varying) and node.op in _NOT_STRAIGHT
+
+
+def _compared_pairs(node: Apply) -> Iterable[tuple[Node, Node]]:
+    """Return the pairs of formulas at whose crossing *node* may turn or jump."""
+    if node.op in COMPARING:
+        return combinations(node.args, 2)
+    # A condition is true where it is not 0.
+    if node.op is Op.WHEN:
+        return [(node.args[0], constant(0))]
+    if node.op in (Op.ALL, Op.ANY, Op.NOT):
+        return [(arg, constant(0)) for arg in node.args]
+    if isinstance(node.data, Table):  # each argument, with the limits in its column
+        return [
+            (arg, Constant(limit))
+            for column, arg in enumerate(node.args)
+            for row in node.data.rows
+            for limit in row.bands[column].limits
+        ]
+    return ()
+
+
+def _pieces(formula: Node, figure: Symbol, cuts: list[Fraction], limits: Interval) -> list[Piece]:
+    """Return the pieces between and on the *cuts*; neighbours that lie on one line become one piece.
+
+    A cut belongs to the piece before it if it lies on that line, or else to the piece after it, or else stands alone.
+    """
+    pieces: list[Piece] = []
+    for span, x1, x2 in _spans(cuts, limits):
+        piece = _line_over(formula, figure, span, x1, x2)
+        cut = span.low
+        if cut is not None:
+            at_cut = _at(formula, figure, cut)
+            if pieces and pieces[-1].points_at(cut) == at_cut:
+                previous = pieces[-1]
+                if previous.slope == piece.slope and previous.points_at(x1) == piece.points_at(x1):
+                    pieces[-1] = _with_band(previous, high=span.high, with_high=False)
                     continue
-                line = evolve(line, band=evolve(line.band, with_low=False))
-            elif line.worth(space.low) != point:
-                if now is not None:
-                    yield now
-                now = Piece(Band(space.low, space.low), point)
-                line = evolve(line, band=evolve(line.band, with_low=False))
-        if now is not None:
-            yield now
-        now = line
-    if now is not None and limits.high is not None:
-        point = _at(root, answer, limits.high)
-        if now.worth(limits.high) == point:
-            now = evolve(now, band=evolve(now.band, with_high=True))
+                pieces[-1] = _with_band(previous, with_high=True)
+                piece = _with_band(piece, with_low=False)
+            elif piece.points_at(cut) != at_cut:
+                pieces.append(Piece(Band(cut, cut), at_cut))
+                piece = _with_band(piece, with_low=False)
+        pieces.append(piece)
+    # The highest possible value joins the last piece, or stands alone.
+    if pieces and limits.high is not None:
+        at_end = _at(formula, figure, limits.high)
+        if pieces[-1].points_at(limits.high) == at_end:
+            pieces[-1] = _with_band(pieces[-1], with_high=True)
         else:
-            yield now
-            now = Piece(Band(limits.high, limits.high), point)
-    if now is not None:
-        yield now
+            pieces.append(Piece(Band(limits.high, limits.high), at_end))
+    return pieces
+
+
+def _line_over(formula: Node, figure: Symbol, span: Interval, x1: Fraction, x2: Fraction) -> Piece:
+    """Return the piece through the samples *x1* and *x2*, over *span* with its low end but not its high one."""
+    y1 = _at(formula, figure, x1)
+    y2 = _at(formula, figure, x2)
+    slope = (y2 - y1) / (x2 - x1)
+    start = next((end for end in (span.low, span.high) if end is not None), Fraction(0))
+    band = Band(span.low, span.high, with_high=False)
+    return Piece(band, y1 + slope * (start - x1), slope, start)
+
+
+def _with_band(piece: Piece, **changes: Any) -> Piece:
+    return evolve(piece, band=evolve(piece.band, **changes))

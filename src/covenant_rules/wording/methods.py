@@ -1,4 +1,10 @@
-"""How a criterion is scored, as the covenant to sign, forms and the list of rules print it."""
+"""The *method* of a criterion: how it is scored, as the covenant to sign, forms and the list of rules print it.
+
+A criterion's *items* are lines, or groups of them; `Effect.AWARD` marks a scoring line. Each becomes a paragraph,
+such as "Late reports: minus 2 points for each case". A line's *rule* is a `LineClause`: its `clause` in the form of
+an office, and its `figures`. Its *subject* is its only figure, if it has just one, and is named before the colon.
+A *gate* is the condition `only_if` of a line. A *share of nothing* is a ratio whose whole is 0.
+"""
 
 from __future__ import annotations
 
@@ -46,10 +52,12 @@ MARKERS = ("- ", "+ ", "• ")  # of an item, of a part of a group, and of a par
 class Method:
     """Words the rules of one criterion of *covenant*, with the *targets* that a unit registered.
 
-    Where the general terms of a paper give the condition of every bonus, *is_gate_told*.
-    They may also say what a share of nothing counts as, *usual_if_zero*.
-    Rows that share a rule name their own figure, *told_subject*, and perhaps their fixed target,
-    *is_target_told*; the rule then has its points in terms of their *standard*.
+    Attributes:
+        is_gate_told: whether the general terms of the paper give the condition of every bonus.
+        usual_if_zero: what those terms say that a share of nothing counts as.
+        named_subject: the figure that the row has named already, where rows share the words of a rule.
+        is_target_told: whether the row prints its fixed target itself.
+        standard: which points are worded in terms of the standard points, so that rows can share them.
     """
 
     criterion: Criterion
@@ -58,7 +66,7 @@ class Method:
     targets: Targets = NO_TARGETS
     is_gate_told: bool = False
     usual_if_zero: Fraction | None = None
-    told_subject: str = ""
+    named_subject: str = ""
     is_target_told: bool = False
     standard: Standard = IN_NUMBERS
     _clauses: dict[str, LineClause] = field(factory=dict, init=False, eq=False, repr=False)
@@ -74,6 +82,7 @@ class Method:
         awards = [item for item in items if item.effect is Effect.AWARD]
         paragraphs = []
         if len(awards) > 1 and self.criterion.combine is not Combine.SUM:
+            # The scoring lines form a group: "The mean of these parts:"
             paragraphs += self._group(awards, self.criterion.combine, [], depth=1)
             items = [item for item in items if item.effect is not Effect.AWARD]
         for first, *others in self._by_figure(items):
@@ -106,11 +115,11 @@ class Method:
         subject = next(map(self._subject, self.criterion.lines), "")
         if not subject:
             return "", self
-        return subject, evolve(self, told_subject=subject)
+        return subject, evolve(self, named_subject=subject)
 
     def values_at_zero(self) -> set[Fraction]:
         """Return what its shares count as where their whole is zero."""
-        # Of a bonus that needs cases, the words say just that.
+        # A bonus that a share of nothing cannot earn is left out: its words say just that.
         clauses = [
             self._clause(line)
             for line in self.criterion.lines
@@ -125,14 +134,14 @@ class Method:
         """Whether the condition of its bonus decides nothing."""
         return has_idle_gate(self.criterion, self.targets, self.covenant.rounding)
 
-    def untold_gate(self, line: Line) -> str:
+    def gate_to_print(self, line: Line) -> str:
         """Return the condition of *line*, unless it decides nothing or the general terms give it."""
         if line.effect is Effect.BONUS and (self.is_gate_told or self.has_redundant_gate):
             return ""
         return self.gate(line)
 
     def gate(self, line: Line) -> str:
-        """Return the condition under which a bonus, penalty or veto counts; "" if it has none."""
+        """Return a line's condition, such as "only if the criterion has its standard points"; "" if it has none."""
         if line.only_if is None:
             return ""
         if line.only_if == "full":
@@ -140,6 +149,7 @@ class Method:
             if has_penalties and line.effect is not Effect.PENALTY:
                 return self._say("only_if_full_after_penalties")
             return self._say("only_if_full")
+        # Otherwise it names another line of the criterion.
         sibling = next(other for other in self.criterion.lines if other.id == line.only_if)
         name = f"“{line_title(self.covenant, sibling.id).in_(self.language)}”"
         if sibling.effect is Effect.PENALTY:
@@ -157,6 +167,7 @@ class Method:
         return format_figure(points, POINTS, self.language, exactly=True)
 
     def _clause(self, line: Line) -> LineClause:
+        """Return the clauses of *line*; those with a unit's own targets cannot be shared with other units."""
         if line.id not in self._clauses:
             if self.is_target_told or any(line_id == line.id for line_id, _ in self.targets):
                 self._clauses[line.id] = line_clause(
@@ -177,23 +188,27 @@ class Method:
         return runs
 
     def _continues(self, line: Item, first: Item) -> bool:
+        """Say whether *line* can stand under the subject of the line *first*."""
         if not (isinstance(line, Line) and isinstance(first, Line) and self._subject(first)):
             return False
         if self._subject(line) == self._subject(first):
             return True
+        # Or it is a bonus on the same share, and differs only in giving nothing for a share of nothing.
         is_same_share = self._subject(line, in_full=False) == self._subject(first, in_full=False)
         return is_same_share and line.effect is Effect.BONUS and self._clause(line).needs_cases
 
     def _under_figure(self, first: Line, others: Sequence[Line]) -> Iterator[str]:
+        """Yield the subject that several lines share, unless it is named already, and then a paragraph for each."""
         subject = self._subject(first)
         marker = ""
-        if subject != self.told_subject:
+        if subject != self.named_subject:
             yield f"{subject}:"
             marker = MARKERS[1]
         for line in (first, *others):
             yield marker + _capital(self.line_text(line, under=first))
 
     def _item(self, item: Item, depth: int, *, is_weighted: bool = False) -> list[str]:
+        """Return the paragraph "SUBJECT: RULE" of a line, or those of a group; *depth* chooses the list marker."""
         remarks = []
         if is_weighted:
             remarks.append(
@@ -202,8 +217,10 @@ class Method:
         marker = MARKERS[depth] if depth else ""
         if isinstance(item, Line):
             subject = self._subject(item)
-            parts = ("" if subject == self.told_subject else subject, self.line_text(item, remarks))
-            return [marker + _capital(": ".join(filter(None, parts)))]
+            text = self.line_text(item, remarks)
+            if subject and subject != self.named_subject:
+                text = ": ".join(filter(None, (subject, text)))
+            return [marker + _capital(text)]
         if item.at_most is not None:
             remarks.insert(0, self._say("most", self._points(item.at_most)))
         heading, *members = self._group(item.members, item.combine, remarks, depth + 1)
@@ -212,6 +229,7 @@ class Method:
     def _group(
         self, members: Sequence[Item], combine: Combine, remarks: list[str], depth: int
     ) -> list[str]:
+        """Return a heading such as "bonus: the sum of these parts, at most 5 points:", and the members' paragraphs."""
         is_weighted = combine is Combine.MEAN and any(member.weight != 1 for member in members)
         kind = self._say("group_weighted" if is_weighted else f"group_{combine}")
         heading = self._say(f"group_of_{members[0].effect}", ", ".join([kind, *remarks]))
@@ -228,37 +246,45 @@ class Method:
         subject = names.title(source) or names.name(source)
         title = bare_title(self.criterion.title.in_(self.language))
         is_title = straight_quotes(subject) == straight_quotes(title)
-        return "" if is_title and not self.told_subject else subject
+        return "" if is_title and not self.named_subject else subject
 
     def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:
-        """Return the rule of *line*, for a place where its subject, or that of *under*, is named already."""
+        """Return the rule of *line* with its remarks, such as "plus 2 points for each case, at most 5 points".
+
+        Its subject is named already, or that of the line *under* which it stands.
+        """
         rule = self._clause(line)
         uncapped = rule.clause.clause if isinstance(rule.clause, Limit) else rule.clause
         if line.effect is Effect.BONUS and uncapped == Amount(ZERO):
             return self._say("no_bonus")  # as in per cent of a target of 0
         cap = self.criterion.limits.bonus
-        is_added = line.round_to is None and stands_alone(line, self.criterion)
-        if line.effect is Effect.BONUS and cap is not None and is_added:
+        is_simply_added = line.round_to is None and stands_alone(line, self.criterion)
+        if line.effect is Effect.BONUS and cap is not None and is_simply_added:
+            # The words must not promise more than the criterion's cap on bonuses allows.
             rule = evolve(rule, clause=under_cap(rule.clause, cap))
-        told = self._clause(under or line).subject_source
-        words = words_for(line, rule, evolve(self._names, told=told), standard=self.standard)
-        text = self._terms(line) or self._plain(line, rule) or words.text()
-        remarks = [*self._remarks(line), *remarks]
-        has_parts = "; " in text or ". " in text or any(map(adds_to_base, clauses_in(rule.clause)))
-        if remarks and has_parts:  # they hold for every part, not for the last alone
-            text = self._say("of_whole_part", text, ", ".join(remarks))
-        else:
-            text = ", ".join([text, *remarks])
+        names = evolve(self._names, subject=self._clause(under or line).subject_source)
+        words = words_for(line, rule, names, standard=self.standard)
+        text = self._authors_terms(line) or self._standard_or_mark(line, rule) or words.text()
+        text = self._with_remarks(text, [*self._remarks(line), *remarks], rule)
         text = self._with_counted_range(text, line, rule)
         if any(other.only_if == line.id for other in self.criterion.lines):
-            own_name = line_title(self.covenant, line.id).in_(self.language)
-            text = f"{text} ({self._say('is_the_part', own_name)})"
+            # Another line's gate refers to this one: "… (this is the part “TITLE”)"
+            title = line_title(self.covenant, line.id).in_(self.language)
+            text = f"{text} ({self._say('is_the_part', title)})"
         if under is not None and self._subject(line) != self._subject(under):
+            # The two subjects differ only in this: "There is no bonus if the divisor is 0."
             return words.completed(text, self._say("no_cases_no_bonus"))
         return words.completed(text)
 
-    def _plain(self, line: Line, rule: LineClause) -> str:
-        """Return the standard itself, or a mark up to it, as the column of points beside it leaves them."""
+    def _with_remarks(self, text: str, remarks: Sequence[str], rule: LineClause) -> str:
+        """Return *text* with its *remarks*; after several parts, "all of this" says that they hold for each."""
+        has_parts = "; " in text or ". " in text or any(map(adds_to_base, clauses_in(rule.clause)))
+        if remarks and has_parts:
+            return self._say("of_whole_part", text, ", ".join(remarks))
+        return ", ".join([text, *remarks])
+
+    def _standard_or_mark(self, line: Line, rule: LineClause) -> str:
+        """Return "the standard of 10", or "the points that were given, from 0 to the standard"; else ""."""
         if line.effect is not Effect.AWARD or line.points != self.criterion.points:
             return ""
         standard = Constant(line.points)
@@ -274,8 +300,8 @@ class Method:
             return self._say("mark")
         return ""
 
-    def _terms(self, line: Line) -> str:
-        """Return the terms that the author of the rule wrote, with the line's standard points and cap."""
+    def _authors_terms(self, line: Line) -> str:
+        """Return the rule in its author's own words, with the line's figures, standard, effect and cap; else ""."""
         terms = terms_text(
             line, open_settings(line, self.covenant, self.language, self.targets), self.language
         )
@@ -293,38 +319,46 @@ class Method:
         return terms
 
     def _remarks(self, line: Line) -> Iterator[str]:
-        if line.rule.id == GRADED and line.points == NO_MAXIMUM != self.criterion.points:
+        """Yield what is said after a rule: the limits of a mark, rounding, the gate, and the days in force."""
+        is_mark = line.rule.id == GRADED
+        # `NO_MAXIMUM` is the placeholder for a mark whose table states no maximum.
+        if is_mark and line.points == NO_MAXIMUM and self.criterion.points != NO_MAXIMUM:
             yield say(f"reading.entered_{line.effect}", self.language)
-        if line.rule.id == GRADED and line.settings.get("step", 0) * 100 >= 1:
-            # A finer step is what `import` writes where the table states none.
+        # A step below 0.01 is what `import` writes where the table states none.
+        if is_mark and line.settings.get("step", 0) >= Fraction(1, 100):
             yield self._say("in_steps", self._points(line.settings["step"]))
         if line.round_to is not None:
             mode = say(f"choices.rounding.mode.{self.covenant.rounding.mode}", self.language)
             yield self._say("rounded", mode, self._points(line.round_to))
-        if gate := self.untold_gate(line):
+        if gate := self.gate_to_print(line):
             yield gate
         if line.valid != ALWAYS:
             yield self._say("valid", span_text(line.valid, self.language))
 
     def _with_counted_range(self, text: str, line: Line, rule: LineClause) -> str:
-        """Return *text* with each end of a capped figure beyond which the points would else go on."""
+        """Return *text* with "; the result counts as at most 100 %" for each cap on a figure that bears on points."""
         names = FigureNames(self.covenant, self.language, in_full=False)
         for symbol, source in rule.figures.items():
-            reach = range_of(source.node)
+            if not source.is_capped:
+                continue
+            uncapped = range_of(source.node)
             quantity = source.quantity
-            ends = (("least", quantity.low, reach.low, -1), ("most", quantity.high, reach.high, 1))
-            for key, end, reached, side in ends:
-                if not source.is_capped or end is None or end == reached:
+            ends = (
+                ("least", quantity.low, uncapped.low, -1),
+                ("most", quantity.high, uncapped.high, 1),
+            )
+            for key, cap, natural_end, outwards in ends:
+                if cap is None or cap == natural_end:  # no figure can pass it
                     continue
-                if self._points_go_on(line, rule, end, side):
+                if self._points_go_on(line, rule, cap, outwards):
                     name = self._say("result") if symbol == rule.subject else names.name(source)
-                    limit = self._say(key, format_figure(end, quantity, self.language))
+                    limit = self._say(key, format_figure(cap, quantity, self.language))
                     text = self._say("counted", text, name, limit)
         return text
 
-    def _points_go_on(self, line: Line, rule: LineClause, end: Fraction, side: int) -> bool:
-        """Return whether the words of *rule* would give other points for a figure beyond *end* than at it."""
-        if len(rule.figures) > 1:
+    def _points_go_on(self, line: Line, rule: LineClause, end: Fraction, outwards: int) -> bool:
+        """Say whether the words of *rule* give other points beyond *end* than at it; *outwards* is 1 or -1."""
+        if len(rule.figures) > 1:  # that depends on the other figures, so assume it
             return True
         (figure,) = rule.figures
         caps = {
@@ -332,16 +366,17 @@ class Method:
             Effect.PENALTY: self.criterion.limits.penalty,
         }
         cap = caps.get(line.effect) if stands_alone(line, self.criterion) else None
-        beyond = (end, end + side, end + side * (abs(end) + 1))
-        points = (points_of(rule.clause, {figure: value}) for value in beyond)
+        at_near_and_far = (end, end + outwards, end + outwards * (abs(end) + 1))
+        points = (points_of(rule.clause, {figure: value}) for value in at_near_and_far)
         return len({value if cap is None else min(value, cap) for value in points}) > 1
 
 
 def join_paragraphs(texts: Sequence[str]) -> str:
-    """Return paragraphs as one text; several are a list."""
-    if all(text.startswith(MARKERS[1:]) for text in texts[1:]):
+    """Return paragraphs as one text; they get dashes if there is more than one with its parts."""
+    part_markers = MARKERS[1:]
+    if all(text.startswith(part_markers) for text in texts[1:]):
         return "\n".join(texts)
-    return "\n".join(text if text.startswith(MARKERS[1:]) else MARKERS[0] + text for text in texts)
+    return "\n".join(text if text.startswith(part_markers) else MARKERS[0] + text for text in texts)
 
 
 def _punctuated(texts: list[str]) -> list[str]:
@@ -359,7 +394,7 @@ def span_text(days: Dates, language: Language) -> str:
 
 
 def stands_alone(line: Line, criterion: Criterion) -> bool:
-    """Return whether the points of *line* are simply added, so that it can be told beside its figure."""
+    """Return whether the points of *line* are simply added, so that it can be printed beside its figure."""
     awards = [item for item in criterion.items if item.effect is Effect.AWARD]
     is_combined = len(awards) > 1 and criterion.combine is not Combine.SUM
     is_own_item = any(item is line for item in criterion.items)
@@ -374,13 +409,17 @@ def target_texts(
     is_in_dong: bool,
     with_fixed: bool = True,
 ) -> list[str]:
-    """Return the targets of *lines* that a unit registered or that the covenant fixes, each once."""
+    """Return the targets of *lines* that a unit registered or, *with_fixed*, that the covenant fixes, each once.
+
+    Money gets the name of its currency only if it *is_in_dong*, and not in a scale such as millions.
+    """
     texts = []
     for line in lines:
         for setting in line.rule.settings:
             fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
             target = targets.get((line.id, setting.name), fixed if with_fixed else None)
             if target is not None:
+                # A setting that is declared to be like a figure is printed in that figure's unit.
                 quantity = line.sources.get(setting.like or "", setting).quantity
                 text = format_figure(target, quantity, language)
                 if is_in_dong and quantity.unit is Unit.MONEY:

@@ -1,4 +1,10 @@
-"""The shares that a plugin's rule computes for itself, made into figures like a ratio that a covenant writes."""
+"""Find the shares that a plugin's rule computes for itself, and make them figures like a ratio that a covenant writes.
+
+In `10 if done / due >= 0.9 else 0`, the quotient becomes one symbol in per cent, which is compared with 90.
+A formula is a tree of a `Constant`, a `Symbol`, or an `Apply` of an operator to its `args`. *figures* maps each symbol
+to its `Source`, the formula over measures; *like* figures have the same unit. `Op.RATIO` is a division with a third
+argument, its value for a divisor of 0, and is `GUARDED` if that value is never used.
+"""
 
 from __future__ import annotations
 
@@ -28,43 +34,49 @@ PAIR = 2
 def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
     """Return *formula* with a symbol in per cent for each quotient of like figures, entered among *figures*."""
 
-    def named(node: Node) -> Node:
+    def name_share(node: Node) -> Node:
         share = _share(node, figures)
         if share is None:
             return _in_per_cent(node)
         source, is_per_cent = share
-        symbol = Symbol(f"share {len(figures)}", source.quantity)
-        symbol = next((known for known in figures if figures[known] == source), symbol)
+        new_symbol = Symbol(f"share {len(figures)}", source.quantity)
+        symbol = next((known for known in figures if figures[known] == source), new_symbol)
         figures[symbol] = source
         return symbol if is_per_cent else Apply(Op.DIVIDE, (symbol, HUNDRED))
 
-    given = set(figures)
-    formula = rewrite(rewrite(formula, _divided_through), named)
-    for symbol in [figure for figure in figures if figure not in given]:
-        formula = _with_cap_in_figure(formula, symbol, figures)
+    original_figures = set(figures)
+    formula = rewrite(rewrite(formula, _divided_through), name_share)
+    for share in [figure for figure in figures if figure not in original_figures]:
+        formula = _with_cap_in_figure(formula, share, figures)
     return formula
 
 
 def _divided_through(node: Node) -> Node:
-    """Return `100 * a >= 93 * b`, by which authors avoid dividing by zero, as a comparison of the share."""
+    """Return `100 * a >= 93 * b`, by which authors avoid dividing by zero, as `100 * a / b >= 93 or b == 0`."""
     if not isinstance(node, Apply) or node.op not in (Op.AT_LEAST, Op.MORE):
         return node
-    if node.op is Op.MORE:
-        opposite = Apply(Op.AT_LEAST, node.args[::-1])
+    left, right = node.args
+    if node.op is Op.MORE:  # `x > y` is `not y >= x`
+        opposite = Apply(Op.AT_LEAST, (right, left))
         divided = _divided_through(opposite)
         return node if divided is opposite else Apply(Op.NOT, (divided,))
-    greater, lesser = map(_multiple, node.args)
-    if greater is None or lesser is None or greater[1].quantity.unit is not lesser[1].quantity.unit:
+    left_multiple = _multiple(left)
+    right_multiple = _multiple(right)
+    if left_multiple is None or right_multiple is None:
         return node
-    if greater[0] == HUNDRED:
-        limit, whole = lesser
-        share = quotient(node.args[0], whole)
-        return tree.any_of(tree.at_least(share, limit), Apply(Op.EQUAL, (whole, ZERO)))
-    if lesser[0] == HUNDRED:
-        limit, whole = greater
-        # Something out of nothing is above every limit.
-        share = Apply(Op.RATIO, (node.args[1], whole, tree.add(limit, ONE)), GUARDED)
-        return tree.any_of(tree.at_least(limit, share), Apply(Op.EQUAL, (lesser[1], ZERO)))
+    left_factor, left_figure = left_multiple
+    right_factor, right_figure = right_multiple
+    if left_figure.quantity.unit is not right_figure.quantity.unit:
+        return node
+    if left_factor == HUNDRED:  # 100 * part >= limit * whole
+        share = quotient(left, right_figure)
+        return tree.any_of(
+            tree.at_least(share, right_factor), Apply(Op.EQUAL, (right_figure, ZERO))
+        )
+    if right_factor == HUNDRED:  # limit * whole >= 100 * part
+        # Something out of nothing is above the limit, but a part of 0 always passes.
+        share = Apply(Op.RATIO, (right, left_figure, tree.add(left_factor, ONE)), GUARDED)
+        return tree.any_of(tree.at_least(left_factor, share), Apply(Op.EQUAL, (right_figure, ZERO)))
     return node
 
 
@@ -90,22 +102,26 @@ def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | N
     """Return the share that *node* is, and whether it is in per cent already, as `100 * a / b` is."""
     if not isinstance(node, Apply) or node.op not in (Op.DIVIDE, Op.RATIO):
         return None
-    dividend, divisor, if_zero = (*node.args, ZERO)[:3]
+    dividend, divisor = node.args[:2]
+    if_zero = node.args[2] if node.op is Op.RATIO else ZERO
     is_per_cent = (
         isinstance(dividend, Apply) and dividend.op is Op.MULTIPLY and HUNDRED in dividend.args
     )
     if isinstance(dividend, Apply) and is_per_cent:
-        dividend = dividend.args[1 - dividend.args.index(HUNDRED)]
+        first, second = dividend.args
+        dividend = second if first == HUNDRED else first
     part = _sum(dividend, figures)
     whole = _sum(divisor, figures)
     if part is None or whole is None or not isinstance(if_zero, Constant):
         return None
     if part.quantity.unit is not whole.quantity.unit or part.quantity.unit in UNITS_IN_WORDS:
         return None
+    # What the share counts as for a whole of 0, in per cent.
     at_zero = if_zero.value if is_per_cent else 100 * if_zero.value
     share = tree.multiply(HUNDRED, tree.ratio(part.clamped, whole.clamped, Constant(at_zero / 100)))
     limits = range_of(share)
     counts_at_zero = node.op is Op.RATIO and node.data != GUARDED
+    # The making lets the words call it "PART in per cent of WHOLE".
     making = Making("ratio", (part, whole), (at_zero,) if counts_at_zero else ())
     return Source(share, PERCENT.within(limits.low, limits.high), making=making), is_per_cent
 
@@ -126,31 +142,31 @@ def _sum(node: Node, figures: dict[Symbol, Source]) -> Source | None:
 
 
 def _in_per_cent(node: Node) -> Node:
-    """Return an operator on a hundredth as the same on the whole, so that a reader meets no `100 × x / 100`."""
+    """Return an operator on `share / 100` and a number in terms of the share, so that a reader meets no hundredths.
+
+    `share / 100 >= 0.9` becomes `share >= 90`, and `min(share / 100, 1)` becomes `min(share, 100) / 100`.
+    """
     if not isinstance(node, Apply) or len(node.args) != PAIR:
         return node
-    for place, arg in enumerate(node.args):
-        other = node.args[1 - place]
-        match arg:
-            case Apply(Op.DIVIDE, (share, divisor)) if divisor == HUNDRED and isinstance(
-                other, Constant
-            ):
-                args = [share, Constant(100 * other.value)]
-            case _:
-                continue
-        if place:
-            args.reverse()
-        if node.op is Op.MULTIPLY and other == HUNDRED:
-            return share
-        if node.op in (Op.AT_LEAST, Op.MORE, Op.EQUAL):
-            return Apply(node.op, tuple(args))
-        if node.op in (Op.MINIMUM, Op.MAXIMUM):
-            return Apply(Op.DIVIDE, (Apply(node.op, tuple(args)), HUNDRED))
+    args: tuple[Node, Node]
+    match node.args:
+        case Apply(Op.DIVIDE, (share, divisor)), Constant() as number if divisor == HUNDRED:
+            args = (share, Constant(100 * number.value))
+        case Constant() as number, Apply(Op.DIVIDE, (share, divisor)) if divisor == HUNDRED:
+            args = (Constant(100 * number.value), share)
+        case _:
+            return node
+    if node.op is Op.MULTIPLY and number == HUNDRED:
+        return share
+    if node.op in (Op.AT_LEAST, Op.MORE, Op.EQUAL):
+        return Apply(node.op, args)
+    if node.op in (Op.MINIMUM, Op.MAXIMUM):
+        return Apply(Op.DIVIDE, (Apply(node.op, args), HUNDRED))
     return node
 
 
 def _with_cap_in_figure(formula: Node, symbol: Symbol, figures: dict[Symbol, Source]) -> Node:
-    """Return *formula* without a `min(share, limit)` through which every use of a share goes: that share is capped."""
+    """If the only use of a share is `min(share, cap)`, make it a capped figure in *figures* and drop the `min`."""
     users = [node for node in arrange([formula]) if isinstance(node, Apply) and symbol in node.args]
     match users:
         case [Apply(Op.MINIMUM, (_, Constant(cap)) | (Constant(cap), _)) as capped]:

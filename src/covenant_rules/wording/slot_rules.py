@@ -1,4 +1,9 @@
-"""The rule of a slot in words, for whatever indicator a unit registers."""
+"""The rule of a slot in words, for whatever indicator a unit registers.
+
+A slot's *rule* is its settings as they were written, each a text or `REGISTERED` where every unit chooses:
+the `target`, what a miss earns (`below`), and a bonus of `each` points for every step of size `per`, up to `most`.
+A step is `counted` in the figure's own unit (`points`), or in per cent of the target (`relative`).
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ from covenant_rules.wording.standard_points import IN_NUMBERS, Standard
 def slot_rule_texts(
     criterion: Criterion, language: Language, standard: Standard = IN_NUMBERS
 ) -> list[str]:
-    """Return the sentences of a slot's rule; none where *criterion* states none."""
+    """Return the sentences of a slot's rule, such as "A miss earns nothing."; none where *criterion* states none."""
     if criterion.slot is None or criterion.slot.with_ is None:
         return []
     rule = with_default_settings(criterion.slot.with_)
@@ -33,14 +38,16 @@ def slot_rule_texts(
         texts.insert(0, say("slots.target", language, _number(target, language)))
     if EACH in rule:
         texts += _bonus_texts(rule, language, standard)
-    if rule["below"] == "ratio":
+    if rule["below"] == "ratio":  # "A miss earns nothing if the target or the result is 0 or less."
         texts.append(say("slots.zero_ratio", language))
-    if target == REGISTERED or not target.strip("0.,% "):
+    may_be_zero = target == REGISTERED or not target.strip("0.,% ")
+    if may_be_zero:
         texts += _zero_target_texts(rule, language)
     return texts
 
 
 def _bonus_texts(rule: Mapping[str, str], language: Language, standard: Standard) -> Iterator[str]:
+    """Yield "Each 1 % of the target by which the result beats the target adds 0.5 points; …", and any cap."""
     each = _points(rule[EACH], language, standard)
     steps = say(f"slots.steps_of_{rule['steps_of']}", language)
     counted = _counted(rule)
@@ -48,7 +55,7 @@ def _bonus_texts(rule: Mapping[str, str], language: Language, standard: Standard
         yield say("slots.bonus", language, say("slots.registered_per", language), "", each, steps)
         yield say("slots.own_step", language, say(f"slots.step_{counted}", language))
     else:
-        names_its_unit = counted == "points" and " " in rule["per"]
+        names_its_unit = counted == "points" and " " in rule["per"]  # as "1 tỷ" (a billion) does
         unit = "" if names_its_unit else say(f"slots.counted_{counted}", language)
         yield say("slots.bonus", language, _number(rule["per"], language), unit, each, steps)
     if "most" in rule:
@@ -66,12 +73,14 @@ def _zero_target_texts(rule: Mapping[str, str], language: Language) -> Iterator[
 
 
 def _counted(rule: Mapping[str, str]) -> str:
+    """Return how steps are counted. One such as "1%" means points of a rate, and else per cent of the target."""
     if rule["counted"] == "points" and has_percent_sign(rule["per"]):
         return "per_cent"
     return rule["counted"]
 
 
 def _number(written: str, language: Language) -> str:
+    """Return a written number without its per cent sign, and with a decimal comma in Vietnamese."""
     if compound_amount(written):
         return written
     number = written.removesuffix("%").strip()
@@ -79,10 +88,11 @@ def _number(written: str, language: Language) -> str:
 
 
 def _points(written: str, language: Language, standard: Standard) -> str:
+    """Return written bonus points as "2 points", as a share of the *standard*, or as what the unit registers."""
     if written == REGISTERED:
         return say("slots.registered", language)
     number = _number(written, language)
-    if not written.replace(".", "", 1).isdecimal():
+    if not written.replace(".", "", 1).isdecimal():  # no plain decimal, so printed as written
         return say("slots.points", language, number)
     points = Fraction(written)
     share = standard.name(points, Effect.BONUS, language)
@@ -94,29 +104,34 @@ def _sentence(key: str, language: Language) -> str:
 
 
 def indicator_text(method: Method) -> str:
-    """Return what a unit's filling adds to its slot's rule; nothing where its method must be told in full."""
+    """Return what a unit's filling adds to its slot's rule: what it measures, in which direction, and its own steps.
+
+    It is "" if the unit chose more than that, so that its *method* must be printed in full.
+    """
     criterion = method.criterion
     language = method.language
     rule = criterion.slot.with_ if criterion.slot else None
     if rule is None or not criterion.items:
         return ""
-    own = [name for name, text in rule.items() if text == REGISTERED and name != TARGET]
+    registered = [name for name, text in rule.items() if text == REGISTERED and name != TARGET]
     lines = list(criterion.lines)
+    # The slot's rule gives a scoring line, and with `each` also a bonus.
     has_other_lines = len(lines) != (2 if EACH in rule else 1)
-    if has_other_lines or not set(own) <= {EACH, "per"}:
+    if has_other_lines or not set(registered) <= {EACH, "per"}:
         return ""
     award = lines[0]
-    bonus = lines[-1]
-    measured, _ = method.without_subject()
+    bonus = lines[-1]  # without a bonus, the scoring line again
+    subject, _ = method.without_subject()
     direction = say(f"choices.slot.better.{award.bound['better']}", language)
-    texts = ["; ".join(filter(None, (measured, direction))) + "."]
-    makings = figure_texts(award.sources.values(), method.covenant, language)
-    texts += [making.removesuffix(".") + "." for making in makings]
+    texts = ["; ".join(filter(None, (subject, direction))) + "."]
+    definitions = figure_texts(award.sources.values(), method.covenant, language)
+    texts += [definition.removesuffix(".") + "." for definition in definitions]
     if award.sources != bonus.sources or bonus.work:
+        # The bonus has its own treatment of 0 of 0: "There is no bonus if the divisor is 0."
         texts.append(_sentence("no_cases_no_bonus", language))
-    if gate := method.untold_gate(bonus):
+    if gate := method.gate_to_print(bonus):
         texts.append(say("slots.gate", language, gate))
-    for name in own:
+    for name in registered:  # "Each step is 2 percentage points.", or dots to fill in by hand
         value = method.targets.get((bonus.id, name), bonus.settings.get(name))
         size = "………" if value is None else _own_size(bonus, name, value, language)
         texts.append(say(f"slots.own_{name}", language, size))

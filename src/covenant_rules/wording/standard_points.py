@@ -20,7 +20,7 @@ class Standard:
     with_shares: bool = field(default=False, kw_only=True)
 
     def name(self, points: Fraction, effect: Effect, language: Language) -> str:
-        """Return so many *points* in terms of the standard, or "" where they stay a number."""
+        """Return *points* as "the standard points" or "5 % of the standard points"; "" where they stay a number."""
         if not points or not self.points:
             return ""
         if effect is Effect.AWARD and points == self.points:

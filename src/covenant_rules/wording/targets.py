@@ -1,4 +1,8 @@
-"""A target in words, for whoever types one: its figure, unit, direction and period."""
+"""A target in words, for whoever types one: its figure, unit, direction and period.
+
+A `Target` binds one figure (`source`), a `share` of a part and a whole, or some other formula (`figure`).
+Its *direction* is 1 where more is better, -1 where less is, and 0 where the rule does not show it.
+"""
 
 from __future__ import annotations
 
@@ -76,22 +80,26 @@ def _figure_name(target: Target, covenant: Covenant, language: Language) -> str:
 
 
 def _figure_with_unit(target: Target, covenant: Covenant, language: Language) -> str:
+    """Return the figure that a target binds, with the unit to type it in, unless its name says that already."""
     if target.share is not None:
+        part, whole = target.share
         names = FigureNames(covenant, language, in_full=False)
         # A scale such as "(million VND)" would invite an amount where a per cent is wanted.
-        titles = [split_unit(names.title(source))[0] for source in target.share]
-        part = titles[0] or names.name(target.share[0])
-        whole = f"“{titles[1]}”" if titles[1] else names.name(target.share[1])
-        return say("targets.share", language, part, whole)
+        part_title, _ = split_unit(names.title(part))
+        whole_title, _ = split_unit(names.title(whole))
+        part_name = part_title or names.name(part)
+        whole_name = f"“{whole_title}”" if whole_title else names.name(whole)
+        return say("targets.share", language, part_name, whole_name)
     name = _figure_name(target, covenant, language)
     quantity = target.quantity
     if quantity.unit is Unit.PERCENT and target.is_difference:
         quantity = Quantity(Unit.PERCENTAGE_POINT)
-    if quantity.names:
+    if quantity.names:  # a level: list those to choose from
         return say("targets.level", language, name, ", ".join(quantity.names))
+    _, unit_in_name = split_unit(name)
     has_scale = quantity.unit is Unit.MONEY and states_denomination(name)
-    is_bare = quantity.unit in (Unit.ANY, Unit.NUMBER, Unit.DATE, Unit.YES_NO)
-    if has_scale or is_bare or split_unit(name)[1]:
+    has_no_unit = quantity.unit in (Unit.ANY, Unit.NUMBER, Unit.DATE, Unit.YES_NO)
+    if has_scale or has_no_unit or unit_in_name:
         return name
     if quantity.unit is Unit.COUNT:
         return say("targets.count", language, name)

@@ -1,4 +1,12 @@
-"""A rule with a unit's figures filled in: the case that held, and why."""
+"""The *working* of a rule for one unit: the case that held, why it did, and the arithmetic.
+
+An example is "the result is less than 90 %: 30 × 82.5 / 90 = 27.5". A rule is made of *clauses*: an `Amount`, so much
+for `Each` step, a `Limit`, `Cases` with a condition each, and a rare `CornerCase`. A *fact* is one comparison that is
+true of the unit: a figure `InBand`, or a `FigureComparison` with another figure.
+
+*gives* is None where a clause gives points, and else the quantity that it computes. *rounded* shortens a result for
+printing. Inner results are collected in `_equations.steps`, and are printed before the last one.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +27,7 @@ from covenant_rules.formula.tree import Apply, Constant, Node, Symbol, arrange, 
 from covenant_rules.text.language import Language, decimal_places, say
 from covenant_rules.wording.arithmetic import is_arithmetic, listed
 from covenant_rules.wording.branches import BRANCHING, branches
-from covenant_rules.wording.clause_words import amount_text, band_words, stated
+from covenant_rules.wording.clause_words import amount_text, band_words, figure_is
 from covenant_rules.wording.clauses import (
     Amount,
     Case,
@@ -57,8 +65,10 @@ class Working:
         known: the value of each symbol of the rule.
         rounded: gives points as the account prints them.
         gives: the values that the rule computes, where these are no points.
-        told: the figures whose values the reader has just been given.
-        divisions: the shares whose names are the divisions that give them.
+        printed: the figures whose values the reader has just been given.
+        divisions: the shares whose names are the divisions that give them, such as `38/858`.
+        _shown: the figures that this working has named so far.
+        _outer_reasons: those of the cases around the one at hand, which it need not repeat.
     """
 
     rule: LineClause
@@ -68,7 +78,7 @@ class Working:
     language: Language
     rounded: Rounded
     gives: Quantity | None = None
-    told: Collection[Node] = ()
+    printed: Collection[Node] = ()
     divisions: Collection[Node] = ()
     _shown: set[Node] = field(factory=set, init=False)
     _outer_reasons: tuple[str, ...] = field(default=(), init=False)
@@ -101,36 +111,38 @@ class Working:
         return self._case(clause, gives, rounded)
 
     def _corner(self, corner: CornerCase, gives: Quantity | None, rounded: Rounded) -> str:
+        """Return the usual clause, or why the corner applies: "the target is exactly 0 and is missed: 0 points"."""
         if not corner.applies(self.known):
             return self._clause(corner.clause, gives, rounded)
         reason = listed(list(map(self._fact, simple_parts(corner.condition))), self.language)
-        if corner.miss != ALWAYS:
+        if corner.miss != ALWAYS:  # it applies only to a missed target
             reason = self._say("and_missed", reason)
         return f"{reason}: {self._clause(corner.instead, gives, rounded)}"
 
     def _case(self, cases: Cases, gives: Quantity | None, rounded: Rounded) -> str:
-        """Return the case that holds, after those of its reasons that are not said otherwise."""
-        place = next(
+        """Return "REASONS: WORKING" for the case that holds, without the reasons that are clear anyway."""
+        index = next(
             n for n, case in enumerate(cases.cases) if condition_holds(case.condition, self.known)
         )
-        case = cases.cases[place]
+        case = cases.cases[index]
         if not cases.overlap and self._shows_its_limit(case):
             return self._clause(case.clause, gives, rounded)
         outer = self._outer_reasons
-        reasons = [reason for reason in self._reasons(cases, place) if reason not in outer]
-        before = len(self._equations.steps)
+        reasons = [reason for reason in self._reasons(cases, index) if reason not in outer]
+        steps = self._equations.steps
+        first_own_step = len(steps)
         self._outer_reasons = (*outer, *reasons)
         last = self._clause(case.clause, gives, rounded)
         self._outer_reasons = outer
-        # The steps of a case follow its condition.
-        text = "; ".join([*self._equations.steps[before:], last])
-        del self._equations.steps[before:]
+        # The steps that this case has added belong after its reasons, so take them out of the list.
+        text = "; ".join([*steps[first_own_step:], last])
+        del steps[first_own_step:]
         return f"{listed(reasons, self.language)}: {text}" if reasons else text
 
     def _shows_its_limit(self, case: Case) -> bool:
         """Return whether the arithmetic of *case* has its figure and limit, as "91 - 75" says "above 75"."""
         condition = case.condition
-        if isinstance(condition, Joined) or condition.figure not in self.told:
+        if isinstance(condition, Joined) or condition.figure not in self.printed:
             return False
         parts = _arithmetic_parts(case.clause)
         if condition.figure not in parts:
@@ -141,6 +153,7 @@ class Working:
         return any(isinstance(part, Constant) and part.value in limits for part in parts)
 
     def _limited(self, limit: Limit, gives: Quantity | None, rounded: Rounded) -> str:
+        """Return a working with the floor or cap that changes its result: "4 × 2 = 8, at most 5 points"."""
         before = points_of(limit.clause, self.known)
         after = points_of(limit, self.known)
         if before == after:
@@ -150,51 +163,55 @@ class Working:
         return f"{text}, {self._say('floor' if after > before else 'most', size)}"
 
     def _amount(self, formula: Node, gives: Quantity | None, rounded: Rounded) -> str:
+        """Return the equation of an amount, or just its value, such as "10 points", where it has no arithmetic."""
         if isinstance(formula, Apply) and formula.op in BRANCHING:
             return self._clause(branches(formula), gives, rounded)
         formula = rewrite(formula, self._equations.without_idle_parts)
         if isinstance(formula, Symbol) and formula in self.divisions and gives is not None:
-            return self._division(formula)
+            return self._division(formula)  # the computed figure is just that share
+        # A share that the reader has not seen yet is worked out first.
         for share in symbols(formula):
-            if share in self.divisions and share not in self.told and share not in self._shown:
+            if share in self.divisions and share not in self.printed and share not in self._shown:
                 self._equations.steps.append(self._division(share))
         if is_arithmetic(formula, self._equations.divides):
             return self._equations.equation(formula, rounded)
         value = value_of(formula, self.known)
         if not isinstance(formula, Constant):
-            self._equations.work(formula)
+            self._equations.add_steps(formula)
             value = rounded(value)
         if gives is None:
             return amount_text(value, self.effect, self.language)
         return format_figure(value, gives, self.language, exactly=True)
 
     def _division(self, share: Symbol) -> str:
+        """Return a share with its value, such as "38/858 ≈ 4.43 %", and note that it is shown."""
         self._shown.add(share)
         value = shortened(self.known[share])
         sign = "=" if value == self.known[share] else ABOUT
         shown = format_figure(value, share.quantity, self.language, exactly=True)
         return f"{self.names[share]} {sign} {shown}"
 
-    def _reasons(self, cases: Cases, place: int) -> Iterator[str]:
-        """Yield why the case at *place* applies: what is true of the unit in it, and in those that it missed."""
-        case = cases.cases[place]
-        found = list(self._facts(case.condition))
+    def _reasons(self, cases: Cases, index: int) -> Iterator[str]:
+        """Yield why the case at *index* applies: the facts by which it holds, and those by which earlier ones fail."""
+        case = cases.cases[index]
+        conditions = list(self._true_comparisons(case.condition))
+        # Earlier cases matter where several could hold, and for "otherwise".
         if cases.overlap or case.condition == ALWAYS:
-            for missed in cases.cases[:place]:
-                lacking = list(self._facts(negated(missed.condition)))
+            for missed in cases.cases[:index]:
+                failures = list(self._true_comparisons(negated(missed.condition)))
                 # Of many missed cases one reason each is enough; of the only one, a unit wants to know all.
-                found += lacking if place == 1 else lacking[:1]
-        facts = joined(found, is_all=True)
-        parts = list(simple_parts(facts))
-        parts = [fact for fact in parts if not self._divides(fact, self.rule.figures)] or parts
-        parts = [fact for fact in parts if not self._is_plain_from(case.clause, fact)]
-        for part in parts:
-            fact = part
-            if isinstance(part, FigureComparison) and part.other == self.rule.subject:
-                fact = part.mirrored()
-            yield self._fact(fact)
+                conditions += failures if index == 1 else failures[:1]
+        facts = list(simple_parts(joined(conditions, is_all=True)))  # this merges a figure's bands
+        # That a divisor is above 0 is said only if there is no other reason.
+        facts = [fact for fact in facts if not self._has_whole(fact, self.rule.figures)] or facts
+        facts = [fact for fact in facts if not self._is_plain_from(case.clause, fact)]
+        for fact in facts:
+            if isinstance(fact, FigureComparison) and fact.other == self.rule.subject:
+                yield self._fact(fact.mirrored())  # the rule's only figure comes first
+            else:
+                yield self._fact(fact)
 
-    def _divides(self, fact: InBand | FigureComparison, shares: Iterable[Symbol]) -> bool:
+    def _has_whole(self, fact: InBand | FigureComparison, shares: Iterable[Symbol]) -> bool:
         """Return whether *fact* says no more than that the whole of one of the *shares* is above zero."""
         if not isinstance(fact.figure, Symbol) or not _is_above_zero(fact):
             return False
@@ -203,75 +220,81 @@ class Working:
         return self.rule.figures[fact.figure].node in wholes
 
     def _is_plain_from(self, clause: Clause, fact: InBand | FigureComparison) -> bool:
-        """Return whether *fact* only says "above 0" of a figure that the arithmetic of *clause* shows."""
+        """Say whether *fact* is only "above 0" of a figure that the arithmetic of *clause* shows, or of its whole."""
         shown = [
             part
             for part in _arithmetic_parts(clause)
-            if isinstance(part, Symbol) and (part in self.told or part in self.divisions)
+            if isinstance(part, Symbol) and (part in self.printed or part in self.divisions)
         ]
-        return (fact.figure in shown and _is_above_zero(fact)) or self._divides(fact, shown)
+        return (fact.figure in shown and _is_above_zero(fact)) or self._has_whole(fact, shown)
 
-    def _facts(self, condition: Condition) -> Iterator[Condition]:
+    def _true_comparisons(self, condition: Condition) -> Iterator[Condition]:
         """Yield the comparisons by which a true *condition* holds."""
         if not isinstance(condition, Joined):
             yield condition
             return
         for member in condition.members:
             if condition_holds(member, self.known):
-                yield from self._facts(member)
+                yield from self._true_comparisons(member)
 
     def _fact(self, fact: InBand | FigureComparison) -> str:
+        """Return a fact about a figure, or about a formula: "5 + 7 = 12, which is more than 10"."""
         quantity = quantity_of(fact.figure)
         value = value_of(fact.figure, self.known)
         if isinstance(fact, InBand):
             band = fact.band
-        else:
-            self._equations.work(fact.other)
+        else:  # the other figure's value gives the band
+            self._equations.add_steps(fact.other)
             limit = value_of(fact.other, self.known)
             band = fact.side.band(limit if limit == value else shortened(limit, value))
-        where = band_words(band, quantity, self.language)
-        if (
-            quantity.unit in UNITS_IN_WORDS
-            and quantity.unit is not Unit.DATE
-            and value.denominator == 1
-        ):
-            where = format_figure(value, quantity, self.language)
-        if isinstance(fact, FigureComparison) and isinstance(fact.other, Symbol):
-            day = "_day" if quantity.unit is Unit.DATE else ""
-            other = format_figure(band.limits[0], quantity, self.language, exactly=True)
-            where = self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
+        predicate = self._predicate(fact, value, band)
         formula = rewrite(fact.figure, self._equations.without_idle_parts)
         if isinstance(formula, Symbol):
-            return self._placed(evolve(fact, figure=formula), band, where)
+            return self._fact_of_figure(evolve(fact, figure=formula), band, predicate)
         if is_arithmetic(formula, self._equations.divides):
             figure = self._equations.equation(
                 formula, lambda result: shortened(result, *band.limits)
             )
         else:
-            self._equations.work(fact.figure)
+            self._equations.add_steps(fact.figure)
             figure = format_figure(
                 shortened(value, *band.limits), quantity, self.language, exactly=True
             )
-        return self._say("which_is", figure, where)
+        return self._say("which_is", figure, predicate)
 
-    def _placed(self, fact: InBand | FigureComparison, band: Band, where: str) -> str:
-        """Return that the figure of *fact* lies *where*, with its value unless those words give it."""
+    def _predicate(self, fact: InBand | FigureComparison, value: Fraction, band: Band) -> str:
+        """Return the words after "… is": "at least the target (90 %)", the name of a level, or "90 % or more"."""
+        quantity = quantity_of(fact.figure)
+        if isinstance(fact, FigureComparison) and isinstance(fact.other, Symbol):
+            day = "_day" if quantity.unit is Unit.DATE else ""
+            other = format_figure(band.limits[0], quantity, self.language, exactly=True)
+            return self._say(f"{fact.side}{day}", f"{self.names[fact.other]} ({other})")
+        is_level_or_answer = quantity.unit in UNITS_IN_WORDS and quantity.unit is not Unit.DATE
+        if is_level_or_answer and value.denominator == 1:
+            return format_figure(value, quantity, self.language)
+        return band_words(band, quantity, self.language)
+
+    def _fact_of_figure(self, fact: InBand | FigureComparison, band: Band, predicate: str) -> str:
+        """Return "FIGURE is PREDICATE", with the figure's value unless the reader has it already."""
         assert isinstance(fact.figure, Symbol)
         quantity = fact.figure.quantity
         name = self.names.get(fact.figure)
-        if name is None:
-            return where
+        if name is None:  # the working follows right after this figure
+            return predicate
         self._shown.add(fact.figure)
         value = self.known[fact.figure]
-        if decimal_places(value) is None:
+        if decimal_places(value) is None:  # its decimals never end
             value = shortened(value, *band.limits)
-        shown = format_figure(value, quantity, self.language, exactly=True)
-        is_told = has_named_values(quantity) or where in (shown, self._say("exactly", shown))
-        if is_told or fact.figure in self.told:
-            return stated(name, where, quantity, self.language)
-        if isinstance(fact, FigureComparison):
-            return stated(f"{name} ({shown})", where, quantity, self.language)
-        return self._say("figure_in_band", name, shown, where)
+        value_text = format_figure(value, quantity, self.language, exactly=True)
+        is_in_predicate = has_named_values(quantity) or (
+            predicate in (value_text, self._say("exactly", value_text))
+        )
+        if is_in_predicate or fact.figure in self.printed:
+            return figure_is(name, predicate, quantity, self.language)
+        if isinstance(fact, FigureComparison):  # "“Cases” (12) is above “Plan” (10)"
+            return figure_is(f"{name} ({value_text})", predicate, quantity, self.language)
+        # "“Cases” is 12, which is more than 10"
+        return self._say("figure_in_band", name, value_text, predicate)
 
 
 def _is_above_zero(fact: InBand | FigureComparison) -> bool:
