@@ -88,18 +88,20 @@ def _arithmetic_rows(
     reduced = reduced_standards(ledger)
     for content in ledger.chapters(named):
         yield from _heading(content.account, reduced, language)
-        for part in content.parts:
-            for account in (*part.headings, part.account):
+        for criterion in content.parts:
+            # Any subtotals that begin here come before the criterion's own heading.
+            for account in (*criterion.headings, criterion.account):
                 yield from _heading(account, reduced, language)
-            for entry in part.entries:
-                yield from _entry(entry, part.account.depth + 1, language)
-            for sentence in _note_sentences(notes, part.account.id, language):
-                yield AccountRow((sentence, ""), part.account.depth + 1)
+            depth = criterion.account.depth + 1
+            for entry in criterion.entries:
+                yield from _entry(entry, depth, language)
+            for sentence in _note_sentences(notes, criterion.account.id, language):
+                yield AccountRow((sentence, ""), depth)
         for entry in content.entries:
             yield from _entry(entry, 1, language)
             yield from _weights(ledger, entry, language)
     if named is None:
-        for entry in ledger.rest:
+        for entry in ledger.rest:  # such as "The whole covenant: rounding"
             text = f"{say('ledger.sheet', language)}: {entry.text.in_(language)}"
             yield AccountRow((text, _amount(entry, language)))
             yield from _weights(ledger, entry, language)

@@ -1,6 +1,6 @@
 """The sentence of a criterion in an account: its results, then its points with every cap that applied.
 
-An example is "Late reports: 1; earns 17.5 points, a bonus of 5 (at most 5)."
+An example is "Late reports: 1; initiatives: 4; earns 17.5 points, a bonus of 5 (at most 5)."
 
 The points come from the ledger's *entries*. An entry's `of` is the path (content, criterion, line), without the line
 for a *step* of the criterion itself. Its `kind` is the line's effect, such as `bonus`, or the step: a cap, `combine`
@@ -212,7 +212,7 @@ class Sentences:
                 for fact in facts
             )
         participation = self.evidence.participation
-        counting = participation.derived.keys()
+        counting = participation.derived.keys()  # the periods that count; just None without periods
         if not any(participation.is_scored_from_evidence(criterion, period) for period in counting):
             return ""
         if self.card.filled.periods:  # the results of each period follow the sentence

@@ -286,10 +286,11 @@ class ClauseWords:
             elif each.is_relative:  # "each 1 % of the target by which the result exceeds it …"
                 key += "_target" if self.rule.registered_setting(each.start) else "_relative"
             text = self._steps(key, each, gives, self.operand(each.start, quantity))
-        if each.base == ZERO and not each.is_taken:
+        if each.base == ZERO and not each.is_taken:  # there is no base to name
             return text
         if each.start is None:
             return f"{self._amount(each.base, gives)}, {text}"
+        # "6 points. Each full 10 above 100 earns 0.5 points more"
         return self._sentences(self._amount(each.base, gives), text)
 
     def _steps(self, key: str, each: Each, gives: Quantity | None, start: str = "") -> str:
