@@ -29,7 +29,8 @@ def is_unit_level_condition(condition: Condition) -> bool:
     """Say whether *condition* tests points, figures or a class, which for a person are those of their unit."""
     is_class = isinstance(condition, Marked) and condition.what == "class"
     is_result = is_class or isinstance(condition, Measured)
-    return is_result and not undone("conditions-on-people")  # true only in an old record's replay
+    # When an old record is replayed, no condition passes from a person to their unit.
+    return is_result and not undone("conditions-on-people")
 
 
 def possible_subjects(policy: Policy, condition: Condition) -> frozenset[To]:

@@ -187,9 +187,8 @@ def _against_leader(
         Case(nobody_has_a_result, NOTHING),
         Case(has_no_target, limited(_share(points, actual, best_result), most=points)),
         Case(compared(actual, Side.BELOW, target), _share(half, actual, target)),
-        Case(
-            compared(best_rate, Side.TO, HUNDRED_PERCENT), Amount(half)
-        ),  # nobody exceeds a target
+        # Nobody exceeds a target.
+        Case(compared(best_rate, Side.TO, HUNDRED_PERCENT), Amount(half)),
     ]
     return first_of(cases, Limit(Amount(Apply(Op.ADD, (half, excess))), most=points))
 
