@@ -1,5 +1,8 @@
 """Columns: a covenant scored for many units at a time, exactly.
 
-The formula of a whole covenant is lowered to a program over whole numbers, which numpy runs over columns.
-The points are those of the exact fold.
+The formula of a whole covenant is turned into a program over whole numbers, which numpy runs over columns.
+The points equal those of the exact *fold*, which evaluates the formula for one unit with fractions.
+
+`batch` is the way in. `sources` opens a frame or file, `tables` gives it a row for each unit, and `cells` reads its
+numbers. `scorer` checks and scores them by a `plan`, and `ranking` ranks. What columns cannot do goes to `by_unit`.
 """

@@ -1,4 +1,9 @@
-"""The maximum, minimum, sum, mean, median and ranks of a measure in each bloc of a table."""
+"""The maximum, minimum, sum, mean, median and ranks of a measure in each bloc of a table.
+
+A rule reads such an *aggregate* as a symbol, such as `bloc:maximum:revenue`. A measure may name a period: `revenue@q1`.
+Columns hold numerators over a *scale*: with the scale 10, 925 is 92.5. While a unit lacks the figure, the aggregate
+is null, and only its low and high *ends* are known. A *part* is some rows of the table, and `GROUP` numbers the blocs.
+"""
 
 from __future__ import annotations
 
@@ -24,14 +29,20 @@ from covenant_rules.formula.lowering import DENOMINATOR_SUFFIX
 from covenant_rules.formula.tree import Symbol
 
 NOBODY = "#"  # behind the name of an aggregate: whether no unit of the bloc takes part
-_JOINS = {"maximum": pl.Expr.max, "minimum": pl.Expr.min, "sum": pl.Expr.sum, "mean": pl.Expr.sum}
+# A mean is kept as its sum, beside a column with the count.
+_REDUCERS = {
+    "maximum": pl.Expr.max,
+    "minimum": pl.Expr.min,
+    "sum": pl.Expr.sum,
+    "mean": pl.Expr.sum,
+}
 
 
 class Aggregates:
     """Symbols such as `bloc:maximum:MEASURE` for all blocs, whose units may lie anywhere in the *parts* of a table.
 
     Attributes:
-        blocs: a row for each bloc, with those that are the same for all its units.
+        blocs: a row for each bloc, with its aggregates. Ranks differ by unit, so `with_own` adds them.
         scales: their denominators.
 
     Raises:
@@ -41,6 +52,7 @@ class Aggregates:
     def __init__(
         self, wanted: Sequence[Symbol], covenant: Covenant, parts: Iterable[Evidence]
     ) -> None:
+        # The kind and the measure of each symbol, such as ("maximum", "revenue").
         self._keys = {symbol.name: split_variable_name(symbol.name)[1] for symbol in wanted}
         measures = dict.fromkeys(measure for _, measure in self._keys.values())
         if any(measure.partition("@")[0] in covenant.computed for measure in measures):
@@ -52,53 +64,60 @@ class Aggregates:
             for measure in measures:
                 gathered[measure].append(_figures(part, measure))
                 own_scales[measure] = _full_scale(part, measure)
-        self.blocs = pl.concat(gathered[next(iter(measures))]).select(GROUP).unique()
+        any_measure = next(iter(measures))  # each has a row for every unit
+        self.blocs = pl.concat(gathered[any_measure]).select(GROUP).unique()
         self.scales: dict[str, int] = {}
         self._ranks: dict[str, BlocRanks] = {}
         for name, (kind, measure) in self._keys.items():
             declared = covenant.measures.get(measure.partition("@")[0])
+            # What the covenant does not declare is a built-in fact of the registration.
             limits = FACT_LIMITS if declared is None else declared.quantity.range
             figures = pl.concat(gathered[measure]).filter(TAKES_PART).drop(TAKES_PART)
             if _may_overflow(kind, figures, limits, own_scales[measure]):
                 raise NotPlainError
-            if kind in SIGNS:
+            is_rank = kind in SIGNS
+            if is_rank:
                 self._ranks[name] = BlocRanks.of(kind, figures, limits, own_scales[measure])
                 self.scales[name] = 1
             else:
                 self._add(name, figures, limits, own_scales[measure])
 
     def _add(self, name: str, figures: pl.DataFrame, limits: Interval, own_scale: int) -> None:
-        """Add an aggregate with its ends: each unit that lacks the measure may have any value within *limits*."""
-        kind = self._keys[name][0]
+        """Add the aggregate *name* and its two ends to `blocs`.
+
+        A missing figure may be anything within *limits*. With the limits 0 to 100, the sum of 30, 50 and a
+        missing figure is null, and its ends are 80 and 180.
+        """
+        kind, _ = self._keys[name]
+        low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
+        count_name = name + DENOMINATOR_SUFFIX
         ends = (limits.low, limits.high)
         scale = lcm(own_scale, *(end.denominator for end in ends if end is not None))
         lowest, highest = (
             pl.lit(None if end is None else int(end * scale), pl.Int128) for end in ends
         )
         figure = pl.col(FIGURE) * (scale // own_scale)
+        # For now, the column *name* counts the missing figures.
         blocs = figures.group_by(GROUP).agg(
-            _end(kind, figure.fill_null(lowest), is_high=False).alias(name + LOW_END_SUFFIX),
-            _end(kind, figure.fill_null(highest), is_high=True).alias(name + HIGH_END_SUFFIX),
-            pl.len().cast(pl.Int64).alias(name + DENOMINATOR_SUFFIX),
+            _end(kind, figure.fill_null(lowest), is_high=False).alias(low_name),
+            _end(kind, figure.fill_null(highest), is_high=True).alias(high_name),
+            pl.len().cast(pl.Int64).alias(count_name),
             figure.null_count().alias(name),
         )
+        is_complete = pl.col(name) == 0
+        # A median is kept as the sum of the two middle figures.
         terms = 2 if kind == "median" else 1
-        is_nobody = pl.col(name + DENOMINATOR_SUFFIX).is_null()
+        # Where no unit of a bloc takes part, the ends are the limits themselves.
+        is_nobody = pl.col(count_name).is_null()
         self.blocs = self.blocs.join(blocs, on=GROUP, how="left").with_columns(
-            pl.when(pl.col(name) == 0).then(name + LOW_END_SUFFIX).alias(name),
-            pl.when(is_nobody)
-            .then(lowest * terms)
-            .otherwise(name + LOW_END_SUFFIX)
-            .alias(name + LOW_END_SUFFIX),
-            pl.when(is_nobody)
-            .then(highest * terms)
-            .otherwise(name + HIGH_END_SUFFIX)
-            .alias(name + HIGH_END_SUFFIX),
+            pl.when(is_complete).then(low_name).alias(name),
+            pl.when(is_nobody).then(lowest * terms).otherwise(low_name).alias(low_name),
+            pl.when(is_nobody).then(highest * terms).otherwise(high_name).alias(high_name),
             is_nobody.alias(name + NOBODY),
-            pl.col(name + DENOMINATOR_SUFFIX).fill_null(1),
+            pl.col(count_name).fill_null(1),
         )
-        if kind != "mean":
-            self.blocs = self.blocs.drop(name + DENOMINATOR_SUFFIX)
+        if kind != "mean":  # only a mean is divided by the count
+            self.blocs = self.blocs.drop(count_name)
         self.scales[name] = scale * terms
 
     def with_own(self, part: Evidence) -> Evidence:
@@ -117,9 +136,11 @@ class Aggregates:
 
 
 def _figures(part: Evidence, measure: str) -> pl.DataFrame:
+    """Return for each unit its bloc, its figure, and whether that figure takes part in the aggregate."""
     values, scale = part.measure(measure)
-    bare = measure.partition("@")[0]
-    if bare in BUILT_IN_MEASURES and bare not in part.scales and values.has_nulls():
+    measure_id = measure.partition("@")[0]
+    is_registered_fact = measure_id in BUILT_IN_MEASURES and measure_id not in part.scales
+    if is_registered_fact and values.has_nulls():
         raise NotPlainError  # it may be known to lie within a range
     return pl.DataFrame(
         {
@@ -133,7 +154,7 @@ def _figures(part: Evidence, measure: str) -> pl.DataFrame:
 def _full_scale(part: Evidence, measure: str) -> int:
     """Return the denominator that serves all chunks; each may have dropped the decimals that it does not use."""
     declared = part.covenant.measures.get(measure.partition("@")[0])
-    if declared is None:
+    if declared is None:  # a built-in fact of the registration
         return part.measure(measure)[1]
     decimals = declared.quantity.decimals
     scale: int = 10 ** (FINEST if decimals is None else decimals)
@@ -148,9 +169,10 @@ def _may_overflow(kind: str, figures: pl.DataFrame, limits: Interval, scale: int
     if kind in ("sum", "mean"):
         sizes = sizes.sum().over(GROUP)
     largest: float = max(limit, figures.select(sizes.max()).item() or 0)
-    finer = lcm(scale, *(end.denominator for end in ends)) // scale
+    # A limit with more decimals than the figures makes the scale, and so every numerator, larger.
+    rescaling = lcm(scale, *(end.denominator for end in ends)) // scale
     # A median adds two figures. The same margin covers the error of the floats.
-    return 2 * largest * finer >= MAX_NUMERATOR
+    return 2 * largest * rescaling >= MAX_NUMERATOR
 
 
 def _takes_part(part: Evidence, measure: str) -> pl.Series:
@@ -159,11 +181,15 @@ def _takes_part(part: Evidence, measure: str) -> pl.Series:
 
 
 def _end(kind: str, ends: pl.Expr, *, is_high: bool) -> pl.Expr:
-    """Return one end of an aggregate from those *ends* of its figures, null being no limit; twice that of a median."""
+    """Return the low or high end of an aggregate, from the same *ends* of its figures; null is no limit.
+
+    A median is doubled, so that it stays whole: that of 1, 2, 5 and 9 is given as 2 + 5.
+    """
     if kind == "median":
         ordered = ends.sort(nulls_last=is_high)
         return ordered.get((pl.len() - 1) // 2) + ordered.get(pl.len() // 2)
-    joined = _JOINS[kind](ends)
+    aggregate = _REDUCERS[kind](ends)
+    # A minimum is at most each known high end, even if other figures have none. A maximum is the mirror case.
     if kind == ("minimum" if is_high else "maximum"):
-        return joined  # an open end gives way to any other
-    return pl.when(ends.null_count() == 0).then(joined)
+        return aggregate
+    return pl.when(ends.null_count() == 0).then(aggregate)

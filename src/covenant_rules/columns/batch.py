@@ -1,8 +1,11 @@
-"""Whole tables: a frame of evidence into a frame of scores, or a file of any size into a file.
+"""Whole tables: a frame of figures into a frame of scores, or a file of any size into a file.
 
-A plain table, with ids in its header, is scored as columns. Any other goes the way of a folder's reports.
-The scores of a large file wait in a folder beside the result until the ranks of their blocs are known; the
-result gets its name when it is whole.
+A *plain* table, with ids in its header, is scored as columns. Any other raises `NotPlainError` on the way, and is
+scored unit by unit by the *readers of a folder*, the slower code by which `load` reads reports. They get the
+*original*, which is the file or frame as the caller gave it. A *bad* cell is one that was refused.
+
+The scores of a large file wait in a temporary *folder* beside the result until the ranks of their blocs are known.
+The result gets its name only when it is complete. Refused cells are listed in a *side* file.
 """
 
 from __future__ import annotations
@@ -65,7 +68,7 @@ from covenant_rules.text.diagnostics import (
 )
 from covenant_rules.text.language import SPREADSHEET_TRIGGERS, Language, word
 
-MOST_TOLD = 20
+MAX_STRICT_ERRORS = 20
 MAX_CELLS_HELD = 2**24  # of scores; further ones wait on the disk
 # Columns know only the ids of present units. Where a folder knows the name, its error is the real one.
 NAMES_IN_FOLDERS = frozenset({"E510", "E804"})
@@ -113,11 +116,12 @@ class ScoredFrame:
 
 def score_frame(request: Request, frame: object) -> ScoredFrame:
     """Score every row of *frame* and rank the units of each bloc; see `covenant_rules.score`."""
-    if isinstance(frame, bytes) or callable(getattr(frame, "read", None)):
+    is_file_content = isinstance(frame, bytes) or callable(getattr(frame, "read", None))
+    if is_file_content:
         frame = Given("frame", cast("Readable", frame)).data
     elif holds_rows(frame) and not hasattr(frame, "ndim"):  # polars reads arrays of numpy whole
         frame = list(named_rows(frame, "frame"))
-    if polars_hangs():
+    if polars_hangs():  # as in a forked worker of a web server
         # A stream cannot be pickled. pandas can, and may hold mixed columns that Arrow refuses.
         is_stream = hasattr(frame, "__arrow_c_stream__") and not hasattr(frame, "iloc")
         scores = in_new_process(
@@ -145,13 +149,10 @@ def _score(
         with suppress(NotPlainError):
             return _score_tasks(request, partial(joined, [source]), original, watch, folder)
         if isinstance(original, Path) and original.suffix.lower() != ".csv":
+            # A Parquet or Arrow file has been opened already, and its rows are handed on as a frame.
             original = Given(source.file, source.rows.lazy().drop(ROW).collect())
         return score_by_unit(request, original)
-    has_corrections = request.year.corrects and STAGE in source.header
-    if has_corrections or request.signed.links.figures:
-        return score_by_unit(request, original)
-    may_hold_points = mentions_points(source.header, Vocabulary.of(request.signed))
-    if may_hold_points and source.count <= MAX_EXAMINED_ROWS:
+    if _needs_folder_readers(request, source):
         return score_by_unit(request, original)
     try:
         plain = with_ids(without_odd_parts(source, request.roll), request.signed)
@@ -162,14 +163,25 @@ def _score(
     except NotPlainError as refusal:
         # A folder knows no column of targets, so it could not say which one is meant.
         names_target = any(problem.code == UNKNOWN_TARGET for problem in refusal.problems)
-        if refusal.problems and (names_target or source.cells > MAX_CELLS):
+        is_too_large_for_folder = source.cells > MAX_CELLS
+        if refusal.problems and (names_target or is_too_large_for_folder):
             raise ReportError(refusal.problems) from None
         return score_by_unit(request, original)
-    # A number that is too fine for columns may be valid, which is worth the wait in a larger table too.
+    # Only a small table is read a second time. But a number with too many decimals for columns
+    # may be valid, which is worth the wait in a larger table too.
     is_too_fine = any(cell.found.code == TOO_FINE for cell in outcome.bad)
     if source.cells > (MAX_CELLS if is_too_fine else SMALL_CELLS):
         return outcome
     return _better_of(request, outcome, table, plain, original)
+
+
+def _needs_folder_readers(request: Request, source: Source) -> bool:
+    """Say whether stages correct each other, figures are linked from other years, or a small table may hold points."""
+    has_corrections = request.year.corrects and STAGE in source.header
+    if has_corrections or request.signed.links.figures:
+        return True
+    may_hold_points = mentions_points(source.header, Vocabulary.of(request.signed))
+    return may_hold_points and source.count <= MAX_EXAMINED_ROWS
 
 
 def _score_tasks(
@@ -184,13 +196,15 @@ def _score_tasks(
     Raises:
         NotPlainError: the *original* must be scored unit by unit.
     """
+    # Columns know neither stages that correct each other nor figures that are linked from other years.
     if request.year.corrects or request.signed.links.figures:
         raise NotPlainError
     source = read(request.roll)
     table = table_of(source, request.roll, request.stage)
     outcome = _score_columns(request, table, watch, folder)
     better = _better_of(request, outcome, table, source, original)
-    if better.bad is not outcome.bad:
+    was_scored_by_unit = better.bad is not outcome.bad
+    if was_scored_by_unit:
         return better
     bad = []
     for cell in outcome.bad:  # each file counts its own rows
@@ -202,42 +216,54 @@ def _score_tasks(
 def _better_of(
     request: Request, outcome: Outcome, table: Table, plain: Source, original: Path | Given
 ) -> Outcome:
-    """Return the *outcome* of columns, or that of the readers of a folder where they take more of the *original*."""
+    """Return the *outcome* of columns, or that of scoring the *original* unit by unit if that refuses fewer cells.
+
+    The second reading is tried only if it may accept a refused cell, or warn of points that units gave themselves.
+    """
     if not (has_self_scores(table) or _may_be_saved(request, plain, outcome.bad)):
         return outcome
     try:
-        second = score_by_unit(request, original)
+        by_unit = score_by_unit(request, original)
     except ReportError as error:
-        refusals = {cell.found.code for cell in outcome.bad}
-        if refusals & (NAMES_IN_FOLDERS - {problem.code for problem in error.diagnostics}):
+        column_codes = {cell.found.code for cell in outcome.bad}
+        folder_codes = {problem.code for problem in error.diagnostics}
+        # Columns refused the name of a unit that the folder's readers know, so their error is the real one.
+        if (column_codes & NAMES_IN_FOLDERS) - folder_codes:
             raise
         return outcome
-    if not outcome.bad:
-        return evolve(outcome, warnings=second.warnings)
-    return second if len(second.bad) < len(outcome.bad) else outcome
+    if not outcome.bad:  # it was read again only for the warnings about self-scores
+        return evolve(outcome, warnings=by_unit.warnings)
+    return by_unit if len(by_unit.bad) < len(outcome.bad) else outcome
 
 
 def _may_be_saved(request: Request, source: Source, bad: Sequence[BadCell]) -> bool:
-    """Say whether the readers of a folder may take a refused cell; of many rows they try only its unit's."""
-    if source.bad and source.has_stray_quotes:
+    """Say whether the readers of a folder may accept one of the *bad* cells.
+
+    In a table of many rows they are tried first on the rows of the affected units alone.
+    """
+    if source.bad and source.has_stray_quotes:  # a quote inside a cell, which only they can read
         return True
-    doubted = {cell.at for cell in bad if cell.found.code not in WRONG_FIGURES} - source.bad.keys()
-    if not doubted:
+    # A wrong figure, or a row that does not fit its header, is as wrong for them.
+    to_retry = {cell.at for cell in bad if cell.found.code not in WRONG_FIGURES} - source.bad.keys()
+    if not to_retry:
         return False
     if source.count < MANY_ROWS:
         return True
     unit = as_text(UNIT).str.strip_chars()
-    is_doubted = pl.col(ROW).is_in(list(doubted)).any().over(unit)
-    rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_doubted).collect()
+    is_affected = pl.col(ROW).is_in(list(to_retry)).any().over(unit)
+    rows = source.rows.lazy().drop(pl.selectors.starts_with(SKIPPED)).filter(is_affected).collect()
     try:
-        alone = score_by_unit(evolve(request, all_registered=False), Given("rows", rows.drop(ROW)))
+        trial = score_by_unit(evolve(request, all_registered=False), Given("rows", rows.drop(ROW)))
     except ReportError:
         return True
-    refused_again = Counter(rows[ROW][cell.at] for cell in alone.bad)
-    return bool(Counter(cell.at for cell in bad if cell.at in doubted) - refused_again)
+    # The number of refused cells in each row of *source*.
+    refused_again = Counter(rows[ROW][cell.at] for cell in trial.bad)
+    refused_before = Counter(cell.at for cell in bad if cell.at in to_retry)
+    return bool(refused_before - refused_again)
 
 
 def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | None) -> Outcome:
+    """Score *table* chunk by chunk. Scores beyond `MAX_CELLS_HELD` wait as files in *folder*, if there is one."""
     scorer = Scorer(request, table)
     total = len(table.rows) if isinstance(table.rows, pl.DataFrame) else table.source.count
     parts = []
@@ -251,17 +277,18 @@ def _score_columns(request: Request, table: Table, watch: Watch, folder: Path | 
             rows.write_ipc(path)
             parts.append(pl.scan_ipc(path, glob=False))
         if request.strict and scorer.bad and table.source.cells > SMALL_CELLS:
-            break
+            break  # one refused cell ends a strict run; only a small table is scored to its end
         if done < total:
             watch(done, total)
     warnings = tuple(scorer.warnings())
     if request.all_registered and any(warning.code == UNITS_WITHOUT_ROW for warning in warnings):
-        raise NotPlainError
+        raise NotPlainError  # units without a row are wanted too, and columns score only rows
     bad = tuple(scorer.bad)
     return Outcome(pl.concat(parts), scorer.layout, table.has_blocs, bad, warnings, scorer.exact)
 
 
 def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Outcome:
+    """Score a file, or a folder of reports: as columns where that is possible, else unit by unit."""
     if path.is_dir() and request.year.tasks:
         with suppress(NotPlainError):
             return _score_tasks(request, partial(folder_with_tasks, path), path, watch, folder)
@@ -270,9 +297,8 @@ def _score_path(request: Request, path: Path, watch: Watch, folder: Path) -> Out
     except NotPlainError:
         return score_by_unit(request, path)
     original: Path | Given = path
-    if (
-        path.suffix.lower() not in SUFFIXES and source.cells <= MAX_CELLS
-    ):  # a format that no folder has
+    # The readers of a folder take a format such as Arrow only as a frame.
+    if path.suffix.lower() not in SUFFIXES and source.cells <= MAX_CELLS:
         original = Given(str(path), source.rows.lazy().drop(ROW).collect())
     return _score(request, source, original, watch, folder)
 
@@ -295,6 +321,7 @@ def score_file(
     work = partial(_score_file, request, source, target, side=side, language=language)
     if not polars_hangs():
         return work(watcher=watch)
+    # The callback stays in this process, so it hears only of the end.
     summary = in_new_process(work)
     count = summary.scored + summary.refused
     watch(count, count)
@@ -310,31 +337,25 @@ def _score_file(
     language: Language,
     watcher: Watch | None = None,
 ) -> Batch:
+    """Write scores and refused cells into a temporary folder, and move them into place once both are complete."""
     watch = as_progress_callback(watcher)
     target_kind = kind_of(target)
     side_kind = kind_of(side)
     with _reading(source):
-        for path, others in ((source, (target, side)), (side, (target,))):
-            if path.resolve() in [one.resolve() for one in others]:
-                raise FileError(diagnostic("E808", file=path))
-        if source.is_fifo():  # it would never end
-            raise FileError(diagnostic("E101", file=source))
-        for path in (target, side):
-            if path.exists() and not path.is_file():  # a device would be replaced
-                why = word("files.is_folder" if path.is_dir() else "standings.device")
-                raise FileError(diagnostic("E560", file=path, reason=why))
-        state = _state(source)
-    with _place(target) as folder:
+        _check_paths(source, target, side)
+        state = _file_state(source)
+    with _work_folder(target) as folder:
         with _reading(source):
             outcome = _score_path(request, source, watch, folder)
         if request.strict and outcome.bad:
-            raise ReportError([cell.found for cell in outcome.bad[:MOST_TOLD]])
+            raise ReportError([cell.found for cell in outcome.bad[:MAX_STRICT_ERRORS]])
+        # A refused unit has no status.
         count, refused = outcome.rows.select(pl.len(), pl.col(STATUS).null_count()).collect().row(0)
         watch(count, count)
         _write(outcome.ranked(), folder / "out", target_kind)
         if refused:
             _write(as_table(outcome.bad, language).lazy(), folder / "bad", side_kind)
-        if _state(source) != state:
+        if _file_state(source) != state:  # it was changed while it was scored
             raise FileError(diagnostic("E709", file=source))
         notices = _replace_side(
             side, folder / "bad", is_named=side != default_refused_cells_path(target)
@@ -345,13 +366,30 @@ def _score_file(
     return Batch(count - refused, refused, target, side if refused else None, warnings)
 
 
+def _check_paths(source: Path, target: Path, side: Path) -> None:
+    """Raise a `FileError` if two of the paths are one file, the input is a pipe, or an output is no regular file."""
+    for path, others in ((source, (target, side)), (side, (target,))):
+        if path.resolve() in [other.resolve() for other in others]:
+            raise FileError(diagnostic("E808", file=path))
+    if source.is_fifo():  # it would never end
+        raise FileError(diagnostic("E101", file=source))
+    for path in (target, side):
+        if path.exists() and not path.is_file():  # a device would be replaced
+            reason = word("files.is_folder" if path.is_dir() else "standings.device")
+            raise FileError(diagnostic("E560", file=path, reason=reason))
+
+
 def default_refused_cells_path(target: Path) -> Path:
     """Return the file of refused cells where none is named."""
     return target.with_suffix(".bad.csv")
 
 
 def _replace_side(side: Path, new: Path, *, is_named: bool) -> list[Diagnostic]:
-    """Put *new*, if any, in the place of *side*, which speaks of another run; keep a file that nobody named."""
+    """Replace the side file of an earlier run by *new*, or delete it if this run wrote none.
+
+    Unless the caller chose that path (*is_named*), a file with other content is backed up first.
+    Return the notices of such backups.
+    """
     backups = Backups()
     would_be_lost = side.is_file() and not side.is_symlink()
     if would_be_lost and new.exists():
@@ -368,15 +406,15 @@ def _replace_side(side: Path, new: Path, *, is_named: bool) -> list[Diagnostic]:
     return backups.notices()
 
 
-def _state(path: Path) -> tuple[int, ...]:
-    """Return what tells a file, which may be too large to be read once more, from a changed one."""
-    found = path.stat()
-    return found.st_dev, found.st_ino, found.st_size, found.st_mtime_ns
+def _file_state(path: Path) -> tuple[int, ...]:
+    """Return a file's identity, size and time, which show a change without reading it once more."""
+    stat = path.stat()
+    return stat.st_dev, stat.st_ino, stat.st_size, stat.st_mtime_ns
 
 
 @contextmanager
 def _reading(path: Path) -> Iterator[None]:
-    """Name the file that cannot be read inside."""
+    """Turn a failure to read inside the block into a `FileError` that names *path*."""
     try:
         yield
     except CovenantError:
@@ -389,8 +427,8 @@ def _reading(path: Path) -> Iterator[None]:
 
 
 @contextmanager
-def _place(target: Path) -> Iterator[Path]:
-    """Yield a folder beside *target*, gone afterwards, and name the file that cannot be written."""
+def _work_folder(target: Path) -> Iterator[Path]:
+    """Yield a temporary folder beside *target*, and turn a failure to write into a `FileError` that names it."""
     try:
         with temporary_folder(target) as folder:
             yield folder
@@ -403,12 +441,12 @@ def _place(target: Path) -> Iterator[Path]:
 def as_table(bad: Sequence[BadCell], language: Language) -> pl.DataFrame:
     """Return refused cells as a table with the reasons in one language."""
     columns: dict[str, list[object]] = {
-        "row": [one.row for one in bad],
-        "column": [one.column for one in bad],
-        "value": [None if one.value is None else str(one.value) for one in bad],
-        "code": [one.found.code for one in bad],
-        "reason": [one.found.message(language) for one in bad],
-        UNIT: [one.unit for one in bad],
+        "row": [cell.row for cell in bad],
+        "column": [cell.column for cell in bad],
+        "value": [None if cell.value is None else str(cell.value) for cell in bad],
+        "code": [cell.found.code for cell in bad],
+        "reason": [cell.found.message(language) for cell in bad],
+        UNIT: [cell.unit for cell in bad],
     }
     return pl.DataFrame(columns, dict.fromkeys(columns, pl.String()) | {"row": pl.Int64()})
 
@@ -420,13 +458,18 @@ def _write(rows: pl.LazyFrame, path: Path, kind: str) -> None:
             rows.sink_parquet(path)
         case "Arrow":
             rows.sink_ipc(path)
-        case _:  # no text of the evidence is a formula to a spreadsheet; numbers stay as they are
-            for name, each in rows.collect_schema().items():
-                if each == pl.String:
-                    text = pl.col(name)
-                    live = text.str.contains(f"^[{re.escape(SPREADSHEET_TRIGGERS)}]")
-                    live &= ~text.str.contains(r"^-?[0-9]+([./][0-9]+)?$")
-                    rows = rows.with_columns(
-                        pl.when(live).then("'" + text).otherwise(text).alias(name)
-                    )
-            rows.sink_csv(path)
+        case _:
+            _escape_formulas(rows).sink_csv(path)
+
+
+def _escape_formulas(rows: pl.LazyFrame) -> pl.LazyFrame:
+    """Put `'` before each text that a spreadsheet would run, such as `=A1`; numbers such as `-25/3` stay."""
+    for name, dtype in rows.collect_schema().items():
+        if dtype == pl.String:
+            text = pl.col(name)
+            is_formula = text.str.contains(f"^[{re.escape(SPREADSHEET_TRIGGERS)}]")
+            is_formula &= ~text.str.contains(r"^-?[0-9]+([./][0-9]+)?$")
+            rows = rows.with_columns(
+                pl.when(is_formula).then("'" + text).otherwise(text).alias(name)
+            )
+    return rows

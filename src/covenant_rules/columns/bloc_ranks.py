@@ -1,4 +1,8 @@
-"""The rank of each unit in its bloc by one measure, as `scoring.evidence` gives it to single units."""
+"""The rank of each unit in its bloc by one measure, as `scoring.evidence` gives it to single units.
+
+`GROUP` numbers the blocs, and figures are numerators over a *scale*. While a figure is missing, ranks are ranges.
+With the figures 90, 70 and a missing one, highest first, the first unit has rank 1 to 2, and the second 2 to 3.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +57,8 @@ class BlocRanks:
         count = pl.col("count").fill_null(1)
         # A missing figure may turn out above any other, except the best that there can be.
         may_pass = pl.when(figure == pl.lit(self.best, pl.Int128)).then(0).otherwise("missing")
+        # Each end has three cases. A unit that takes no part comes after all others. One without its figure
+        # may be first, or last in a tie with those at the worst. Any other comes after those above it.
         outside = pl.when(~pl.col(TAKES_PART)).then(count + 1)
         low = outside.when(figure.is_null()).then(1).otherwise(pl.col("above") + 1)
         high = outside.when(figure.is_null()).then(count - pl.col("at_worst"))
@@ -67,7 +73,7 @@ class BlocRanks:
 
 
 def _scaled(end: End, scale: int) -> int | None:
-    """Return a limit as figures are held; None also where no figure can equal it."""
+    """Return a limit as a numerator over *scale*; None if there is no limit, or no figure can equal it."""
     if end is None or (end * scale).denominator != 1:
         return None
     return int(end * scale)

@@ -1,6 +1,11 @@
 """Score any table that a folder may hold: with the readers of `load`, and unit by unit.
 
+This is the slow way, for tables that cannot be scored as columns; its result has the same shape.
 As in columns, a wrong cell costs only its own unit the score.
+
+*signed* is the bloc without reports, and a *member* is a unit's registration. A *signing* cell stands under `ranked`
+or `target:…`, and so says what a registration would. A *form* is the covenant with one choice of indicators in its
+slots; the *roll* knows each unit's form. A *span* is a place in a file.
 """
 
 from __future__ import annotations
@@ -66,85 +71,135 @@ def score_by_unit(request: Request, source: Path | Given) -> Outcome:
     cells = list(row_by_row(read_reports(source, signed, problems, {})))
     units = _units_named(signed, cells)
     members = _members(signed, units)
-    words = request.roll.known.words
-    signing = {
-        name: word for name, word in words.items() if word.kind in (Kind.RANKED, Kind.TARGET)
-    }
+    signing = _signing_columns(request.roll)
+
+    # Choose the stage. It may only correct earlier ones, whose cells then count too.
     reported_stages = list(dict.fromkeys(cell.stage for cell in cells))
     stage = pick_stage(reported_stages, request.stage, request.year.corrects)
     stages = [*reversed(corrected_stages(stage, request.year.corrects)), stage_key(stage)]
     at_stage = [cell for key in stages for cell in cells if stage_key(cell.stage) == key]
-    signings: dict[str, list[Cell]] = {}
-    for cell in at_stage:
-        if cell.measure in signing and cell_text(cell.value):
-            for unit in members.keys() & units[cell.unit]:
-                signings.setdefault(unit, []).append(cell)
-    forms = dict(request.roll.table.select(ID, FORM).iter_rows())
-    for unit, own in signings.items():
-        members[unit] = _sign(members[unit], own, request.roll, forms.get(unit, 0), problems)
-    # A table is ranked among the units that it has.
-    reporting = {unit for named in units.values() for unit in named}
-    if request.scores_absent_units:
-        reporting.update(members)
-    kept = tuple(member for unit, member in members.items() if unit in reporting)
-    bloc = attach_reports(
-        evolve(signed, registrations=kept or signed.registrations),
-        _as_reported(cells, signing),
-        problems,
-    )
+
+    # Check the targets and the reports; only errors at those stages cost a score.
+    signing_cells = (cell for cell in at_stage if cell.measure in signing and cell_text(cell.value))
+    members |= _signed_members(members, signing_cells, units, request.roll, problems)
+    reporting = _reporting_bloc(request, members, units)
+    bloc = attach_reports(reporting, _as_reported(cells, signing), problems)
     errors = [
-        pair for pair in cells_at_fault(problems, cells) if stage_key(pair[0].stage) in stages
+        (cell, error)
+        for cell, error in cells_at_fault(problems, cells)
+        if stage_key(cell.stage) in stages
     ]
-    named_blocs: dict[str, str | None] = {}
-    for cell in at_stage:
-        for unit in units[cell.unit]:
-            named_blocs.setdefault(unit, cell.bloc)
-    if request.scores_absent_units:
-        named_blocs |= {
-            member.unit: None for member in signed.registrations if member.unit not in named_blocs
-        }
-    present = tuple(members[unit] for unit in named_blocs if unit in members)
+
+    # Score the units that have no error.
+    listed = _blocs_of_listed_units(request, at_stage, units)
+    present = tuple(members[unit] for unit in listed if unit in members)
     bloc = evolve(bloc, covenant=request.roll.bloc.covenant, registrations=present)
     stage = find_stage(stage, bloc.stages) or stage
     refused = {unit for cell, _ in errors for unit in units[cell.unit]}
-    cards = [
-        scorecard_of(bloc, member.unit, stage) for member in present if member.unit not in refused
-    ]
-    has_stated = any(report.stated for report in bloc.at(stage).values())
+    layout, scores = _score_accepted(request, bloc, stage, refused)
+    rows = _heads(bloc, stage, listed, members).join(
+        scores, on=UNIT, how="left", maintain_order="left"
+    )
+    # A refused unit has no scores, so its registration says whether it is ranked.
+    rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
+
+    warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
+    absent = pl.Series([unit for unit in members if unit not in listed], dtype=pl.String)
+    warnings += warn_of_absent_units(request.roll, absent, str(source))
+    bad = tuple(bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
+    has_blocs = rows[BLOC].count() > 0
+    return Outcome(rows.lazy(), layout, has_blocs, bad, tuple(warnings))
+
+
+def _signing_columns(roll: Roll) -> dict[str, Word]:
+    words = roll.known.words
+    return {name: word for name, word in words.items() if word.kind in (Kind.RANKED, Kind.TARGET)}
+
+
+def _reporting_bloc(
+    request: Request, members: Mapping[str, Registration], units: Mapping[str, tuple[str, ...]]
+) -> Bloc:
+    """Return the bloc of those *members* that the table names, or of all if units need no row.
+
+    Unlike a folder, a table is ranked among the units that it has.
+    """
+    reporting = {unit for ids in units.values() for unit in ids}
+    if request.scores_absent_units:
+        reporting.update(members)
+    kept = tuple(member for unit, member in members.items() if unit in reporting)
+    return evolve(request.signed, registrations=kept or request.signed.registrations)
+
+
+def _score_accepted(
+    request: Request, bloc: Bloc, stage: str, refused: set[str]
+) -> tuple[Layout, pl.DataFrame]:
+    """Score the units of *bloc* that are not *refused*, and return the layout and the rows, as columns would."""
+    accepted = [member.unit for member in bloc.registrations if member.unit not in refused]
+    cards = [scorecard_of(bloc, unit, stage) for unit in accepted]
+    has_stated_points = any(report.stated for report in bloc.at(stage).values())
     layout = layout_of(
         request.roll,
         {},
         lines=request.lines,
-        fractions=request.fractions or has_stated,
+        fractions=request.fractions or has_stated_points,
         decimals=request.decimals,
         estimates=False,
     )
-    layout, scores = _scores(layout, cards)
-    heads = _heads(bloc, stage, named_blocs, members)
-    rows = heads.join(scores, on=UNIT, how="left", maintain_order="left")
-    rows = rows.with_columns(pl.coalesce(RANKED, SIGNED)).drop(SIGNED)
-    warnings = [problem for problem in problems if problem.severity is Severity.WARNING]
-    absent = pl.Series([unit for unit in members if unit not in named_blocs], dtype=pl.String)
-    warnings += warn_of_absent_units(request.roll, absent, str(source))
-    bad = tuple(bad_cell(cell, error, units[cell.unit][0]) for cell, error in errors)
-    return Outcome(rows.lazy(), layout, rows[BLOC].count() > 0, bad, tuple(warnings))
+    return _scores(layout, cards)
+
+
+def _signed_members(
+    members: Mapping[str, Registration],
+    signing_cells: Iterable[Cell],
+    units: Mapping[str, tuple[str, ...]],
+    roll: Roll,
+    problems: list[Diagnostic],
+) -> dict[str, Registration]:
+    """Return the changed registrations of those *members* that have signing cells."""
+    cells_by_unit: dict[str, list[Cell]] = {}
+    for cell in signing_cells:
+        for unit in members.keys() & units[cell.unit]:
+            cells_by_unit.setdefault(unit, []).append(cell)
+    forms = dict(roll.table.select(ID, FORM).iter_rows())
+    return {
+        unit: _sign(members[unit], cells, roll, forms.get(unit, 0), problems)
+        for unit, cells in cells_by_unit.items()
+    }
+
+
+def _blocs_of_listed_units(
+    request: Request, cells: Iterable[Cell], units: Mapping[str, tuple[str, ...]]
+) -> dict[str, str | None]:
+    """Return the units that get a row of scores, in order, each with the bloc that its first cell names."""
+    blocs: dict[str, str | None] = {}
+    for cell in cells:
+        for unit in units[cell.unit]:
+            blocs.setdefault(unit, cell.bloc)
+    if request.scores_absent_units:
+        for member in request.signed.registrations:
+            blocs.setdefault(member.unit, None)
+    return blocs
 
 
 def _units_named(signed: Bloc, cells: Iterable[Cell]) -> dict[str, tuple[str, ...]]:
-    """Return whose score each spelling of a unit bears on; a former unit stands for its successors."""
+    """Return for each name in the column of units the ids of the units whose score it bears on.
+
+    That is mostly one id. A unit that was merged into others stands for these successors.
+    """
     vocabulary = Vocabulary.of(signed)
     roster = roster_of(signed)
-    unregistered: dict[str, str] = {}
+    unregistered: dict[str, str] = {}  # the first spelling of each unknown name serves as its id
     units = {}
     for name in dict.fromkeys(cell.unit for cell in cells):
         unit = vocabulary.unit(name) or unregistered.setdefault(name_key(name), clean_name(name))
-        units[name] = roster.successors.get(unit, ())
-        if unit in roster.registrations or not units[name]:
-            units[name] = (unit, *units[name])
+        successors = roster.successors.get(unit, ())
+        is_only_former = successors and unit not in roster.registrations
+        units[name] = successors if is_only_former else (unit, *successors)
     return units
 
 
 def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Registration]:
+    """Return the registrations by unit; if nobody registered, a bare one for each unit of the table."""
     if signed.registrations:
         return dict(roster_of(signed).registrations)
     return {unit: Registration(unit, Text.same(unit)) for (unit,) in units.values() if unit}
@@ -153,11 +208,11 @@ def _members(signed: Bloc, units: Mapping[str, tuple[str, ...]]) -> dict[str, Re
 def _sign(
     member: Registration, cells: Iterable[Cell], roll: Roll, form: int, problems: list[Diagnostic]
 ) -> Registration:
-    """Return *member*, who has this *form* of the covenant, with what its cells under `ranked` or `target:…` say."""
-    given = {}
+    """Return *member* with what its signing *cells* say; add their errors and warnings to *problems*."""
+    table_targets = {}
     for cell in cells:
         word = roll.own[form].read(cell.measure)
-        if isinstance(word, Diagnostic):
+        if isinstance(word, Diagnostic):  # the column means nothing in this unit's form
             problems.append(evolve(word, span=cell.at))
             continue
         try:
@@ -168,15 +223,19 @@ def _sign(
         if word.kind is Kind.RANKED:
             member = evolve(member, ranked=member.ranked and bool(value))
         else:
-            given[word.target] = (cell, value)
-        percent = percent_targets(roll.forms[form]).get(cell.measure)
-        if percent and value > 0 and not has_percent_sign(cell_text(cell.value)):
-            doubt = missing_percent_sign_warning(*percent, value, member.unit, None)
-            if doubt is not None:
-                problems.append(evolve(doubt, span=cell.at))
+            table_targets[word.target] = (cell, value)
+        percent_target = percent_targets(roll.forms[form]).get(cell.measure)
+        if percent_target and value > 0 and not has_percent_sign(cell_text(cell.value)):
+            checker, criterion = percent_target
+            sign_warning = missing_percent_sign_warning(
+                checker, criterion, value, member.unit, None
+            )
+            if sign_warning is not None:
+                problems.append(evolve(sign_warning, span=cell.at))
+    # The table's targets replace the registered ones. A column may serve several lines, but is warned of once.
     targets = dict(member.targets)
     replaced = {}
-    for key, (cell, value) in settings_by_line(roll.forms[form], given).items():
+    for key, (cell, value) in settings_by_line(roll.forms[form], table_targets).items():
         for warning in replaced_target(targets.get(key), value):
             replaced[cell.measure] = evolve(warning, span=cell.at)
         targets[key] = value
@@ -185,7 +244,10 @@ def _sign(
 
 
 def _as_reported(cells: Iterable[Cell], signing: Mapping[str, Word]) -> Iterator[Cell]:
-    """Yield *cells* as a report would have them: marks with a reason, and nothing of a registration."""
+    """Yield *cells* as the checks of reports expect them.
+
+    Signing cells are emptied. A waiver, exemption or rejection without a note gets a stand-in for its reason.
+    """
     marks = tuple(f"{mark}:" for mark in MARKS)
     for cell in cells:
         if cell.measure in signing:
@@ -209,6 +271,8 @@ def cells_at_fault(
     by_span: dict[object, Cell] = {}
     for cell in _on_lines(cells, lines):
         origin = cell.origin
+        # An error may point at the value, at the unit's name, at the measure's name in a long table,
+        # or at any cell in the row of a task.
         spans = [cell.at, cell.who]
         if origin.unit_column and origin.measure_column:
             spans.append(cell.named)
@@ -221,7 +285,7 @@ def cells_at_fault(
         cell = by_span.get(error.span)
         if cell is None or error.code in OF_THE_BLOC:
             return True
-        # The header of a frame has the location of its first row.
+        # A wrong name in a wide table is of the whole column, though a frame's header shares its first row's span.
         return error.code in OF_A_NAME and not cell.origin.measure_column
 
     if any(map(is_general, errors)):
@@ -230,7 +294,7 @@ def cells_at_fault(
 
 
 def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
-    """Yield the single cells on some *lines*; only bundles that may have one are taken apart."""
+    """Yield the single cells on some *lines*; a `Bundle` of many cells is taken apart only if it has such a line."""
     if not lines:
         return
     for cell in cells:
@@ -244,7 +308,8 @@ def _on_lines(cells: Iterable[Cell], lines: set[int]) -> Iterator[Cell]:
 def bad_cell(cell: Cell, error: Diagnostic, unit: str) -> BadCell:
     """Return the cell that an *error* is about, as one that costs *unit* its score."""
     row = cell.row - (cell.origin.header_row or 0)
-    if error.span == cell.who != cell.at:
+    is_about_unit_name = error.span == cell.who and cell.who != cell.at
+    if is_about_unit_name:
         return BadCell(row, UNIT, cell.unit, error, unit or None)
     value = None if cell.origin.lists_tasks else cell.value
     return BadCell(row, cell.measure, value, error, unit or None)
@@ -257,17 +322,20 @@ def _heads(
     members: Mapping[str, Registration],
 ) -> pl.DataFrame:
     """Return each unit with its bloc, and whether it would be ranked."""
-    every = evidence_of(bloc, stage)
+    evidence = evidence_of(bloc, stage)
     rows = []
     for unit, bloc_name in named_blocs.items():
         member = members.get(unit) or Registration(unit, Text.same(unit), bloc=bloc_name)
-        rows.append((unit, every.bloc_of(member), member.ranked))
+        rows.append((unit, evidence.bloc_of(member), member.ranked))
     heads = pl.DataFrame(rows, {UNIT: pl.String, BLOC: pl.String, SIGNED: pl.Boolean}, orient="row")
     return heads.with_columns(pl.Series(GROUP, BlocNumbers(heads[BLOC]).of(heads[BLOC])))
 
 
 def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.DataFrame]:
-    """Return *cards* as rows. A result becomes text where a merger gave it more decimals than figures can."""
+    """Return the layout that fits *cards*, and a row for each of them.
+
+    A column of decimals becomes text if a value does not fit its places, as after a merger of units.
+    """
     places = dict(layout.places)
     ends = {VETOES: pl.Series([" ".join(card.vetoes) for card in cards], dtype=pl.String)}
     for name, decimals in layout.places.items():
@@ -277,20 +345,21 @@ def _scores(layout: Layout, cards: Sequence[Scorecard]) -> tuple[Layout, pl.Data
             ranges = [rounded_range(limit, *rounding, if_settled=name != EXACT) for limit in ranges]
         numbers = (end for limit in ranges for end in (limit.low, limit.high) if end is not None)
         if decimals is not None and any(10**decimals % end.denominator for end in numbers):
-            places[name] = None
+            places[name] = None  # which stands for text
         ends[name] = folded_column([limit.low for limit in ranges], places[name])
         ends[name + HIGH_END_SUFFIX] = folded_column([limit.high for limit in ranges], places[name])
     layout = evolve(layout, places=places)
     statuses = pl.Series([card.status.value for card in cards], dtype=pl.String)
     rows = layout.rows(
         pl.DataFrame(ends),
-        statuses == Status.NOT_CLASSIFIED.value,
-        statuses != Status.EXCLUDED.value,
+        unclassified=statuses == Status.NOT_CLASSIFIED.value,
+        ranked=statuses != Status.EXCLUDED.value,
     )
     return layout, rows.hstack([pl.Series(UNIT, [card.unit for card in cards], pl.String)])
 
 
 def _result(card: Scorecard, name: str) -> Interval:
+    """Return the range of a result such as `total`, `points:CONTENT`, `line:LINE` or `tie:0`, the first tie-breaker."""
     kind, _, key = name.partition(":")
     match kind:
         case "points":
@@ -299,6 +368,10 @@ def _result(card: Scorecard, name: str) -> Interval:
             return card.lines.get(key, EVERY)
         case "tie":
             return card.ties[int(key)]
-    return {TOTAL: card.total, EXACT: card.unrounded, "bonus": card.bonus, "penalty": card.penalty}[
-        name
-    ]
+    overall = {
+        TOTAL: card.total,
+        EXACT: card.unrounded,
+        "bonus": card.bonus,
+        "penalty": card.penalty,
+    }
+    return overall[name]

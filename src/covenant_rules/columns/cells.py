@@ -1,8 +1,14 @@
 """Cells of a table as exact whole numbers, whole columns at a time.
 
-What one cell means is decided in one place, `parse_value`. Here only plain cells are converted at
-once, in ways that surely agree with it: a float, for instance, where the nearest decimal of the declared
-precision is the very same float. Every other cell, a wrong one among them, is asked there.
+A number is held as its *numerator* over the *scale* of its column: with the scale 100, `92.5` is 9250.
+A `Word` is the meaning of a column: its kind, such as a figure or a target, and the quantity that limits its cells.
+`MARKS` are the kinds that hold yes or no: waivers, exemptions and rejections.
+
+What one cell means is decided in one place, `parse_value`. Here only *plain* cells are converted at once, in ways
+that surely agree with it: a float, for instance, where the nearest decimal of the declared precision is the very
+same float. Every other cell, a wrong one among them, is left null at first and then parsed singly.
+
+`1.234` is a thousand times more in Vietnamese than in English. The table's *decimal mark* decides, if it shows one.
 """
 
 from __future__ import annotations
@@ -46,6 +52,7 @@ FINEST = 6  # decimals of a number that may have any
 TOO_FINE = "E773"
 MEANS = 9 * 7 * 11 * 13  # thirds and other means of a few numbers have no decimals
 DIGITS = 18  # of a text that surely fits 64 bits
+# Such as `95,5` and `1.234.567`.
 VIETNAMESE = r"^-?([0-9]{1,18}|[1-9][0-9]{0,2}(\.[0-9]{3}){1,5})(,[0-9]{1,2})?$"
 THREE_DIGITS = r"^[^.,]*[.,][0-9]{3}([^.,0-9][^.,]*)?$"  # after its only mark
 MAY_BE_THOUSANDS = r"^-?[1-9][0-9]{0,2}\.[0-9]{3}$"
@@ -101,44 +108,66 @@ def read_cells(
 ) -> Cells:
     """Return the cells of *table* under *words*; an empty cell or blank text is missing.
 
-    *decimal_mark* gives that of the whole table; it is asked only where a cell depends on it.
+    The plain cells of all columns are converted first, and then the rest of each column.
+    *decimal_mark* gives that of the whole table; it is called only where a cell depends on it.
     """
-    columns = {name: _asked_as(table.get_column(name)) for name in words}
-    typed = {name: _typed(word, columns[name].dtype) for name, word in words.items()}
-    numbers = _plain_columns(columns, typed)
+    columns = {name: _with_usual_type(table.get_column(name)) for name in words}
+    typed = {name: _with_decimals_of(word, columns[name].dtype) for name, word in words.items()}
+    plain = _plain_columns(columns, typed)
+    not_plain = {name for name in words if plain[name].null_count() > columns[name].null_count()}
+    numbers = {}
     scales = {}
     findings: list[Wrong] = []
-    not_plain = {name for name in words if numbers[name].null_count() > columns[name].null_count()}
     for name, word in typed.items():
-        cells = columns[name]
-        decimals = word.quantity.decimals
-        scales[name] = 10 ** (FINEST if decimals is None else decimals)
-        if word.kind is Kind.STATED and decimals is None:
-            numbers[name] = times(numbers[name], MEANS)
-            scales[name] *= MEANS
-        is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
-        is_text_figure &= word.quantity.unit not in (*IN_WORDS, Unit.LEVEL)
-        if is_text_figure and numbers[name].null_count() > cells.null_count():
-            numbers[name] = numbers[name].fill_null(_plain(_respelt(cells, decimal_mark), word))
-        if numbers[name].null_count() > cells.null_count():
-            is_unread = numbers[name].is_null() & cells.is_not_null()
-            rows = is_unread.arg_true()
-            tops, problems = _ask(cells.gather(rows), word, scales[name], decimal_mark)
-            numbers[name] = filled_at(numbers[name], is_unread, tops)
-            findings += [(rows[at], name, problem) for at, problem in problems]
-        numbers[name] = compact(numbers[name])
-        is_wide_figure = word.kind is Kind.MEASURE and numbers[name].dtype == pl.Int128
-        if word.kind is Kind.TARGET or is_wide_figure:
-            numbers[name], scales[name] = _shortest(numbers[name], scales[name])
+        numbers[name], scales[name], problems = _complete_column(
+            plain[name], columns[name], word, decimal_mark
+        )
+        findings += [(row, name, problem) for row, problem in problems]
     if not_plain:
         findings += _borrowed_marks(table, words, not_plain, decimal_mark)
-    return Cells(pl.DataFrame({name: numbers[name] for name in words}), scales, findings)
+    return Cells(pl.DataFrame(numbers), scales, findings)
+
+
+def _complete_column(
+    numbers: pl.Series, cells: pl.Series, word: Word, decimal_mark: Callable[[], str | None]
+) -> tuple[pl.Series, int, list[tuple[int, Diagnostic]]]:
+    """Read the *cells* that are still null in *numbers*: Vietnamese spellings at once, and the rest singly.
+
+    Return the numerators, their scale, and the errors and warnings by row.
+    """
+    decimals = word.quantity.decimals
+    scale: int = 10 ** (FINEST if decimals is None else decimals)
+    if word.kind is Kind.STATED and decimals is None:
+        # Stated points may be a mean such as 25/3, so their scale must divide by 3, 7 and the like.
+        numbers = times(numbers, MEANS)
+        scale *= MEANS
+    is_text_figure = cells.dtype == pl.String and word.kind is Kind.MEASURE
+    is_text_figure &= word.quantity.unit not in (*IN_WORDS, Unit.LEVEL)
+    if is_text_figure and numbers.null_count() > cells.null_count():
+        numbers = numbers.fill_null(_plain(_respelt(cells, decimal_mark), word))
+    problems = []
+    if numbers.null_count() > cells.null_count():
+        is_unread = numbers.is_null() & cells.is_not_null()
+        rows = is_unread.arg_true()
+        parsed, by_position = _parse_singly(cells.gather(rows), word, scale, decimal_mark)
+        numbers = filled_at(numbers, is_unread, parsed)
+        problems = [(rows[at], problem) for at, problem in by_position]
+    numbers = compact(numbers)
+    # Divisors such as targets, and figures beyond 64 bits, are costly, so their numerators are kept small.
+    is_wide_figure = word.kind is Kind.MEASURE and numbers.dtype == pl.Int128
+    if word.kind is Kind.TARGET or is_wide_figure:
+        numbers, scale = _without_unused_decimals(numbers, scale)
+    return numbers, scale, problems
 
 
 def _plain_columns(
     columns: Mapping[str, pl.Series], words: Mapping[str, Word]
 ) -> dict[str, pl.Series]:
-    """Return `_plain` of each column; short ones that are alike, such as the months of a measure, are taken as one."""
+    """Return the numerators of the plain cells of each column.
+
+    A call of polars costs as much as thousands of cells. So short columns that are alike, such as the months of one
+    measure, are stacked to about `STACK` cells, converted at once, and cut apart again.
+    """
     alike: dict[Hashable, list[str]] = {}
     for name, word in words.items():
         alike.setdefault((word.kind, word.quantity, columns[name].dtype), []).append(name)
@@ -161,9 +190,10 @@ def _borrowed_marks(
     not_plain: Container[str],
     decimal_mark: Callable[[], str | None],
 ) -> Iterator[Wrong]:
-    """Yield the first cell of each measure whose reading rests on the decimal mark of other rows.
+    """Yield a warning for the first cell of each measure whose reading rests on the decimal mark of other rows.
 
-    Only the columns that are *not_plain* can have one.
+    `2.500` may be two and a half, or 2,500. It *borrows* its mark unless its own row has a cell like `95,5`.
+    Only the columns that are *not_plain* can have such a cell.
     """
     schema = table.schema
     figures = {
@@ -178,9 +208,8 @@ def _borrowed_marks(
     has_own_mark = None  # of each row; found at most once, since it takes a pass over all columns
     for name, word in figures.items():
         limits = word.quantity.range
-        holds_thousands = limits.contains(Fraction(10**DIGITS_PER_GROUP)) or limits.contains(
-            Fraction(-(10**DIGITS_PER_GROUP))
-        )
+        thousand = Fraction(10**DIGITS_PER_GROUP)
+        holds_thousands = limits.contains(thousand) or limits.contains(-thousand)
         if name not in not_plain or word.quantity.decimals == 0 or not holds_thousands:
             continue  # it has one reading
         cells = table.get_column(name).cast(pl.String)
@@ -189,20 +218,24 @@ def _borrowed_marks(
             continue
         if has_own_mark is None:
             has_own_mark = table.select(shows_mark.fill_null(value=False)).to_series()
-        open_rows = (has_three_digits & ~has_own_mark).arg_true()
-        for row in open_rows.filter(cells.gather(open_rows).is_first_distinct()):
+        borrowers = (has_three_digits & ~has_own_mark).arg_true()
+        for row in borrowers.filter(cells.gather(borrowers).is_first_distinct()):
             mark = decimal_mark()
-            if mark is None:
+            if mark is None:  # the table has no mark to lend
                 return
             if warning := borrowed_mark_warning(table[row, name], word.quantity, word.title, mark):
                 yield row, name, warning
                 break
 
 
-def _shortest(numbers: pl.Series, scale: int) -> tuple[pl.Series, int]:
-    """Return numbers without the decimals that none of them uses.
+def _without_unused_decimals(numbers: pl.Series, scale: int) -> tuple[pl.Series, int]:
+    """Return numerators and their scale without the decimals that none of them uses.
 
     A divisor's would widen every sum above it, and a large amount mostly fits 64 bits without them.
+
+    >>> numbers, scale = _without_unused_decimals(pl.Series([2500, 4000]), 1000)
+    >>> numbers.to_list(), scale
+    ([25, 40], 10)
     """
     if scale == 1:
         return numbers, scale
@@ -220,40 +253,43 @@ def _respelt(cells: pl.Series, decimal_mark: Callable[[], str | None]) -> pl.Ser
     """Return Vietnamese numbers such as `95,5` and `1.234.567` in plain spelling, null for all other cells."""
     is_sure = cells.str.contains(VIETNAMESE)
     has_one_dot = cells.str.contains(MAY_BE_THOUSANDS)
+    # The dot of `1.234` parts thousands only where the table's decimal mark is the comma.
     if has_one_dot.any() and decimal_mark() != ",":
         is_sure &= ~has_one_dot
     return only(cells, is_sure).str.replace_many({".": "", ",": "."})
 
 
-def _ask(
+def _parse_singly(
     cells: pl.Series, word: Word, scale: int, decimal_mark: Callable[[], str | None]
 ) -> tuple[pl.Series, list[tuple[int, Diagnostic]]]:
-    """Read each distinct cell once. Return the numerators, every error, and the first warning."""
+    """Parse each distinct cell once. Return the numerators, and the first warning and every error by position."""
     distinct = cells.unique(maintain_order=True)
     keys = distinct.to_physical()
-    number_of = cells.to_physical().replace_strict(keys, range(len(keys)), return_dtype=pl.UInt32)
-    tops: list[int | None] = []
+    # For each cell its index in `distinct`: `a`, `b`, `a` give 0, 1, 0.
+    index_of = cells.to_physical().replace_strict(keys, range(len(keys)), return_dtype=pl.UInt32)
+    numerators: list[int | None] = []
     errors = {}
     problems: list[tuple[int, Diagnostic]] = []
-    for number, cell in enumerate(distinct.to_list()):
+    for index, cell in enumerate(distinct.to_list()):
         mark = decimal_mark() if may_be_thousands(cell) else "."
         try:
             value = _meaning(cell, word, mark)
-            tops.append(None if value is None else _numerator(value, scale))
+            numerators.append(None if value is None else _numerator(value, scale))
         except NumberError as error:
-            tops.append(None)
-            errors[number] = error.diagnostics[0]
+            numerators.append(None)
+            errors[index] = error.diagnostics[0]
             continue
         if value is not None and not problems and (warning := _warning(cell, value, word, mark)):
-            problems.append(((number_of == number).arg_true()[0], warning))
+            first_position = (index_of == index).arg_true()[0]
+            problems.append((first_position, warning))
     if errors:
-        problems += [(at, errors[number_of[at]]) for at in number_of.is_in(list(errors)).arg_true()]
-    return integer_column(tops).gather(number_of), problems
+        problems += [(at, errors[index_of[at]]) for at in index_of.is_in(list(errors)).arg_true()]
+    return integer_column(numerators).gather(index_of), problems
 
 
-def _asked_as(column: pl.Series) -> pl.Series:
-    """Return *column* with cells of which each distinct one can be asked."""
-    if column.dtype == pl.Float32:  # whose shortest decimal is not that of the same double float
+def _with_usual_type(column: pl.Series) -> pl.Series:
+    """Return *column* with floats in 64 bits, and with categories, lists, bytes and objects as text."""
+    if column.dtype == pl.Float32:  # by way of text, since a cast makes 0.10000000149… of 0.1
         return column.cast(pl.String).cast(pl.Float64)
     if column.dtype.is_integer():
         return column
@@ -264,9 +300,14 @@ def _asked_as(column: pl.Series) -> pl.Series:
     return column.cast(pl.String) if column.dtype in (pl.Categorical, pl.Enum) else column
 
 
-def _typed(word: Word, kind: pl.DataType) -> Word:
-    """Return *word* with the decimals of a column of its type, where it may have any number of them."""
-    decimals = kind.scale if isinstance(kind, pl.Decimal) else 0 if kind.is_integer() else FINEST
+def _with_decimals_of(word: Word, dtype: pl.DataType) -> Word:
+    """Return *word*; if it allows any decimals, then with just those that a column of *dtype* can hold."""
+    if isinstance(dtype, pl.Decimal):
+        decimals = dtype.scale
+    elif dtype.is_integer():
+        decimals = 0
+    else:
+        decimals = FINEST
     if word.quantity.decimals is not None or decimals >= FINEST:
         return word
     return evolve(word, quantity=evolve(word.quantity, decimals=decimals))
@@ -300,24 +341,26 @@ def _warning(
     if word.kind in MARKS and not is_clear_answer(word.kind, cell):
         answer = language.word("ledger.yes" if value else "ledger.no")
         return diagnostic(UNCLEAR_ANSWER, value=cell, measure=word.name, answer=answer)
-    if decimal_mark:
+    if decimal_mark:  # with a known mark, `2.500` has one reading
         return None
     return thousands_warning(cell, value, word.quantity)
 
 
 def _plain(cells: pl.Series, word: Word) -> pl.Series:
-    """Return the numbers of plain cells in parts of their last decimal, null for all others."""
+    """Return the numerators of the plain cells that fit the limits and the step of *word*, null for all others."""
     quantity = word.quantity
     decimals = FINEST if quantity.decimals is None else quantity.decimals
     if quantity.unit is Unit.LEVEL and cells.dtype == pl.String and not decimals:
+        # A level such as "good" counts as its position among the quantity's names.
         levels = pl.Enum(quantity.names)
         return cells.cast(levels, strict=False).to_physical().cast(pl.Int64)
-    is_asked = word.kind in MARKS or quantity.unit is Unit.LEVEL  # whose numbers are names
-    numbers = None if is_asked else _numbers(cells, quantity.unit, decimals)
+    is_named_answer = word.kind in MARKS or quantity.unit is Unit.LEVEL  # even `1` is a name there
+    numbers = None if is_named_answer else _numbers(cells, quantity.unit, decimals)
     step = Fraction(1) if quantity.step is None else quantity.step * 10**decimals
     if numbers is None or step.denominator != 1:
-        return pl.Series(dtype=pl.Int64).clear(len(cells))
+        return pl.Series(dtype=pl.Int64).clear(len(cells))  # all null
     if numbers.null_count() > cells.null_count():
+        # Some of the rest may be floats that a program computed, such as 0.30000000000000004.
         is_unread = numbers.is_null() & cells.is_not_null()
         floats = _as_floats(cells.filter(is_unread), word)
         if floats.count():
@@ -342,30 +385,36 @@ def _as_floats(cells: pl.Series, word: Word) -> pl.Series:
 
 
 def _numbers(cells: pl.Series, unit: Unit, decimals: int) -> pl.Series | None:
-    """Return plain cells of one type as whole numbers, or None where it has none."""
+    """Return the numerators of plain cells over `10**decimals`; None if the column's type has no plain cells."""
     kind = cells.dtype
     if kind == pl.String and unit not in IN_WORDS:
         return _from_text(cells, decimals)
     if kind.is_integer():
         return times(cells.cast(pl.Int64, strict=False), 10**decimals)
     if kind.is_float():
-        typed = min(decimals, TYPED_DECIMALS)
+        typed = min(decimals, TYPED_DECIMALS)  # a float with more was computed, and is not plain
         return times(_nearest(cells, 10**typed), 10 ** (decimals - typed))
     if isinstance(kind, pl.Decimal):
-        digits = cells.to_physical()
+        digits = cells.to_physical()  # 92.500 is stored as 92500
         plain_decimals = min(kind.scale, decimals, PLAIN_DECIMALS)
-        if kind.scale > plain_decimals:
+        if kind.scale > plain_decimals:  # only cells whose further decimals are zeros are plain
             finer = pl.Series([10 ** (kind.scale - plain_decimals)], dtype=pl.Int128)
             digits = only(digits // finer, (digits % finer).cast(pl.Boolean).not_())
         return times(digits.cast(pl.Int64, strict=False), 10 ** (decimals - plain_decimals))
     if kind == pl.Boolean and unit is Unit.YES_NO:
         return cells.cast(pl.Int64)
     if kind == pl.Date and unit is Unit.DATE and not decimals:
+        # Polars counts days from 1970, and a figure is a date's ordinal.
         return cells.to_physical().cast(pl.Int64) + EPOCH
     return None
 
 
 def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
+    """Return the numerators of plain texts, null for all others.
+
+    If a sample of a long column has few spellings, each of them is converted once and then looked up.
+    Only the rare ones that the sample missed are converted in place.
+    """
     if not decimals:
         return cells.cast(pl.Int64, strict=False)
     if len(cells) <= SAMPLE:
@@ -382,15 +431,15 @@ def _from_text(cells: pl.Series, decimals: int) -> pl.Series:
 
 
 def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
+    """Return the numerators of texts such as `92.5`, which is 9250 with two *decimals*; null for other spellings."""
     if decimals == FINEST:  # mostly whole numbers, of a column that may have any
         whole = cells.cast(pl.Int64, strict=False)
         if whole.null_count() == cells.null_count():
             return times(whole, 10**decimals)
     typed = min(decimals, TYPED_DECIMALS)
     is_plain = cells.str.contains(rf"^-?[0-9]{{1,{DIGITS}}}(\.[0-9]{{1,{typed}}})?$")
-    if (
-        decimals < DIGITS_PER_GROUP
-    ):  # floats are parsed twice as fast, and have room for so few decimals
+    # Floats are parsed twice as fast, and have room for one or two decimals.
+    if decimals < DIGITS_PER_GROUP:
         return _nearest(only(cells, is_plain).cast(pl.Float64), 10**decimals)
     is_plain &= ~cells.str.contains(MAY_BE_THOUSANDS)
     if decimals > PLAIN_DECIMALS:  # A longer text may be a printed float.
@@ -399,15 +448,21 @@ def _decimals_from_text(cells: pl.Series, decimals: int) -> pl.Series:
     return compact(exact.to_physical())
 
 
-def _nearest(column: pl.Series, unit: int) -> pl.Series:
-    """Return floats that are decimals of so many places; polars would divide by multiplying, which is not exact."""
+def _nearest(column: pl.Series, scale: int) -> pl.Series:
+    """Return the numerators over *scale* that give exactly these floats, and null where there is none.
+
+    This needs numpy, since polars would divide by multiplying, which is not exact.
+
+    >>> _nearest(pl.Series([92.5, 0.29, 0.125]), 100).to_list()
+    [9250, 29, None]
+    """
     floats = column.to_numpy()
     with np.errstate(invalid="ignore", over="ignore"):
-        near = floats * unit
-        np.rint(near, out=near)
-        whole = pl.Series(near.astype(np.int64))
-        if not -SURE_FLOAT < near.min(initial=0) <= near.max(initial=0) < SURE_FLOAT:
-            near[np.abs(near) >= SURE_FLOAT] = np.nan
-        near /= unit
-        sure = near == floats
-    return whole if sure.all() else only(whole, pl.Series(sure))
+        rounded = floats * scale
+        np.rint(rounded, out=rounded)
+        numerators = pl.Series(rounded.astype(np.int64))
+        if not -SURE_FLOAT < rounded.min(initial=0) <= rounded.max(initial=0) < SURE_FLOAT:
+            rounded[np.abs(rounded) >= SURE_FLOAT] = np.nan  # too many digits; NaN equals nothing
+        rounded /= scale
+        is_exact = rounded == floats
+    return numerators if is_exact.all() else only(numerators, pl.Series(is_exact))

@@ -1,4 +1,9 @@
-"""What several cells of a row say together. Columns find the suspect rows; the checks of a folder judge them."""
+"""Checks of what several cells of a row say together, such as a part that exceeds its whole.
+
+Columns only find the *suspect* rows. Each of these is then made a report, and judged by the checks of a folder.
+A *part* is some rows of a table, as numerators over their `scales`. A *situation* is what follows from a unit's
+registration and special rows, whatever its figures; `part.ask` answers a question about it for each row.
+"""
 
 from __future__ import annotations
 
@@ -37,17 +42,25 @@ def suspect_rows(part: Evidence) -> tuple[Mask, Mask]:
     """Return the rows that may get an error, and those that may get a warning."""
     errors = np.zeros(len(part.table), bool)
     warnings = np.zeros(len(part.table), bool)
+    # Stated points are always left to the checks of a folder.
     errors |= part.ask(lambda situation: bool(situation.evidence.report.stated))
     warnings |= part.ask(lambda situation: situation.evidence.participation.lacks_post)
+    # A figure was given for a period or a juror that does not count.
     for name in frozenset[str]().union(*(situation.unused for situation in part.situations)):
         if name in part.scales:
             warnings |= part.table[name].is_not_null().to_numpy() & _is_unused(part, name)
-    warnings |= part.ask(lambda s: bool(s.evidence.idle and s.evidence.report.waivers))
+    # A waiver may be for a period that does not count (`idle`).
+    warnings |= part.ask(
+        lambda situation: bool(situation.evidence.idle and situation.evidence.report.waivers)
+    )
     warnings |= part.replaces_a_target()
     try:
         for name, rows in _failed_checks(part):
-            (errors if name.startswith("E") else warnings)[rows] = True
-    except UnsupportedFormulaError:
+            if name.startswith("E"):  # a check's name begins with its code
+                errors[rows] = True
+            else:
+                warnings[rows] = True
+    except UnsupportedFormulaError:  # columns cannot run the checks, so every row is judged
         errors[:] = True
     return errors, warnings
 
@@ -57,6 +70,11 @@ def _is_unused(part: Evidence, name: str) -> Mask:
 
 
 def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
+    """Yield the name of each check that some rows may fail, with those rows.
+
+    A program needs a number in every cell, so gaps are filled with a stand-in. Rows that lack a figure
+    of a check are then struck off its result.
+    """
     plan = _conditions(part.covenant)
     if not plan.results:
         return
@@ -68,16 +86,19 @@ def _failed_checks(part: Evidence) -> Iterator[tuple[str, Mask]]:
         if symbol.name in gaps
     ]
     filled = evolve(known, table=known.table.with_columns_seq(stand_ins)) if gaps else known
-    results, doubtful = plan.values(plan.results, filled)
+    results, undecided = plan.values(plan.results, filled)
     for name, failed in results.items():
-        rows = holds(failed) | doubtful
+        rows = holds(failed) | undecided
         if not rows.any():
             continue
         for symbol in plan.symbols([name]):
-            if split_variable_name(symbol.name)[0] is not None and symbol.name not in gaps:
-                continue
+            role, _ = split_variable_name(symbol.name)
+            is_figure = role is None
+            if not is_figure and symbol.name not in gaps:
+                continue  # such as a switch or a target that all rows have
             is_missing = part.is_empty(symbol.name)
             if symbol.name.partition("@")[0] in part.covenant.jurors:
+                # The mark of a juror who does not count is not missed.
                 is_missing = is_missing & ~_is_unused(part, symbol.name)
             rows &= ~is_missing
         yield name, rows
@@ -97,30 +118,47 @@ def replaced_target(signed: Fraction | None, given: Fraction) -> Iterator[Diagno
 def judge_rows(
     part: Evidence, roll: Roll, words: Mapping[str, Word], aggregates: Sequence[Symbol]
 ) -> Iterator[Wrong]:
-    """Yield the errors and warnings that the rows of *part* would get as reports in a folder."""
+    """Yield the errors and warnings that the rows of *part* would get in a folder, each with its row and column.
+
+    Each row is checked as a bloc of one unit. *words* are the table's columns with their meanings.
+    """
     known = part.known(aggregates)
+    # The range of each aggregate in each row, by kind and measure, such as ("mean", "revenue").
     of_bloc = {split_variable_name(symbol.name)[1]: known.ranges(symbol) for symbol in aggregates}
     for number, row in enumerate(part.table.iter_rows(named=True)):
         cells = {
             name: Fraction(row[name], part.scales[name]) for name in words if row[name] is not None
         }
         member = roll.members[row[MEMBER]]
-        targets = dict(member.targets)
-        given = {words[name].target: name for name in cells if words[name].kind is Kind.TARGET}
-        replaced = {}
-        for key, name in settings_by_line(part.covenant, given).items():
-            for warning in replaced_target(targets.get(key), cells[name]):
-                replaced[name] = warning
-            targets[key] = cells[name]
-        yield from ((row[AT], name, warning) for name, warning in replaced.items())
+        targets, warnings = _with_row_targets(part.covenant, member.targets, cells, words)
+        yield from ((row[AT], column, warning) for column, warning in warnings.items())
         member = evolve(member, unit=row[ID], targets=targets, bloc=None)
         agreed = {words[name].key: NO_REASON for name in cells if words[name].is_agreed}
         report = evolve(report_of(member.unit, cells), agreed=agreed)
         bloc = Bloc(roll.bloc.covenant, (member,), (report,))
+        # Preset the aggregates of the real bloc, or they would be computed from this unit alone.
         for (kind, measure), ranges in of_bloc.items():
             evidence_of(bloc, DEFAULT_STAGE).aggregates[None, kind, measure] = ranges[number]
         problems: list[Diagnostic] = []
+        # These made-up spans only carry the name of the column back, as their `path`.
         check_reports(bloc, lambda _unit, _stage, key: Span("", 1, 1, path=key), problems)
         for problem in problems:
             column = problem.span.path if problem.span else None
             yield row[AT], column or UNIT, evolve(problem, span=None)
+
+
+def _with_row_targets(
+    covenant: Covenant,
+    registered: Mapping[tuple[str, str], Fraction],
+    cells: Mapping[str, Fraction],
+    words: Mapping[str, Word],
+) -> tuple[dict[tuple[str, str], Fraction], dict[str, Diagnostic]]:
+    """Return the *registered* targets overridden by those in a row, and a warning for each column that changes one."""
+    targets = dict(registered)
+    columns = {words[name].target: name for name in cells if words[name].kind is Kind.TARGET}
+    warnings = {}
+    for key, column in settings_by_line(covenant, columns).items():
+        for warning in replaced_target(targets.get(key), cells[column]):
+            warnings[column] = warning
+        targets[key] = cells[column]
+    return targets, warnings

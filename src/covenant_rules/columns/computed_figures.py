@@ -1,6 +1,10 @@
 """Floats that a program computed, read a column at a time by the rule of `formula/computed_numbers.py`.
 
+Only 15 digits of a float are *sure*. A number with at most 9 decimals counts as *typed*, and one with more as
+*computed*. A computed one *means* a simple fraction, such as 1/3, if it lies within the *noise* of 10**-12 of it.
+
 A number is held as its whole part and its *tail*: the first 15 decimals, as an integer. Both fit 64 bits.
+So 2.25 is 2 and 250_000_000_000_000.
 """
 
 from __future__ import annotations
@@ -29,7 +33,11 @@ SMALL = 0.1
 
 
 def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
-    """Return what floats mean, in parts of the last of so many *decimals*; null where `fitted` must decide."""
+    """Return what floats mean, as numerators over `10**decimals`; null where one must be parsed singly.
+
+    >>> computed_figures(pl.Series([0.1 + 0.2, 1 / 3]), 2).to_list()
+    [30, None]
+    """
     floats = cells.to_numpy()
     is_read = np.abs(floats) < ONE
     if decimals != RELIABLE_FLOAT_DIGITS:
@@ -40,25 +48,31 @@ def computed_figures(cells: pl.Series, decimals: int) -> pl.Series:
     is_computed = tails % TYPED_STEP != 0
     if decimals >= RELIABLE_FLOAT_DIGITS:
         tails[is_computed] = _meant_tails(wholes[is_computed], tails[is_computed])
-    else:
+    else:  # the measure has fewer decimals, so only typed numbers that fit them are read here
         tails, lost = np.divmod(tails, 10 ** (RELIABLE_FLOAT_DIGITS - decimals))
         is_read &= ~is_computed & (lost == 0)
     signs = np.where(floats < 0, -1, 1)
+    # Put the whole part and the tail together again.
     numbers = times(pl.Series(signs * wholes), 10**decimals).cast(pl.Int128)
     numbers += times(pl.Series(signs * tails), 10 ** max(0, decimals - RELIABLE_FLOAT_DIGITS))
     return compact(only(numbers, pl.Series(is_read)))
 
 
 def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
-    """Return the tails of `round_to_float_precision`; `ONE` for a float that rounds up to a whole number."""
+    """Return the tails of floats that are rounded to their sure digits; `ONE` where one rounds up to a whole number.
+
+    Of 100/3, two sure digits are whole, so its tail has 13: 333_333_333_333_300.
+    """
     powers = 10 ** np.arange(RELIABLE_FLOAT_DIGITS + 1, dtype=np.int64)
+    # What the last sure digit is worth in a tail: 1 for 0.x, 10 for 3.x, 100 for 33.x.
     last_digit = powers[np.searchsorted(powers, wholes, side="right")]
     # Without the whole part, the product keeps enough bits to tell on which side of a half it lies.
     digits = (sizes - wholes) * (ONE // last_digit)
     tails: Ints = np.rint(digits).astype(np.int64) * last_digit
     # A small float is rounded twice, so the digit behind its tail may make a half too.
     margin = np.where(sizes < SMALL, 1 / 16, 0)
-    for row in np.flatnonzero(np.abs(digits % 1 - 1 / 2) <= margin):
+    is_at_half = np.abs(digits % 1 - 1 / 2) <= margin
+    for row in np.flatnonzero(is_at_half):  # only exact fractions can round these
         tails[row] = (
             round(round_to_float_precision(Fraction(sizes[row])) * ONE) - int(wholes[row]) * ONE
         )
@@ -66,26 +80,36 @@ def _sure_tails(sizes: Floats, wholes: Ints) -> Ints:
 
 
 def _meant_tails(wholes: Ints, tails: Ints) -> Ints:
-    """Return the tails of the sure digits of `meant_fraction`."""
-    tops, bottoms = _simple_fractions(tails)
-    is_simple = bottoms != 0
+    """Return the tails of the simple fractions that computed numbers mean; the others stay.
+
+    So 0.333333333333330 gets the tail of 1/3, which is 333_333_333_333_333.
+    """
+    numerators, denominators = _simple_fractions(tails)
+    is_simple = denominators != 0
     wholes = wholes[is_simple]
-    bottoms = bottoms[is_simple]
-    quotients = (wholes * bottoms + tops[is_simple]) / bottoms
+    denominators = denominators[is_simple]
+    quotients = (wholes * denominators + numerators[is_simple]) / denominators
     meant = tails.copy()
     meant[is_simple] = _sure_tails(quotients, wholes)
+    # No number moves past its two neighbours with nine decimals.
     typed_below = tails - tails % TYPED_STEP
     return np.clip(meant, typed_below, typed_below + TYPED_STEP)
 
 
 def _simple_fractions(tails: Ints) -> tuple[Ints, Ints]:
-    """Return the simple fraction within the noise of each tail; its divisor is 0 where there is none.
+    """Return the numerators and denominators of the simple fractions within the noise of *tails*; 0/0 for none.
 
-    So near a fraction is always one of those that Euclid's algorithm gives.
+    So near a fraction is always a convergent of the tail's continued fraction. Euclid's algorithm gives these in
+    order, here for all rows at once. A row drops out when one is near enough, or its denominator is too large.
+
+    >>> numerators, denominators = _simple_fractions(np.array([666_666_666_666_667]))
+    >>> numerators.tolist(), denominators.tolist()
+    ([2], [3])
     """
     simple = np.zeros((2, len(tails)), np.int64)
     rows = np.arange(len(tails))
-    # Each column is a fraction: its top, its bottom, and its distance from the tail times that bottom.
+    # The last two convergents of each row, starting from 1/0 and 0/1. Each is three numbers: its numerator,
+    # its denominator (`bottoms`), and its distance from the tail times that denominator (`remainders`).
     earlier = np.tile([[1], [0], [ONE]], len(tails))
     latest = np.stack([np.zeros_like(tails), np.ones_like(tails), tails])
     while len(rows):

@@ -1,6 +1,10 @@
-"""The denominators of the results of units that share a plan, which decide the types of the columns.
+"""The denominators that results can have, which decide whether their columns are decimals or text.
 
-A quotient by a column is a fraction. But if every unit has signed a divisor such as 2 or 2.5, it is a decimal.
+A quotient by a column may be any fraction. But if every unit has signed a divisor such as 2 or 2.5, it is a decimal.
+
+A *form* is the covenant with one choice of indicators in its slots, and the *roll* knows each unit's form.
+*Arguments* are the numbers with which a unit filled its slots. *same* holds the values that all rows share, and
+*scales* the denominators of the other columns. `places_of` gives the decimals that a result needs, or None for text.
 """
 
 from __future__ import annotations
@@ -24,14 +28,15 @@ def denominators_of(
     roll: Roll, names: Sequence[str], same: Mapping[str, Fraction], scales: Mapping[str, int]
 ) -> list[Denominators]:
     """Return the denominators of the results *names* under each form of *roll*."""
-    known = _known(roll.bloc, tuple(names), tuple(same.items()), tuple(scales.items()))
-    if not known:
-        known[:] = [_of_form(roll, form, names, same, scales) for form in range(len(roll.forms))]
-    return known
+    cached = _cache_for(roll.bloc, tuple(names), tuple(same.items()), tuple(scales.items()))
+    if not cached:
+        cached[:] = [_of_form(roll, form, names, same, scales) for form in range(len(roll.forms))]
+    return cached
 
 
 @once_per_value
-def _known(_bloc: Bloc, *_key: object) -> list[Denominators]:
+def _cache_for(_bloc: Bloc, *_key: object) -> list[Denominators]:
+    """Return the same list, at first empty, whenever the arguments are the same."""
     return []
 
 
@@ -42,6 +47,11 @@ def _of_form(
     same: Mapping[str, Fraction],
     scales: Mapping[str, int],
 ) -> Denominators:
+    """Return the denominators of the results *names* for the units of one form.
+
+    A result that looks like a fraction is tried with each set of divisors that units really signed. If it is
+    a decimal with all of them, it gets their common denominator.
+    """
     shared = plan(roll.forms[form], frozenset())
     arguments = _arguments(roll, form)
     shapes = {**same, **{name: _shape(numbers) for name, numbers in arguments.items()}}
@@ -49,11 +59,13 @@ def _of_form(
     bounds = shared.denominators(names, shapes, scales)
     if not arguments:
         return bounds
+    # The results that may still prove to be decimals, with their common denominator so far.
     common = {name: 1 for name in names if places_of(bounds[name]) is None}
     divisors = sorted(_divisors(shared, list(common)) & arguments.keys())
     if not divisors:
         return bounds
-    for numbers in dict.fromkeys(zip(*map(arguments.__getitem__, divisors), strict=True)):
+    divisors_by_unit = zip(*(arguments[name] for name in divisors), strict=True)
+    for numbers in dict.fromkeys(divisors_by_unit):
         signed = dict(zip(divisors, numbers, strict=True))
         for name, own in shared.denominators(list(common), shapes | signed, scales).items():
             if places_of(own) is None:
@@ -76,6 +88,7 @@ def _arguments(roll: Roll, form: int) -> dict[str, list[Fraction]]:
 
 
 def _shape(numbers: Sequence[Fraction]) -> Shape | Fraction:
+    """Return the one value of *numbers*, or else their bounds and scale: 2 and 2.5 are 4 to 5 over 2."""
     pairs = {number.as_integer_ratio() for number in numbers}
     if len(pairs) == 1:
         return numbers[0]

@@ -36,7 +36,7 @@ class _Estimate(NamedTuple):
 def decide(
     decision: Step, steps: Iterable[tuple[int, Step]], exact: Mapping[int, Column]
 ) -> tuple[Ints, Mask]:
-    """Return the value of a division or comparison, and the rows in which it is not sure.
+    """Return the value of a comparison or of a division rounded down, and the rows in which floats cannot decide it.
 
     Args:
         decision: a step among `DECISIONS`.
@@ -48,10 +48,11 @@ def decide(
         for number, step in steps:
             estimates[number] = _apply(step.code, *(estimates[arg] for arg in step.args))
         left, right = (estimates[arg] for arg in decision.args)
-        if decision.code is Code.AT_LEAST:
+        if decision.code is Code.AT_LEAST:  # it is sure if the sides differ by more than the error
             difference = _apply(Code.SUBTRACT, left, right)
             is_sure = np.abs(difference.value) > difference.error
             return (difference.value >= 0).astype(np.int64), ~is_sure
+        # A quotient is sure if it rounds down to the same whole number on both sides of its error.
         quotient = left.value / right.value
         least_divisor = right.value - right.error
         error = (left.error + np.abs(quotient) * right.error) / least_divisor
@@ -61,6 +62,7 @@ def decide(
 
 
 def _rounded(column: Column) -> _Estimate:
+    """Return integers as floats, which is one rounding; NaN for those that are too large for a float."""
     try:
         value = np.asarray(column, np.float64)
     except OverflowError:
@@ -73,8 +75,10 @@ def _rounded(column: Column) -> _Estimate:
 
 
 def _apply(code: Code, *args: _Estimate) -> _Estimate:
-    left, right = args[-2:]
+    """Return the estimate of one step, with its size and the number of roundings that went into it."""
+    left, right = args[-2:]  # `SELECT` has its condition before them
     roundings = max(left.roundings, right.roundings)
+    # Without negative values, one array serves as both value and size, which saves computing the size.
     are_positive = left.size is left.value and right.size is right.value
     match code:
         case Code.MULTIPLY:

@@ -1,4 +1,8 @@
-"""Scoring in a forked process. The threads of polars do not survive a fork, so a helper process does the work."""
+"""Scoring in a forked process. The threads of polars do not survive a fork, so a helper process does the work.
+
+The *helper* is a new interpreter that runs this module. It reads pickled calls from its standard input, and writes
+their pickled results to its standard output.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,10 @@ def polars_hangs() -> bool:
 
 @cache
 def _process_with_threads() -> int | None:
-    """Start the threads of polars and return whose they are; None where an ancestor's own queries started them."""
+    """Start the threads of polars by a small query, and return the id of this process; None if the query hangs.
+
+    It hangs if an ancestor started them. A fork inherits the cached id, which then differs from its own.
+    """
     query = pl.LazyFrame({"number": [2, 1]}).sort("number")
     probe = Thread(target=query.collect, daemon=True)
     probe.start()
@@ -95,6 +102,7 @@ class _Helper:
         atexit.register(self._stop_in, os.getpid())
 
     def ask(self, message: bytes) -> object:
+        """Send a pickled call and return its result. A helper that ended, or has another environment, is replaced."""
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(map(str, sys.path))}
         with self._lock:
             process = self._process
@@ -136,10 +144,12 @@ class _Helper:
 
 @cache
 def _helper(_process_id: int) -> _Helper:
+    """Return the helper of a process; the id is the key of the cache, so that a fork gets its own."""
     return _Helper()
 
 
 def _serve() -> None:
+    """Answer the parent's calls until it closes the pipe."""
     answers = sys.stdout.buffer
     sys.stdout = sys.stderr  # a plugin may print when it is imported
     while sys.stdin.buffer.peek(1):  # type: ignore[union-attr]
@@ -149,9 +159,11 @@ def _serve() -> None:
 
 
 def _answer(folder: Path, message: bytes) -> bytes:
+    """Run the pickled call in the parent's working *folder*, and return its pickled result or error."""
     try:
         os.chdir(folder)
-        return pickle.dumps(_Unpickler(BytesIO(message)).load()())
+        work = _Unpickler(BytesIO(message)).load()
+        return pickle.dumps(work())
     except CovenantError as error:
         return pickle.dumps(error)
     except Exception as error:  # noqa: BLE001  (the parent reports it)

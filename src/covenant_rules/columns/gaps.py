@@ -1,4 +1,8 @@
-"""The warnings of a folder that rest on empty cells, for a chunk of a table."""
+"""Warnings about empty cells in a chunk of a table, as the same reports would get them in a folder.
+
+A *part* is some rows of the chunk. A *situation* is what follows from a unit's registration and special rows, whatever
+its figures. A *key* is a measure, perhaps with its period. Each warning comes with its row and its column.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +12,7 @@ from itertools import compress
 import numpy as np
 import polars as pl
 
+from covenant_rules.columns.arrays import Ints
 from covenant_rules.columns.cells import Wrong
 from covenant_rules.columns.evidence import AT, Evidence
 from covenant_rules.columns.names import Kind, Word
@@ -24,7 +29,27 @@ MAX_EXAMINED_ROWS = 5_000  # more than the country has communes; each is examine
 
 
 def absent_zero_rows(part: Evidence, roll: Roll) -> tuple[list[Wrong], int]:
-    """Return the first empty cells that give nothing where less is better, and how many rows have further ones."""
+    """Return warnings for the first empty cells that lose points, and how many rows have further ones.
+
+    If less is better, as with late reports, a blank often means 0. But it earns nothing where 0 would earn the most.
+    """
+    losing = _losing_rows(part, roll)
+    cells = [(row, key) for key, rows in losing.items() for row in rows[:MAX_NAMED_CELLS].tolist()]
+    named = sorted(cells)[:MAX_NAMED_CELLS]
+    has_more = np.zeros(len(part.table), bool)
+    for key, rows in losing.items():
+        named_count = sum(key == named_key for _, named_key in named)
+        has_more[rows[named_count:]] = True
+    warnings: list[Wrong] = [
+        (part.table[AT][row], UNIT, diagnostic(ABSENT_ZERO, unit=part.table[ID][row], measure=key))
+        for row, key in named
+    ]
+    return warnings, int(has_more.sum())
+
+
+def _losing_rows(part: Evidence, roll: Roll) -> dict[str, Ints]:
+    """Return for each key the rows in which its cell is empty and earns nothing, though 0 would be best."""
+    # For each situation, the keys whose absence costs points.
     at_stake = [keys_at_stake(situation.evidence) for situation in part.situations]
 
     def loses(key: str, row: int) -> bool:
@@ -33,31 +58,23 @@ def absent_zero_rows(part: Evidence, roll: Roll) -> tuple[list[Wrong], int]:
 
     losing = {}
     for key in sorted({key for keys in at_stake for key in keys}):
-        counts = np.array([key in keys for keys in at_stake])[part.situation_of]
-        empty = np.flatnonzero(counts & part.is_empty(key))
+        is_at_stake = np.array([key in keys for keys in at_stake])[part.situation_of]
+        empty = np.flatnonzero(is_at_stake & part.is_empty(key))
         if len(empty):
-            # Rows of one registration and situation lose alike, so only the first of them is asked.
+            # Rows of one registration and situation lose alike. So each such pair gets a number,
+            # and only its first row is examined.
             members = part.table[MEMBER].to_numpy()[empty].astype(np.int64)
-            kinds = members * len(at_stake) + part.situation_of[empty]
-            _, first, kind_of = np.unique(kinds, return_index=True, return_inverse=True)
+            pairs = members * len(at_stake) + part.situation_of[empty]
+            _, first, pair_of = np.unique(pairs, return_index=True, return_inverse=True)
             answers = np.array([loses(key, row) for row in empty[first].tolist()])
-            losing[key] = empty[answers[kind_of]]
-
-    cells = [(row, key) for key, rows in losing.items() for row in rows[:MAX_NAMED_CELLS].tolist()]
-    named = sorted(cells)[:MAX_NAMED_CELLS]
-    has_more = np.zeros(len(part.table), bool)
-    for key, rows in losing.items():
-        has_more[rows[sum(key == other for _, other in named) :]] = True
-    warnings: list[Wrong] = [
-        (part.table[AT][row], UNIT, diagnostic(ABSENT_ZERO, unit=part.table[ID][row], measure=key))
-        for row, key in named
-    ]
-    return warnings, int(has_more.sum())
+            losing[key] = empty[answers[pair_of]]
+    return losing
 
 
 def split_unit_rows(numbers: pl.DataFrame, words: Mapping[str, Word]) -> Iterator[Wrong]:
-    """Yield the rows of unregistered units that seem to complete another row."""
+    """Yield a warning for each unregistered unit that seems to be another spelling of one whose gaps it fills."""
     keys = [name for name, word in words.items() if word.kind in (Kind.MEASURE, Kind.STATED)]
+    # If all rows fill some column, no two of them complete each other.
     if len(numbers) > MAX_EXAMINED_ROWS or not all(numbers[key].has_nulls() for key in keys):
         return
     rows = numbers.select(ID, *(numbers[key].is_not_null() for key in keys)).iter_rows()

@@ -69,8 +69,13 @@ def within(column: pl.Series, low: int | None, high: int | None) -> pl.Series:
 
 
 def filled_at(column: pl.Series, is_gap: pl.Series, numbers: pl.Series) -> pl.Series:
-    """Return *column* with *numbers*, in their order, in its empty rows *is_gap*."""
-    # Polars 1 cannot scatter numbers of 128 bits.
+    """Return *column* with *numbers*, in their order, in its empty rows *is_gap*.
+
+    >>> column = pl.Series([1, None, 3, None])
+    >>> filled_at(column, column.is_null(), pl.Series([20, 40])).to_list()
+    [1, 20, 3, 40]
+    """
+    # Polars 1 cannot scatter numbers of 128 bits, so the n-th gap fetches the n-th number.
     positions = only(is_gap.cum_sum().cast(pl.Int64) - 1, is_gap)
     return column.fill_null(numbers.gather(positions))
 
@@ -80,5 +85,6 @@ def _ends(column: pl.Series) -> tuple[int, int]:
 
 
 def _size(column: pl.Series) -> int:
+    """Return the largest absolute value."""
     least, most = _ends(column)
     return max(-least, most)

@@ -1,4 +1,9 @@
-"""Tables of tasks, and the long tables of figures in their folder, as one long table."""
+"""Tables of tasks, and the long tables of figures in their folder, as one long table.
+
+A *long* table has a row for each unit and measure. A table of *tasks* has a row for each piece of work, and only the
+sums of each unit's list are figures. `ROW` numbers the rows of all files through, so a file is known by its *start*.
+`NotPlainError` leaves the files to the *readers of a folder*, the slower code by which `load` reads reports.
+"""
 
 from __future__ import annotations
 
@@ -62,6 +67,7 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
     if sum(source.count for source in sources if lists_tasks(source)) < MANY_TASKS:
         raise NotPlainError
     vocabulary = Vocabulary.of(roll.bloc)
+    # Both by the start of their file.
     task_tables = {}
     figures = {}
     parts = []
@@ -70,11 +76,7 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
         heads = source.header
         if lists_tasks(source):
             task_tables[count] = TaskTable(source, vocabulary)
-            roles = {name: role for role, name in task_tables[count].columns.items()}
-            roles[task_tables[count].columns[TASK]] = (
-                VALUE  # a sum stands where its first task does
-            )
-            heads = [roles.get(name, name) for name in heads]
+            heads = _long_header(task_tables[count])
         else:
             figures[count] = source
         parts.append(Part(count, source.file, source.above, tuple(heads)))
@@ -82,7 +84,7 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
     if any(not set(LONG_TABLE_COLUMNS) <= set(source.header) for source in figures.values()):
         raise NotPlainError
     sums = task_sums(task_tables, vocabulary)
-    named = {head for part in parts for head in part.heads}
+    all_heads = {head for part in parts for head in part.heads}
     tables = []
     warnings: list[Diagnostic] = []
     for part in parts:
@@ -90,11 +92,11 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
             source = _long_table(figures[part.start], roll)
             rows = source.rows.lazy().with_columns(pl.col(ROW) + part.start)
             warnings += source.warnings
-        else:
+        else:  # a file of tasks, of which only the sums are kept
             end = part.start + task_tables[part.start].source.count
             rows = sums.rows.lazy().filter(pl.col(ROW).is_between(part.start, end, closed="left"))
-            rows = rows.drop({STAGE, BLOC} - named)
-        if STAGE in named and STAGE not in part.heads:
+            rows = rows.drop({STAGE, BLOC} - all_heads)
+        if STAGE in all_heads and STAGE not in part.heads:
             rows = rows.with_columns(pl.lit(DEFAULT_STAGE).alias(STAGE))
         tables.append(rows.collect())
     whole = _with_one_bloc(pl.concat(tables, how="diagonal"))
@@ -108,8 +110,19 @@ def joined(sources: Sequence[Source], roll: Roll) -> Source:
     )
 
 
+def _long_header(tasks: TaskTable) -> list[str]:
+    """Return the header of *tasks* by the roles of its columns, so that a message about a sum can point into it."""
+    roles = {name: role for role, name in tasks.columns.items()}
+    roles[tasks.columns[TASK]] = VALUE  # a sum stands where its first task does
+    return [roles.get(name, name) for name in tasks.source.header]
+
+
 def _long_table(source: Source, roll: Roll) -> Source:
-    """Return a table of figures as text, without what a folder would skip."""
+    """Return a table of figures as text, without what a folder would skip.
+
+    Raises:
+        NotPlainError: it has a refused row, a further column, or floats of 32 bits.
+    """
     source = without_odd_parts(evolve(source, rows=source.rows.lazy().collect()), roll)
     rows = source.rows.drop(pl.selectors.starts_with(SKIPPED))
     schema = rows.collect_schema()
@@ -128,7 +141,7 @@ def _with_one_bloc(rows: pl.DataFrame) -> pl.DataFrame:
         return rows
     blocs = rows.select(UNIT, BLOC).unique().filter(as_text(BLOC).str.strip_chars() != "")
     if blocs.is_empty() or not blocs[UNIT].is_unique().all():
-        raise NotPlainError
+        raise NotPlainError  # no unit names a bloc, or one names two
     return rows.with_columns(
         pl.col(UNIT).replace_strict(blocs[UNIT], blocs[BLOC], default=None).alias(BLOC)
     )

@@ -1,4 +1,11 @@
-"""The columns of scores. Their types follow from the covenant and the header, never from the figures."""
+"""The columns of scores. Their types follow from the covenant and the header, never from the figures.
+
+The *results* are `total`, `exact` (the total before rounding), `bonus`, `penalty`, `points:CONTENT`, `line:LINE`,
+`veto:LINE` and `tie:N`, a tie-breaker. `settled` is `exact` again, but null while that is a range.
+A result is a column of decimals with so many *places*, or of text if it may be a fraction. Its *ends* are its least
+value, under its name, and its greatest. A *wide* fraction needs over 64 bits, and may be *estimated* by rounding it.
+A *form* is the covenant with one choice of indicators in its slots.
+"""
 
 from __future__ import annotations
 
@@ -55,28 +62,29 @@ class Layout:
 
     @cached_property
     def schema(self) -> dict[str, pl.DataType]:
-        """The columns of scores before they are ranked; those that begin with `#` are for the ranks."""
-        kinds = {
-            n: pl.String() if p is None else pl.Decimal(DIGITS, p) for n, p in self.places.items()
+        """The columns of scores before they are ranked, in order. The last ones, named `#…`, only serve the ranking."""
+        types = {
+            name: pl.String() if places is None else pl.Decimal(DIGITS, places)
+            for name, places in self.places.items()
         }
         schema: dict[str, pl.DataType] = {STATUS: pl.String()}
-        schema |= dict.fromkeys((TOTAL, "low", "high"), kinds[TOTAL])
+        schema |= dict.fromkeys((TOTAL, "low", "high"), types[TOTAL])
         schema |= {
-            n: kind for n, kind in kinds.items() if n.startswith(("bonus", "penalty", "points:"))
+            name: types[name] for name in types if name.startswith(("bonus", "penalty", "points:"))
         }
         if self.has_vetoes:
             schema[VETOES] = pl.String()
-        schema |= {n: kind for n, kind in kinds.items() if n.startswith("line:")}
-        ranking = self.covenant.ranking
-        compared = kinds.get(EXACT, kinds[TOTAL])
-        if SETTLED in kinds:
+        schema |= {name: types[name] for name in types if name.startswith("line:")}
+        if SETTLED in types:
             schema[IS_OPEN] = pl.Boolean()
-        schema |= {f"{TIE}{n}": kinds[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
+        for number in range(len(self.covenant.ranking.tie_breakers)):
+            schema[f"{TIE}{number}"] = types[f"tie:{number}"]
+        compared = types.get(EXACT, types[TOTAL])
         return schema | {LOW: compared, HIGH: compared, RANKED: pl.Boolean()}
 
     @property
     def written(self) -> list[str]:
-        """The columns of a result behind unit and bloc."""
+        """The columns that users get behind unit and bloc; the ranks follow the range of the total."""
         names = [name for name in self.schema if not name.startswith("#")]
         after = names.index("high") + 1
         return [*names[:after], *RANKS, *names[after:]]
@@ -84,16 +92,13 @@ class Layout:
     def rows(self, ends: pl.DataFrame, unclassified: pl.Series, ranked: pl.Series) -> pl.DataFrame:
         """Return scores under `schema`, from both *ends* of results as `Plan.run` gives them."""
         columns = {name: settled(ends, name) for name in self.places if name in ends}
-        statuses = pl.Series([status.value for status in _STATUSES])
-        number = columns[TOTAL].is_null().cast(pl.UInt8).to_numpy(writable=True)
-        number[~ranked.to_numpy()] = _STATUSES.index(Status.EXCLUDED)
-        number[unclassified.to_numpy()] = _STATUSES.index(Status.NOT_CLASSIFIED)
-        columns[STATUS] = statuses.gather(number)
+        columns[STATUS] = _statuses(columns[TOTAL], unclassified, ranked)
         columns[RANKED] = ranked & ~unclassified
         columns[TOTAL] = only(columns[TOTAL], ~unclassified)
         columns["low"] = ends[TOTAL]
         columns["high"] = ends[TOTAL + HIGH_END_SUFFIX]
         ranking = self.covenant.ranking
+        # The columns by which units are ranked.
         compared = TOTAL if ranking.rounded else EXACT
         columns[LOW] = ends[compared]
         columns[HIGH] = ends[compared + HIGH_END_SUFFIX]
@@ -101,7 +106,8 @@ class Layout:
             columns[IS_OPEN] = columns[SETTLED].is_null()
         columns |= {f"{TIE}{n}": columns[f"tie:{n}"] for n in range(len(ranking.tie_breakers))}
         if self.has_vetoes:
-            columns[VETOES] = ends[VETOES] if VETOES in ends else _struck(ends)
+            columns[VETOES] = ends[VETOES] if VETOES in ends else _list_vetoes(ends)
+        # What these units lack, such as a line of another form, is null.
         for name in self.schema.keys() - columns.keys():
             columns[name] = pl.Series(dtype=self.schema[name]).clear(len(ends))
         return pl.DataFrame({name: columns[name] for name in self.schema})
@@ -110,7 +116,17 @@ class Layout:
 _STATUSES = (Status.FINAL, Status.PENDING, Status.EXCLUDED, Status.NOT_CLASSIFIED)
 
 
-def _struck(ends: pl.DataFrame) -> pl.Series:
+def _statuses(totals: pl.Series, unclassified: pl.Series, ranked: pl.Series) -> pl.Series:
+    statuses = pl.Series([status.value for status in _STATUSES])
+    # Indexes into `_STATUSES`, at first 0 (final) with a total and 1 (pending) without.
+    indexes = totals.is_null().cast(pl.UInt8).to_numpy(writable=True)
+    indexes[~ranked.to_numpy()] = _STATUSES.index(Status.EXCLUDED)
+    indexes[unclassified.to_numpy()] = _STATUSES.index(Status.NOT_CLASSIFIED)
+    return statuses.gather(indexes)
+
+
+def _list_vetoes(ends: pl.DataFrame) -> pl.Series:
+    """Return for each row the ids of the vetoes that surely strike, with spaces between them."""
     names = [
         name
         for name in ends.columns
@@ -147,33 +163,47 @@ def layout_of(
     names += [name for name in results if name.startswith(("line:", "tie:") if lines else "tie:")]
     if not covenant.ranking.rounded:
         names.append(EXACT)
-    given = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
-    targets = [key for form in roll.forms for key in settings_by_line(form, given)]
-    free = {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
+    places, wide = _needed_places(roll, words, names)
+    if fractions or any(word.kind is Kind.STATED for word in words.values()):
+        # Stated points may be any fraction, so all becomes text but a total that the covenant rounds.
+        is_rounded = rounds_total(covenant.rounding)
+        places |= {name: None for name in names if name != TOTAL or not is_rounded}
+    roundings = _roundings(covenant, names, decimals)
+    deciding_ranks = [name for name in names if name == EXACT or name.startswith("tie:")]
+    estimated = tuple(
+        name for name in deciding_ranks if estimates and name in wide and name not in roundings
+    )
+    roundings |= dict.fromkeys(estimated, ESTIMATE)
+    if EXACT in estimated:  # equal estimates of its two ends do not show whether it is settled
+        roundings[SETTLED] = ESTIMATE
+    places |= {name: rounded_places for name, (rounded_places, _) in roundings.items()}
+    has_vetoes = any(name.startswith(VETO) for name in results)
+    return Layout(covenant, places, has_vetoes, roundings, estimated)
+
+
+def _needed_places(
+    roll: Roll, words: Mapping[str, Word], names: Sequence[str]
+) -> tuple[dict[str, int | None], set[str]]:
+    """Return the most places that each of the results *names* needs in any form, and which of them are wide."""
+    # A target with a column in the table may differ in each row, whatever the units registered.
+    target_columns = {word.target: word for word in words.values() if word.kind is Kind.TARGET}
+    targets = [key for form in roll.forms for key in settings_by_line(form, target_columns)]
+    target_scales = {switch_symbol(Role.TARGET, *key).name: 10**FINEST for key in targets}
     same = {
-        n: value for n, value in _signed_alike(roll).items() if n not in free and n not in words
+        name: value
+        for name, value in _signed_alike(roll).items()
+        if name not in target_scales and name not in words
     }
     places: dict[str, int | None] = dict.fromkeys(names, 0)
     wide = set()
-    for of_form in denominators_of(roll, names, same, {**roll.scales, **free}):
+    for of_form in denominators_of(roll, names, same, {**roll.scales, **target_scales}):
         for name, denominators in of_form.items():
             before = places[name]
             needed = places_of(denominators)
             places[name] = None if needed is None or before is None else max(needed, before)
-            if estimates and max(denominators) > LARGEST:
+            if max(denominators) > LARGEST:
                 wide.add(name)
-    if fractions or any(word.kind is Kind.STATED for word in words.values()):
-        is_rounded = rounds_total(covenant.rounding)
-        places |= {name: None for name in names if name != TOTAL or not is_rounded}
-    roundings = _roundings(covenant, names, decimals)
-    deciding = [name for name in names if name == EXACT or name.startswith("tie:")]
-    estimated = tuple(name for name in deciding if name in wide and name not in roundings)
-    roundings |= dict.fromkeys(estimated, ESTIMATE)
-    if EXACT in estimated:
-        roundings[SETTLED] = ESTIMATE
-    places |= {name: rounding[0] for name, rounding in roundings.items()}
-    has_vetoes = any(name.startswith(VETO) for name in results)
-    return Layout(covenant, places, has_vetoes, roundings, estimated)
+    return places, wide
 
 
 def _roundings(
@@ -190,8 +220,9 @@ def _roundings(
 
 
 def _signed_alike(roll: Roll) -> dict[str, Fraction]:
-    """Return the symbols that all registrations decide in the same way."""
+    """Return the values that all registrations share, by symbol: targets, built-in facts, and what is in force."""
     answers: dict[str, set[Fraction | bool | None]] = {}
+    # A peer stands for all registrations that differ from it only in name and targets.
     for peer in roll.table[PEER].unique(maintain_order=True):
         situation = roll.situation(peer)
         for name, holds in situation.evidence.participation.in_force_by_name.items():

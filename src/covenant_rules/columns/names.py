@@ -3,6 +3,10 @@
 A measure has its id (`measure@period` where the covenant has periods). What a report or a registration
 says beside measures has the same words as there: `points:ID`, `waiver:LINE`, `not_applicable:ID`,
 `invalid:MEASURE`, `target:ID.SETTING` and `ranked`.
+
+A `Word` is the meaning of one such name. A *mark* is a special row that holds yes or no, and a *node* is a content or
+a criterion. A *form* is the covenant with one choice of indicators in its slots.
+A *wide* table has a column for each name; a *long* one has the names under `measure` and the figures under `value`.
 """
 
 from __future__ import annotations
@@ -98,7 +102,7 @@ class Word:
 
     def number(self, cell: object, decimal_mark: str | None = None) -> Fraction:
         """Return the figure or the target in a cell that is not blank, or raise NumberError."""
-        if self.unit is None:
+        if self.unit is None:  # it is no target
             return parse_value(cell, self.quantity, title=self.title, decimal_mark=decimal_mark)
         if isinstance(cell, str):
             target = self.unit.read(cell, decimal_mark)
@@ -118,7 +122,7 @@ class Word:
 
     @property
     def heading(self) -> str:
-        """The name under which the table has it."""
+        """The name in the table's header. It differs from `name` for agreed points, which are scored as stated ones."""
         return f"{AGREED}:{self.key}" if self.is_agreed else self.name
 
     @property
@@ -149,7 +153,7 @@ class Vocabulary:
 
 @once_per_value
 def _refusal(covenant: Covenant, name: str) -> Diagnostic:
-    """Return what a folder is told of a cell under *name*."""
+    """Return the error for an unknown *name*, by reading a made-up cell under it as a folder's report."""
     cell = Cell("-", DEFAULT_STAGE, name, "1", "-", Origin(Grid("", {})), 1, 1)
     problems: list[Diagnostic] = []
     attach_reports(Bloc(covenant, ()), [cell], problems)
@@ -192,33 +196,38 @@ def _way_of_reading(target: Word) -> tuple[Quantity, int, int | None]:
 def _words(covenant: Covenant) -> Iterator[Word]:
     """Yield what a table may say of one form of a covenant."""
     yield Word(Kind.RANKED, Kind.RANKED, SWITCH)
-    undecided = {
+    # A figure can be rejected only if all its lines say what happens then.
+    not_rejectable = {
         name for line in covenant.lines if line.when_invalid is None for name in line.measures
     }
     for period in covenant.period_ids:
         for name, measure in covenant.measures.items():
             yield Word(Kind.MEASURE, id_at_period(name, period), measure.quantity, measure.title.vi)
-            if name not in undecided:
+            if name not in not_rejectable:
                 yield Word(Kind.INVALID, id_at_period(name, period), SWITCH)
-    for one in covenant.periods:
-        if one.valid != ALWAYS:
-            yield Word(Kind.NOT_APPLICABLE, one.mark, SWITCH)
-    for period in dict.fromkeys([None, *covenant.period_ids]):
+    for part_of_year in covenant.periods:
+        if part_of_year.valid != ALWAYS:  # it has dates
+            yield Word(Kind.NOT_APPLICABLE, part_of_year.mark, SWITCH)
+    for period in dict.fromkeys([None, *covenant.period_ids]):  # None is the whole year
         yield from _marks(covenant, period)
     yield from _targets(covenant)
 
 
 def _targets(covenant: Covenant) -> Iterator[Word]:
+    """Yield a word for each name under which a table may give a setting that the covenant leaves to the units."""
     for line in covenant.lines:
         for symbol in symbols(line.formula):
             role, key = split_variable_name(symbol.name)
             if role is Role.TARGET:
-                free = evolve(symbol.quantity, decimals=None, step=None)
-                setting = Setting(line.rule, key[1], line.bound)
+                setting_name = key[1]  # the symbol is `target:LINE:SETTING`
+                # A target may be finer than the figure that it is compared with.
+                quantity = evolve(symbol.quantity, decimals=None, step=None)
+                setting = Setting(line.rule, setting_name, line.bound)
                 unit = setting_unit(setting, symbol.quantity, line.sources, covenant)
+                # The title of an amount may say that it is counted in millions.
                 title = (unit.title or "") if unit.quantity.unit in AMOUNT_UNITS else ""
-                for name in setting_names(covenant)[line.id, key[1]]:
-                    yield Word(Kind.TARGET, ".".join(name), free, title, unit=unit)
+                for name in setting_names(covenant)[line.id, setting_name]:
+                    yield Word(Kind.TARGET, ".".join(name), quantity, title, unit=unit)
 
 
 def _marks(covenant: Covenant, period: str | None) -> Iterator[Word]:
@@ -255,8 +264,10 @@ def read_header(names: Sequence[str], known: Vocabulary) -> dict[str, Word]:
             problems.append(diagnostic("E502", column=name))
         if name in heads:
             continue
-        strange = diagnostic("E503", column=name, columns=", ".join(heads)) if is_long else None
-        word = strange or known.read(name)
+        if is_long:  # such a table has no further columns
+            problems.append(diagnostic("E503", column=name, columns=", ".join(heads)))
+            continue
+        word = known.read(name)
         if isinstance(word, Diagnostic):
             problems.append(word)
         else:

@@ -1,12 +1,14 @@
 """Exact ranks from rounded numbers.
 
-Rounding never reverses an order, so units whose estimates differ stand as their exact results do.
-Only the units that share an estimate within their bloc are computed exactly.
+An *estimate* is a result that was rounded because its exact fraction is costly. Rounding never reverses an order, so
+units whose estimates differ stand as their exact results do. Only those that share one in their bloc are computed
+exactly. The results are the unrounded total, `EXACT`, whose two *ends* stand under `LOW` and `HIGH`, and the
+tie-breakers `tie:N`. A total is *open* while its ends differ. `GROUP` numbers the blocs.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 import numpy as np
 import polars as pl
@@ -22,29 +24,49 @@ Exact = Callable[[Mask], pl.DataFrame]
 
 
 def in_exact_order(table: pl.DataFrame, estimated: Sequence[str], exact: Exact) -> pl.DataFrame:
-    """Return a *table* for `ranking.ranks` with numbers that compare like the exact *estimated* results."""
+    """Return *table* with numbers that sort like the exact results in place of the *estimated* ones.
+
+    *exact* computes those results for some rows.
+    """
+    # The column of each estimated tie-breaker, such as `#tie0` for `tie:0`.
     breakers = {name: TIE + name.removeprefix("tie:") for name in estimated if name != EXACT}
-    is_close = np.zeros(len(table), bool)
+    is_close = _close_rows(table, breakers.values(), is_total_estimated=EXACT in estimated)
+    if not is_close.any():
+        return table
+    results = exact(is_close)
+    for name, column in breakers.items():
+        table = _refined(table, is_close, {column: results[name]})
     if EXACT in estimated:
+        ends = {LOW: results[EXACT], HIGH: results[EXACT + HIGH_END_SUFFIX]}
+        table = _refined(table, is_close, ends)
+    return table
+
+
+def _close_rows(table: pl.DataFrame, breakers: Iterable[str], *, is_total_estimated: bool) -> Mask:
+    """Return the ranked rows that estimates cannot order: by the total, or by one of the columns *breakers*."""
+    is_close = np.zeros(len(table), bool)
+    if is_total_estimated:
         is_close |= _shares_an_end(table, table[IS_OPEN].fill_null(value=False).to_numpy())
-    for column in breakers.values():  # which count only between equal totals
+    for column in breakers:  # a tie-breaker counts only between equal totals
         has_two_ends = table[LOW].ne_missing(table[HIGH]).to_numpy()
         is_close |= _shares_an_end(table, has_two_ends, column) & _is_known(table[column])
     is_close &= table[RANKED].to_numpy()
-    if not is_close.any():
-        return table
-    ends = exact(is_close)
-    compared = [{column: name} for name, column in breakers.items()]
-    if EXACT in estimated:
-        compared.append({LOW: EXACT, HIGH: EXACT + HIGH_END_SUFFIX})
-    for names in compared:
-        orders = comparable([ends[name] for name in names.values()])
-        for column, order in zip(names, orders, strict=True):
-            finer = np.zeros(len(table), np.int64)
-            finer[is_close] = order.fill_null(0).to_numpy()
-            # Each row has two ends, so no order reaches the next estimate.
-            spread = pl.col(column).to_physical() * (2 * len(ends))
-            table = table.with_columns(spread + pl.Series(finer))
+    return is_close
+
+
+def _refined(table: pl.DataFrame, is_close: Mask, exact: Mapping[str, pl.Series]) -> pl.DataFrame:
+    """Return *table* with whole numbers in the columns of *exact*, which has their exact values in the close rows.
+
+    An estimate's digits are multiplied to make room, and the value's place in the exact order is added.
+    With two close rows the factor is 4, so the estimates 7, 7 and 8 may become 29, 28 and 32.
+    """
+    places_by_column = comparable(list(exact.values()))
+    for column, places in zip(exact, places_by_column, strict=True):
+        added = np.zeros(len(table), np.int64)
+        added[is_close] = places.fill_null(0).to_numpy()
+        # A close row has at most two values, its ends, so no place reaches the next estimate.
+        spread = pl.col(column).to_physical() * (2 * len(places))
+        table = table.with_columns(spread + pl.Series(added))
     return table
 
 
@@ -55,7 +77,7 @@ def _shares_an_end(table: pl.DataFrame, is_open: Mask, *alike: str) -> Mask:
     """
     lows = table.select(GROUP, LOW, *alike)
     highs = table.filter(is_open).select(GROUP, pl.col(HIGH).alias(LOW), *alike)
-    ends = pl.concat([lows, highs])
+    ends = pl.concat([lows, highs])  # the low end of every row, then the high ends of the open ones
     is_shared = _is_repeated(ends) & _is_known(ends[LOW])
     rows = is_shared[: len(table)]
     rows[is_open] |= is_shared[len(table) :]

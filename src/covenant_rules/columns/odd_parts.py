@@ -1,7 +1,8 @@
 """Extra columns and odd rows of a table, such as a phone number, a total, or a unit named by its title.
 
-Columns pick the suspect rows, and the readers of a folder are shown the header and those rows alone. What they
-skip is left out with their warnings, so that the rest of the table stays in columns, whatever its size.
+Columns pick the suspect rows. The *readers of a folder*, the slower code by which `load` reads reports, get only a
+*sample* of the header and those rows. What they skip is left out with their warnings, so that the rest of the table
+stays in columns, whatever its size. `ROW` numbers the rows from 0, and the *roll* holds the registrations.
 """
 
 from __future__ import annotations
@@ -39,6 +40,7 @@ def without_odd_parts(source: Source, roll: Roll) -> Source:
     Raises:
         NotPlainError: the readers of a folder must see the whole table.
     """
+    # The columns that are no figure, target or special row of this covenant.
     others = [name for name in source.header if name not in roll.known.words]
     unit_columns = [name for name in others if column_role(name) in (UNIT, PERSON)]
     if not unit_columns or not source.count:
@@ -48,7 +50,7 @@ def without_odd_parts(source: Source, roll: Roll) -> Source:
         source, conditions = _unknown_units(source, unit_column, roll)
     else:
         conditions = _doubtful_units(source, unit_column, Vocabulary.of(roll.bloc))
-    if source.bad:
+    if source.bad:  # rows that do not fit the header
         conditions.append(pl.col(ROW).is_in(list(source.bad)))
     extra_columns = [name for name in others if name not in (*HEADS, MEASURE, VALUE)]
     if not conditions and not extra_columns:
@@ -59,6 +61,7 @@ def without_odd_parts(source: Source, roll: Roll) -> Source:
     sample = source.rows.lazy().filter(is_shown).head(MAX_ODD_ROWS).collect()
     if len(sample) < MAX_ODD_ROWS:
         return _as_read(source, sample, unit_column, Vocabulary.of(roll.bloc))
+    # There are too many odd rows for a sample.
     if roll.bloc.registrations:
         return source  # each unknown name is refused
     raise NotPlainError
@@ -68,9 +71,10 @@ def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source
     """Return *source* with ids in place of exact titles, and the condition that a row has another name."""
     unit = as_text(unit_column)
     names = source.column(unit)
-    if roll.rows_by_id(names) is not None:
+    if roll.rows_by_id(names) is not None:  # all are ids already
         return source, []
     unknown = names.filter(~names.is_in(roll.table[ID].implode())).unique().to_frame("name")
+    # An id that passed through a float has gained a decimal: `12.0` is the unit `12`.
     code = pl.col("name").str.extract(FLOAT_CODE)
     unknown = unknown.join(roll.titles, on="name", how="left").with_columns(
         pl.col(ID).fill_null(pl.when(code.is_in(roll.table[ID].implode())).then(code))
@@ -84,7 +88,11 @@ def _unknown_units(source: Source, unit_column: str, roll: Roll) -> tuple[Source
 
 
 def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) -> list[pl.Expr]:
-    """Return conditions of which one holds in every row that may be no unit."""
+    """Return conditions of which one holds in every row that may be no unit, in a table without registrations.
+
+    Such a row has a name like "Tổng cộng" (total), repeats the header, names the post of a signer, or lacks the
+    serial number that other rows have.
+    """
     unit = as_text(unit_column)
     names = source.column(unit)
     bare = bare_names(names)
@@ -95,7 +103,8 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
     names = names.filter(is_doubtful)
     bare = bare.filter(is_doubtful)
     if source.count < MAX_COMPARED_ROWS and Label.DOUBTFUL in map(label_kind, names.unique()):
-        return [pl.col(ROW).is_not_null()]  # Its figures must be compared with all the others.
+        # Only a comparison with all other rows shows whether such a row is their total, so take every row.
+        return [pl.col(ROW).is_not_null()]
     is_signer = bare.str.contains(SIGNER) & ~bare.str.contains(NO_UNIT)
     figures = [name for name in source.header if name == VALUE or vocabulary.measure(name)]
     has_figures = [as_text(name).str.contains("^[0-9][0-9.,]*$") for name in figures]
@@ -105,15 +114,21 @@ def _doubtful_units(source: Source, unit_column: str, vocabulary: Vocabulary) ->
         is_odd |= unit.is_in(names.filter(is_signer).implode()) & lacks_figures
     unnumbered = [~serial.str.contains("^[0-9]+$") for serial in serials]
     if unnumbered and source.column(unnumbered[0]).any():
+        # A heading is numbered like `II`, or has neither a number nor figures.
         is_odd |= serials[0].str.contains("^[^0-9]") | (unnumbered[0] & lacks_figures)
     elif not len(names):
         return []
     # Under a signature, rows without figures are names of signers.
-    return [is_odd | (lacks_figures & (is_odd & lacks_figures).cum_max())]
+    is_below_signature = (is_odd & lacks_figures).cum_max()
+    return [is_odd | (lacks_figures & is_below_signature)]
 
 
 def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
-    """Return the rows that show what each column holds, and those that name a unit of money beside the figures."""
+    """Return the rows that every sample needs, so that the readers understand each column.
+
+    These are the first two, the first filled one of each column, the first mention of each unit of money in an extra
+    column, and in a long table the first filled and the first empty row of each measure.
+    """
     schema = source.rows.collect_schema()
     row = pl.col(ROW)
     firsts = [row.head(2)]  # the first may number the columns
@@ -128,6 +143,7 @@ def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
     if MEASURE in schema and VALUE in schema:
         is_first = pl.struct(MEASURE, as_text(VALUE) == "").is_first_distinct()
         firsts.append(row.filter(is_first))
+    # The selections differ in length, so each becomes a list in the single row of one query.
     lists = [rows.implode().alias(str(number)) for number, rows in enumerate(firsts)]
     return [row for rows in source.rows.lazy().select(lists).collect().row(0) for row in rows]
 
@@ -135,10 +151,15 @@ def _telling_rows(source: Source, extra_columns: Sequence[str]) -> list[int]:
 def _as_read(
     source: Source, sample: pl.DataFrame, unit_column: str, vocabulary: Vocabulary
 ) -> Source:
-    """Return *source* as the readers of a folder take the rows of *sample*."""
+    """Let the readers of a folder read *sample*, and return the whole *source* changed as they would change it.
+
+    The rows that they skip are dropped, the names that they know become ids, and the columns that they do not read
+    are marked as `SKIPPED`.
+    """
     header = source.header
     first_line = source.above + 1
     values = {row + first_line: cells for row, *cells in sample.select(ROW, *header).rows()}
+    # Rows in which a decimal comma, as in `95,5`, may have split a number into two cells of a CSV file.
     parted = {row for row, (cell,) in source.bad.items() if cell.found.code == PARTED_NUMBER}
     grid = Grid(
         source.file,
@@ -150,6 +171,7 @@ def _as_read(
     if not tables or tables[0].layout.unknown or tables[0].layout.repeated:
         return source  # `table_of` says what is wrong with the header
     layout = tables[0].layout
+    # The readers must find the units and the header where columns assumed them.
     is_as_assumed = layout.roles.get(UNIT) == header.index(unit_column) + 1
     is_as_assumed &= list(layout.header.rows) == [source.above]
     if not is_as_assumed or not all(_is_like_first(table, tables[0]) for table in tables):
@@ -160,12 +182,7 @@ def _as_read(
     kept = {line - first_line for table in tables for line in table.rows}
     skipped = set(sample[ROW]) - kept
     rows = source.rows.filter(~pl.col(ROW).is_in(list(skipped))) if skipped else source.rows
-    ids = {}
-    for written in sample[unit_column].cast(pl.String).drop_nulls().unique():
-        name = clean_text(written)
-        if name in names and vocabulary.unit(name) not in (None, written):
-            ids[written] = vocabulary.unit(name)
-    if ids:
+    if ids := _ids_by_spelling(sample[unit_column], names, vocabulary):
         rows = rows.with_columns(pl.col(unit_column).cast(pl.String).replace(ids))
     unread = {*layout.skipped, *(set(range(1, len(header) + 1)) - layout.read_columns)}
     rows = rows.rename({header[column - 1]: f"{SKIPPED}{column}" for column in unread})
@@ -174,18 +191,30 @@ def _as_read(
         for error in problems
         if error.span and error.code == PARTED_NUMBER
     }
-    sound = skipped | (parted - refused)
+    no_longer_bad = skipped | (parted - refused)
     return evolve(
         source,
         rows=rows,
         count=source.count - len(skipped),
-        bad={row: cells for row, cells in source.bad.items() if row not in sound},
+        bad={row: cells for row, cells in source.bad.items() if row not in no_longer_bad},
         warnings=tuple(
             problem
             for problem in problems
             if problem.severity is Severity.WARNING and problem.code not in OF_ALL_ROWS
         ),
     )
+
+
+def _ids_by_spelling(
+    units: pl.Series, read_names: set[str], vocabulary: Vocabulary
+) -> dict[str, str | None]:
+    """Return the id for each other spelling of a registered unit, if the readers took it for a unit's name."""
+    ids = {}
+    for written in units.cast(pl.String).drop_nulls().unique():
+        name = clean_text(written)
+        if name in read_names and vocabulary.unit(name) not in (None, written):
+            ids[written] = vocabulary.unit(name)
+    return ids
 
 
 def _is_like_first(table: Table, first: Table) -> bool:

@@ -1,4 +1,4 @@
-"""What is asked of a table, and what comes of it, whichever way it is scored."""
+"""The request to score a table, and its outcome, whether it is scored as columns or unit by unit."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def minimal_bloc(covenant: Bloc | Covenant, registrations: Sequence[Registration
         return Bloc(covenant, registrations)
     require_type(covenant, Bloc, "covenant")
     registrations = registrations or covenant.registrations
-    if covenant.links.figures:
+    if covenant.links.figures:  # figures that are taken from other years must be kept
         return evolve(covenant, registrations=registrations, reports=())
     return Bloc(covenant.covenant, registrations)
 
@@ -116,8 +116,11 @@ class Outcome:
     exact: Exact | None = None
 
     def ranked(self) -> pl.LazyFrame:
-        """Return the result as users get it."""
-        compared = self.rows.select("^#.*$").collect()
+        """Return the scores as users get them: with ranks, and without the working columns."""
+        compared = self.rows.select(
+            "^#.*$"
+        ).collect()  # the working columns, by which units are ranked
+        # Some totals or tie-breakers were only estimated, so those that look equal are compared exactly.
         if self.exact is not None and self.layout.estimated:
             compared = in_exact_order(compared, self.layout.estimated, self.exact)
         places = ranks(compared, self.layout.covenant.ranking)

@@ -1,7 +1,13 @@
-"""Plans: formulas ready to be run for many units at a time, as exactly as the fold of one.
+"""Plans: formulas ready to be run for many units at a time, with the very results that one unit alone would get.
 
-Rows are run as columns by numpy. Where evidence is missing, the formulas of the two ends are run.
-Where the fold would narrow a range by trying values, these are tried as columns; few such rows are folded.
+There are two ways to compute. A *program* is the formulas as steps over whole numbers, which numpy runs over columns.
+The *fold* evaluates them for one row with exact fractions. It is slow, and takes what programs leave *undecided*.
+
+`Known` holds the inputs: a column for each symbol, and under `same` the values that all rows share. A null is a *gap*.
+With a gap a result is a range, and a program computes its low and high *ends*; it is *settled* where they meet.
+Where the fold would narrow a range by *trying* every value of a missing figure, these are tried as columns too.
+A *switch* is a symbol that is 1 or 0, such as whether a criterion applies. `places` names the wanted results,
+each with its number of decimals, or with None if it is written as text.
 """
 
 from __future__ import annotations
@@ -69,9 +75,11 @@ ROW = "#row"
 # After the name of a rounded result: its exact value, and whether the two ends of that differ.
 UNROUNDED = "#unrounded"
 APART = "#apart"
+# The roles of symbols that may have gaps; a figure has the role None.
 MAY_BE_MISSING = (None, Role.TARGET, Role.SLOT, Role.BLOC)
+# The switches that decide which parts of a formula count.
 SHAPING = (Role.APPLIES, Role.IN_FORCE, Role.PRESENT)
-Made = TypeVar("Made")
+Cached = TypeVar("Cached")
 Places = Mapping[str, int | None]  # how many decimals write a result; None: it may be a fraction
 Roundings = Mapping[str, tuple[int, RoundingMode]]  # the results that are wanted rounded
 NO_ROUNDINGS: Roundings = FrozenDict()
@@ -82,24 +90,24 @@ class Plan:
     """Formulas by name, with the programs that were made of them so far."""
 
     results: dict[str, Node]
-    _seen: int = field(default=0, init=False, repr=False)
-    _made: dict[Any, Any] = field(factory=dict, init=False, repr=False)
+    _rows_seen: int = field(default=0, init=False, repr=False)
+    _cache: dict[Any, Any] = field(factory=dict, init=False, repr=False)
 
     def symbols(self, names: Collection[str] | None = None) -> tuple[Symbol, ...]:
-        """Return what a run of some results needs, or of all; `split_variable_name` tells what each is."""
+        """Return the symbols in the formulas of the results *names*, or of all results."""
         wanted = tuple(self.results if names is None else names)
         return self._once(
-            ("symbols", wanted), lambda: symbols(*map(self.results.__getitem__, wanted))
+            ("symbols", wanted), lambda: symbols(*(self.results[name] for name in wanted))
         )
 
-    def _once(self, key: Hashable, build: Callable[[], Made]) -> Made:
-        """Return what *build* gave for *key* before, or gives now."""
-        made: Made | None = self._made.get(key)
-        if made is None:
-            if len(self._made) >= MAX_KEPT:
-                self._made.clear()
-            made = self._made.setdefault(key, build())
-        return made
+    def _once(self, key: Hashable, build: Callable[[], Cached]) -> Cached:
+        """Return the cached value for *key*; the first call builds it."""
+        value: Cached | None = self._cache.get(key)
+        if value is None:
+            if len(self._cache) >= MAX_KEPT:
+                self._cache.clear()
+            value = self._cache.setdefault(key, build())
+        return value
 
     def denominators(
         self,
@@ -117,6 +125,7 @@ class Plan:
         same: Mapping[str, Shape | Fraction],
         scales: Mapping[str, int],
     ) -> dict[str, tuple[int, int]]:
+        """Make a program for any figures that the quantities allow, and return the bounds of its denominators."""
         shapes: dict[str, Shape | Fraction] = {}
         for symbol in self.symbols(names):
             name, quantity = symbol.name, symbol.quantity
@@ -125,7 +134,7 @@ class Plan:
             scale = lcm(scales.get(name, 1), 10**decimals, *ends)
             shapes[name] = same[name] if name in same else shape(quantity, scale)
             role, key = split_variable_name(name)
-            if role is Role.BLOC and key[0] == "mean":
+            if role is Role.BLOC and key[0] == "mean":  # it is divided by any number of units
                 shapes[name + DENOMINATOR_SUFFIX] = Shape((1, UNBOUNDED_LIMIT))
         program = lower_to_program({name: self.results[name] for name in names}, shapes)
         return {name: program.bounds[bottom] for name, (_, bottom) in program.results.items()}
@@ -147,35 +156,33 @@ class Plan:
             ColumnNotFoundError: a symbol of these results has no column.
         """
         has_gaps = bool(known.gaps(self.symbols(places)))
-        self._seen += len(known.table)
-        if self._seen <= FEW or known.table.is_empty():
+        self._rows_seen += len(known.table)
+        if self._rows_seen <= FEW or known.table.is_empty():  # not yet worth making a program
             return self._folded(known, places, if_settled, roundings)
         # Within a program a rounding is mostly decided by an estimate, which saves the wide fraction.
         key = ("rounded", frozenset(if_settled), *roundings.items())
         rounded = self._once(key, lambda: self._rounded(roundings, if_settled))
         waiting = np.ones(len(known.table), bool)
         parts = []
+        # Programs decide what they can, and the fold takes the rows that still wait after them.
         with suppress(UnsupportedFormulaError):
             if has_gaps:
-                known = evolve(known, same={**known.same, **self._idle(places, known.same)})
-            for rows, numbers, doubtful in rounded.passes(places, known, waiting):
-                columns = _columns(places, numbers, doubtful, if_settled)
-                parts.append((rows[~doubtful], columns))
-                waiting[rows[~doubtful]] = False
+                known = evolve(known, same={**known.same, **self._stand_ins(places, known.same)})
+            for rows, numbers, undecided in rounded.passes(places, known, waiting):
+                columns = _columns(places, numbers, undecided, if_settled)
+                parts.append((rows[~undecided], columns))
+                waiting[rows[~undecided]] = False
         if waiting.any():
             rows = np.flatnonzero(waiting)
             parts.append((rows, self._folded(known.filter(waiting), places, if_settled, roundings)))
-        if len(parts) == 1:
-            return parts[0][1]
-        order = np.empty(len(waiting), np.int64)
-        order[np.concatenate([rows for rows, _ in parts])] = np.arange(len(order))
-        return pl.concat([columns for _, columns in parts])[order]
+        return _in_row_order(parts, len(waiting))
 
     def passes(
         self, names: Collection[str], known: Known, waiting: Mask
     ) -> Iterator[tuple[Ints, Results, Mask]]:
-        """Yield rows, their results and those of them that stay undecided, the cheapest way first.
+        """Yield for each pass its rows, their results, and which of them stay undecided.
 
+        The cheapest comes first: complete rows, then the ends of ranges, and then trials of missing values.
         The caller strikes the decided rows off *waiting* before the next pass.
         """
         gaps = known.gaps(self.symbols(names))
@@ -188,21 +195,32 @@ class Plan:
         # and Python's integers would then compute the complete rows too, five times slower.
         if np.count_nonzero(is_complete) >= WORTH_A_PROGRAM:
             yield np.flatnonzero(is_complete), *self.values(names, known.filter(is_complete))
+        # Only its unrounded ends tell whether a rounded result is settled.
         names = [*names, *(name + UNROUNDED for name in names if name + UNROUNDED in self.results)]
         yield np.flatnonzero(waiting), *self._ranges(names, known.filter(waiting))
-        if np.count_nonzero(waiting) <= FEW:
-            return
+        if np.count_nonzero(waiting) > FEW:
+            yield from self._trials(names, known, is_missing, waiting)
+
+    def _trials(
+        self, names: Collection[str], known: Known, is_missing: pl.DataFrame, waiting: Mask
+    ) -> Iterator[tuple[Ints, Results, Mask]]:
+        """Yield a pass for each group of *waiting* rows that lack the same symbols, by trying all values of these.
+
+        A group is left to the fold if it has too few rows to pay for so many runs.
+        """
+        gaps = is_missing.columns
         symbols = {symbol.name: symbol for symbol in self.symbols(names)}
         undecided = is_missing.with_row_index(ROW).filter(waiting)
-        for pattern, alike in undecided.partition_by(gaps, as_dict=True).items():
+        for pattern, group in undecided.partition_by(gaps, as_dict=True).items():
             missing = [symbols[name] for name in compress(gaps, pattern)]
             count = count_of_trials(missing, known)
-            if missing and count is not None and count * ROWS_FOR_A_TRIAL <= len(alike):
-                own = evolve(known, table=known.table[alike[ROW]])
-                runs = (self.values(names, tried) for tried in filled(missing, own))
-                yield alike[ROW].to_numpy(), *ends_of(runs)
+            if missing and count is not None and count * ROWS_FOR_A_TRIAL <= len(group):
+                of_group = evolve(known, table=known.table[group[ROW]])
+                runs = (self.values(names, tried) for tried in filled(missing, of_group))
+                yield group[ROW].to_numpy(), *ends_of(runs)
 
     def _rounded(self, roundings: Roundings, if_settled: Collection[str]) -> Plan:
+        """Return a plan whose formulas do the *roundings* themselves."""
         if not roundings:
             return self
         results = dict(self.results)
@@ -212,22 +230,24 @@ class Plan:
                 results[name + UNROUNDED] = self.results[name]
         return Plan(results)
 
-    def _idle(self, names: Collection[str], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
+    def _stand_ins(
+        self, names: Collection[str], same: Mapping[str, Fraction]
+    ) -> dict[str, Fraction]:
         """Return any value for each symbol that cannot count, such as a leader's figure where no row is a leader's."""
         roots = [self.results[name] for name in names]
-        return self._once(("idle", *names, *same.items()), lambda: _idle_symbols(roots, same))
+        return self._once(("idle", *names, *same.items()), lambda: _unused_symbols(roots, same))
 
     def values(self, names: Collection[str], known: Known) -> tuple[Results, Mask]:
         """Return results where everything is known, and which rows only the fold can decide.
 
         Raises:
-            BeyondError: the fold must decide all rows.
+            UnsupportedFormulaError: the fold must decide all rows.
         """
         shapes = known.shapes(self.symbols(names))
         key = ("program", *names, *shapes.values())
         roots = {name: self.results[name] for name in names}
         runner = self._once(key, lambda: ColumnProgram(lower_to_program(roots, shapes)))
-        if runner.program.beyond:
+        if runner.program.beyond:  # it has a function that only the fold can compute
             raise UnsupportedFormulaError
         return runner.run(known.arrays(runner.program.inputs), len(known.table))
 
@@ -235,27 +255,29 @@ class Plan:
         """Return both ends of results, and which rows only the fold can decide."""
         varying = [symbol for symbol in self.symbols(names) if symbol.name not in known.same]
         # All that could be missing counts as open, so that one program serves all rows of a file.
-        opened = [
-            symbol for symbol in varying if split_variable_name(symbol.name)[0] in MAY_BE_MISSING
-        ]
+        opened = [symbol for symbol in varying if _role_of(symbol) in MAY_BE_MISSING]
         key = ("ends", *names, *known.same.items())
         ends = self._once(key, lambda: self._ends(names, known.same, opened))
-        numbers, doubtful = ends.values(ends.results, known.with_ends(opened))
-        doubtful |= holds(numbers[UNDECIDED])
-        switches = [s.name for s in varying if split_variable_name(s.name)[0] in SHAPING]
-        doubtful |= self._rows_to_try(names, known, switches)
-        return numbers, doubtful
+        numbers, undecided = ends.values(ends.results, known.with_ends(opened))
+        undecided |= holds(numbers[UNDECIDED])
+        switches = [symbol.name for symbol in varying if _role_of(symbol) in SHAPING]
+        # Trying values may give the fold a narrower range than the formulas of the ends do.
+        undecided |= self._rows_to_try(names, known, switches)
+        return numbers, undecided
 
     def _ends(
         self, names: Collection[str], same: Mapping[str, Fraction], opened: Sequence[Symbol]
     ) -> Plan:
+        """Return a plan for the two ends of the results *names*, where each of the *opened* symbols may be a range."""
         roots = {name: self.results[name] for name in names}
         limits = _limits([*roots.values()], same)
         open_names = {symbol.name for symbol in opened}
         ends = end_formulas(roots, limits, open_names)
         for name in names:
-            if name.endswith(UNROUNDED):  # a comparison is estimated, and an end is not
-                # No estimate can tell that two ends are equal, so those of a complete row are set apart.
+            if name.endswith(UNROUNDED):
+                # Of these ends it only matters whether they differ, and floats can decide a comparison cheaply.
+                # But they cannot prove equality. So a complete row, whose ends are equal, is asked whether they
+                # lie over 1 apart, which is clearly false.
                 margin = tree.when(_has_gap(roots[name], limits, open_names), tree.ZERO, tree.ONE)
                 ends[name + APART] = _pop_ends_differ(ends, name, margin)
         return Plan(ends)
@@ -266,7 +288,12 @@ class Plan:
         More is proved of a formula once its *switches* are set, so rows that share them are asked again.
         """
         roots = [self.results[name] for name in names]
-        partly_known = frozenset(n[:-1] for n in known.table.columns if n.endswith(LOW_END_SUFFIX))
+        # The symbols that have ends of their own, such as the aggregates of a bloc.
+        partly_known = frozenset(
+            column.removesuffix(LOW_END_SUFFIX)
+            for column in known.table.columns
+            if column.endswith(LOW_END_SUFFIX)
+        )
         key = ("trial", partly_known, *names, *known.same.items())
         tried = self._once(
             key, lambda: needs_trial(roots, _limits(roots, known.same), partly_known)
@@ -292,14 +319,15 @@ class Plan:
         calculation = self._once(("calculation", *places), lambda: Calculation.of(nodes))
         columns = {symbol.name: known.ranges(symbol) for symbol in self.symbols(places)}
         rows = [*zip(*columns.values(), strict=True)] if columns else [()] * len(known.table)
-        answers = {
+        # Rows with equal inputs are folded once.
+        by_inputs = {
             row: _fold(nodes, dict(zip(columns, row, strict=True)), calculation)
             for row in dict.fromkeys(rows)
         }
-        found = [answers[row] for row in rows]
+        folded_rows = [by_inputs[row] for row in rows]
         results = {}
-        for place, (name, decimals) in enumerate(places.items()):
-            ends = [row[place] for row in found]
+        for index, (name, decimals) in enumerate(places.items()):
+            ends = [row[index] for row in folded_rows]
             if name in roundings:
                 rounding = roundings[name]
                 ends = [
@@ -313,10 +341,30 @@ class Plan:
 
 
 def places_of(denominators: tuple[int, int]) -> int | None:
-    """Return how many decimals write every value of a result; None where some value has no such end."""
+    """Return how many decimals write a result with this least and greatest denominator; None if it needs text.
+
+    >>> places_of((8, 8)), places_of((3, 3)), places_of((1, 100))
+    (3, None, None)
+    """
     least, most = denominators
     places = decimal_places(Fraction(1, least)) if least == most else None
     return None if places is None or places > PLACES else places
+
+
+def _role_of(symbol: Symbol) -> Role | None:
+    role, _ = split_variable_name(symbol.name)
+    return role
+
+
+def _in_row_order(parts: Sequence[tuple[Ints, pl.DataFrame]], row_count: int) -> pl.DataFrame:
+    """Join *parts*, each of which is the numbers of some rows and their results, in the order of the rows."""
+    if len(parts) == 1:
+        [(_, columns)] = parts
+        return columns
+    # Invert the permutation: if the parts have the rows 2, 0, 1, then the rows stand at 1, 2, 0.
+    positions = np.empty(row_count, np.int64)
+    positions[np.concatenate([rows for rows, _ in parts])] = np.arange(row_count)
+    return pl.concat([columns for _, columns in parts])[positions]
 
 
 def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection[str]) -> Node:
@@ -328,7 +376,10 @@ def _has_gap(root: Node, limits: Mapping[Node, Interval], open_names: Collection
 
 
 def _pop_ends_differ(ends: dict[str, Node], name: str, margin: Node) -> Node:
-    """Take the ends of *name* out of *ends*, and return the condition that over *margin* lies between them."""
+    """Remove the formulas for the ends of *name* from *ends*, and return the condition that they differ.
+
+    They differ if more than *margin* lies between them, or if one of them is unbounded.
+    """
     differ = tree.apply(
         Op.MORE, ends.pop(name + HIGH_END_SUFFIX), tree.add(ends.pop(name + LOW_END_SUFFIX), margin)
     )
@@ -340,29 +391,39 @@ def _pop_ends_differ(ends: dict[str, Node], name: str, margin: Node) -> Node:
 
 
 def _limits(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[Node, Interval]:
+    """Return the range of every node of some formulas, arguments first, given the values that all rows share."""
     try:
         return ranges(roots, {name: Interval.point(value) for name, value in same.items()})
     except RuleError as error:
         raise UnsupportedFormulaError from error
 
 
-def _idle_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
+def _unused_symbols(roots: Sequence[Node], same: Mapping[str, Fraction]) -> dict[str, Fraction]:
+    """Return some allowed value for each symbol that cannot affect the formulas *roots*, given the values *same*.
+
+    The walk goes from the results down to the symbols. It stops at constant nodes and at branches never taken.
+    """
     limits = _limits(roots, same)
-    counting = set(roots)
-    idle = {}
+    used = set(roots)
+    unused = {}
     for node, limit in reversed(list(limits.items())):
-        if limit.exact is not None:
+        if limit.exact is not None:  # it is the same whatever its arguments are
             continue
-        if isinstance(node, Symbol) and node not in counting:
+        if isinstance(node, Symbol) and node not in used:
             ends = (limit.low, limit.high, Fraction(0))
-            idle[node.name] = next(end for end in ends if end is not None)
-        elif isinstance(node, Apply) and node in counting:
-            choice = limits[node.args[0]].exact if node.op is Op.WHEN else None
-            counting.update(node.args if choice is None else [node.args[1 if choice else 2]])
-    return idle
+            unused[node.name] = next(end for end in ends if end is not None)
+        elif isinstance(node, Apply) and node in used:
+            condition = limits[node.args[0]].exact if node.op is Op.WHEN else None
+            if condition is None:
+                used.update(node.args)
+            else:  # all rows take the same branch
+                _, then, otherwise = node.args
+                used.add(then if condition else otherwise)
+    return unused
 
 
 def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) -> pl.DataFrame:
+    """Return *ends* as a frame in which each of the results *if_settled* is one column, null where its ends differ."""
     columns = pl.DataFrame(ends)
     settled_columns = [
         settled(columns, name) for name in if_settled if name + HIGH_END_SUFFIX in ends
@@ -374,47 +435,53 @@ def _with_one_end(ends: Mapping[str, pl.Series], if_settled: Collection[str]) ->
 def _columns(
     places: Places, numbers: Results, left_out: Mask, if_settled: Collection[str]
 ) -> pl.DataFrame:
-    """Return the ends of results as exact columns, without the rows that are *left_out*."""
+    """Return the *numbers* of a pass as columns of decimals or text, without the rows that are *left_out*."""
     kept = ~left_out if left_out.any() else slice(None)
-
-    def column(name: str, decimals: int | None, kept: Mask | slice = kept) -> pl.Series:
-        tops, bottoms = numbers[name]
-        if not isinstance(bottoms, int):
-            bottoms = bottoms[kept]
-        values = exact_column(tops[kept], bottoms, decimals)
-        if name + UNBOUNDED_SUFFIX not in numbers:
-            return values
-        is_bounded = pl.Series(~holds(numbers[name + UNBOUNDED_SUFFIX])[kept])
-        return only(values, is_bounded)
-
     columns = {}
     for name, decimals in places.items():
-        exact = name + UNROUNDED
-        is_rounded = exact + APART in numbers or exact + LOW_END_SUFFIX in numbers
-        if name in numbers:
-            columns[name] = column(name, decimals)
-        elif is_rounded or (name in if_settled and decimals is None):  # text is dear to write
-            is_settled = _ends_meet(numbers, exact if is_rounded else name) & ~left_out
+        low_name, high_name = name + LOW_END_SUFFIX, name + HIGH_END_SUFFIX
+        unrounded = name + UNROUNDED
+        is_rounded = unrounded + APART in numbers or unrounded + LOW_END_SUFFIX in numbers
+        is_text_if_settled = name in if_settled and decimals is None
+        if name in numbers:  # a pass of complete rows, which gives values and no ends
+            columns[name] = _column(numbers, name, decimals, kept)
+        elif is_rounded or is_text_if_settled:
+            # Only settled rows are written, since text is costly; they are then spread out, with null between.
+            is_settled = _ends_meet(numbers, unrounded if is_rounded else name) & ~left_out
             positions = only(
                 pl.Series(np.cumsum(is_settled[kept]) - 1), pl.Series(is_settled[kept])
             )
-            columns[name] = column(name + LOW_END_SUFFIX, decimals, is_settled).gather(positions)
+            columns[name] = _column(numbers, low_name, decimals, is_settled).gather(positions)
         else:
-            columns[name] = column(name + LOW_END_SUFFIX, decimals)
-            columns[name + HIGH_END_SUFFIX] = column(name + HIGH_END_SUFFIX, decimals)
+            columns[name] = _column(numbers, low_name, decimals, kept)
+            columns[high_name] = _column(numbers, high_name, decimals, kept)
         if name not in if_settled:
-            columns.setdefault(name + HIGH_END_SUFFIX, columns[name])
+            columns.setdefault(high_name, columns[name])  # a value is both of its ends
     return _with_one_end(columns, if_settled)
+
+
+def _column(numbers: Results, name: str, decimals: int | None, kept: Mask | slice) -> pl.Series:
+    """Return the *kept* rows of one value or end as decimals or text; null where an end is unbounded."""
+    numerators, denominators = numbers[name]
+    if not isinstance(denominators, int):
+        denominators = denominators[kept]
+    values = exact_column(numerators[kept], denominators, decimals)
+    if name + UNBOUNDED_SUFFIX not in numbers:
+        return values
+    is_bounded = pl.Series(~holds(numbers[name + UNBOUNDED_SUFFIX])[kept])
+    return only(values, is_bounded)
 
 
 def holds(condition: Numbers) -> Mask:
     """Return the rows in which a result is not zero."""
-    rows: Mask = np.asarray(condition[0]) != 0
+    numerators, _ = condition
+    rows: Mask = np.asarray(numerators) != 0
     return rows
 
 
 def _ends_meet(numbers: Results, name: str) -> Mask:
-    if name + APART in numbers:
+    """Return the rows in which the result *name* is settled."""
+    if name + APART in numbers:  # the program has compared the ends already
         return ~holds(numbers[name + APART])
     meet = ~is_less(numbers[name + LOW_END_SUFFIX], numbers[name + HIGH_END_SUFFIX])
     if name + HIGH_END_SUFFIX + UNBOUNDED_SUFFIX in numbers:
@@ -425,9 +492,9 @@ def _ends_meet(numbers: Results, name: str) -> Mask:
 def _fold(
     nodes: Sequence[Node], known: Mapping[str, Interval], calculation: Calculation
 ) -> Sequence[Interval]:
-    """Return the ranges of *nodes*; where everything is known their values, or what is to be raised of them."""
-    found = values_of(tuple(nodes), calculation, known)
-    return [found[node] for node in nodes]
+    """Return the range of each of *nodes* for one row; it is a single point where the result is settled."""
+    by_node = values_of(tuple(nodes), calculation, known)
+    return [by_node[node] for node in nodes]
 
 
 @once_per_value
@@ -459,9 +526,10 @@ def plan(covenant: Covenant, stated: frozenset[str] = frozenset(), /) -> Plan:
             f"bonus:{name}": parts.bonus,
             f"penalty:{name}": parts.penalty,
         }
-    given = criteria_under(covenant, stated).values()
-    silent = {line.id for criterion in given for line in criterion.lines}  # they do not count
-    results |= {f"line:{name}": node for name, node in formula.lines.items() if name not in silent}
+    # Where points are stated, the lines under them do not count.
+    stated_criteria = criteria_under(covenant, stated).values()
+    unused = {line.id for criterion in stated_criteria for line in criterion.lines}
+    results |= {f"line:{name}": node for name, node in formula.lines.items() if name not in unused}
     results |= {
         f"veto:{line}": tree.apply(Op.MORE, node, tree.ZERO)
         for line, node in formula.vetoes.items()

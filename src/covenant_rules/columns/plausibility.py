@@ -1,4 +1,10 @@
-"""Figures that were likely written in another scale, found in a table that is read in chunks."""
+"""Figures that were likely written in another scale, found in a table that is read in chunks.
+
+A per cent of 0.95 may mean 95 %, and an amount of 2.5 among thousands may be a misread `2.500`. The checks of a folder
+judge such figures; here a sample is kept for them. A figure is *usual* if it is over 1 %, or an amount of at least
+`USUAL_AMOUNT`. A smaller one is a *suspect* from 1 on, and a *fraction* between 0 and 1.
+Columns hold numerators over a *scale*: with the scale 100, 95 is 0.95. A `Share` is a figure with its unit and place.
+"""
 
 from __future__ import annotations
 
@@ -50,15 +56,16 @@ class ScaleSample:
 
     def add(
         self,
-        tops: pl.Series,
+        numerators: pl.Series,
         scale: int,
         cells: pl.Series,
         owner: Callable[[int, str], tuple[str, Span]],
     ) -> None:
-        """Take the figures of a chunk; *owner* gives the unit and the location of a cell."""
+        """Add the figures of a chunk; *cells* has them as written, and *owner* gives a cell's unit and place."""
         is_percent = self.quantity.unit is Unit.PERCENT
+        # As a numerator, `scale` is the figure 1.
         least_usual = scale + 1 if is_percent else scale * USUAL_AMOUNT
-        values = integer_array(tops.fill_null(0) if tops.has_nulls() else tops)
+        values = integer_array(numerators.fill_null(0) if numerators.has_nulls() else numerators)
         is_usual = values >= least_usual
         usual = values if is_usual.all() else values[is_usual]
         if len(usual):
@@ -73,21 +80,25 @@ class ScaleSample:
 
         suspects = small[values[small] >= scale]
         self.suspect_count += len(suspects)
+        # Among rates that are low anyway, 1 % is no outlier.
         is_spread = is_percent and min(self.extremes, default=USUAL_PERCENT) < USUAL_PERCENT
         if self.suspect_count <= MAX_SUSPECTS and not is_spread:
             self.suspects += map(share, suspects)
         fractions = small[values[small] < scale]
         if is_percent and len(fractions):
-            if cells.dtype == pl.String:  # a sign leaves no doubt
+            if cells.dtype == pl.String:  # `0.5%` means what it says
                 fractions = fractions[~cells.gather(fractions).str.contains("%").to_numpy()]
+            # Keep the first few rows, which a warning names, and the first row of each distinct value.
             _, first_of_each = np.unique(values[fractions], return_index=True)
             self.fractions += map(
                 share, np.union1d(fractions[: MAX_RELATED + 1], fractions[first_of_each])
             )
 
     def warnings(self, bloc: Bloc) -> Iterator[Diagnostic]:
-        """Yield what a folder with the same figures would be told."""
+        """Yield the warnings about outliers and fractions that a folder with the same figures would get."""
+        # A suspect stands out only beside usual figures, and only while there are few like it.
         if self.suspects and self.usual_count and self.suspect_count <= MAX_SUSPECTS:
+            # Made-up units `#0`, `#1`, … stand in for the usual figures: one has the least, the rest the greatest.
             count = min(self.usual_count, MAX_SUSPECTS)
             usual = [min(self.extremes)] + [max(self.extremes)] * (count - 1)
             figures = {f"#{number}": value for number, value in enumerate(usual)}
@@ -107,7 +118,7 @@ class ScaleSample:
 
 @once_per_value
 def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
-    """Return for each column that may give a target in per cent its doubts, and the id of its criterion."""
+    """Return for each column that may give a target in per cent the checker of that target, and its criterion's id."""
     columns = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:
@@ -115,22 +126,22 @@ def percent_targets(covenant: Covenant) -> dict[str, tuple[TargetChecker, str]]:
             if line.effect is not Effect.AWARD:
                 continue
             for target in targets_of(line):
-                doubts = TargetChecker(target, covenant, criterion.ready)
-                if not doubts.is_percent:
+                checker = TargetChecker(target, covenant, criterion.ready)
+                if not checker.is_percent:
                     continue
                 for key in setting_names(covenant).get((line.id, target.setting), ()):
-                    columns[f"{Kind.TARGET}:{'.'.join(key)}"] = (doubts, criterion.id)
+                    columns[f"{Kind.TARGET}:{'.'.join(key)}"] = (checker, criterion.id)
     return columns
 
 
-def doubted_targets(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
-    """Yield the doubts about the lowest and the highest per cent in each column of targets."""
-    for name, (doubts, criterion) in percent_targets(part.covenant).items():
+def percent_target_warnings(part: Evidence, chunk: pl.DataFrame) -> Iterator[Wrong]:
+    """Yield a warning where a target in per cent seems to lack its sign; only each column's extremes are examined."""
+    for name, (checker, criterion) in percent_targets(part.covenant).items():
         if name not in chunk:
             continue
-        for at, unit, top in _extremes(part, chunk[name]):
-            value = Fraction(top, part.scales[name])
-            if warning := missing_percent_sign_warning(doubts, criterion, value, unit, None):
+        for at, unit, numerator in _extremes(part, chunk[name]):
+            value = Fraction(numerator, part.scales[name])
+            if warning := missing_percent_sign_warning(checker, criterion, value, unit, None):
                 yield at, name, warning
 
 

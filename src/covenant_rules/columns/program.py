@@ -1,7 +1,11 @@
 """A program run over columns by numpy.
 
-A step is computed in 8 to 64 bits, and with Python's integers only for the rows that need more.
-Wide steps that only lead to a rounding or a comparison are estimated, and computed only for rows next to the edge.
+A program is numbered *steps* over whole numbers, each with proved bounds. A result is two steps: its numerator and
+its denominator. The *size* of a step is the largest absolute value that its bounds allow.
+
+A step is computed in 8 to 64 bits. One that may need more is *wide*, and takes Python's integers for just the rows
+that do. Wide steps that only lead to a *decision*, which is a rounding or a comparison, are *estimated* in floats, and
+computed only for rows next to the edge. A row is *undecided* if the program cannot give its results.
 """
 
 from __future__ import annotations
@@ -36,8 +40,8 @@ _STEPS: Mapping[Code, Callable[..., Any]] = {
     Code.SUBTRACT: operator.sub,
     Code.MULTIPLY: operator.mul,
     Code.DIVIDE: operator.floordiv,
-    Code.MINIMUM: lambda a, b: np.minimum(*_filled(a, b)),
-    Code.MAXIMUM: lambda a, b: np.maximum(*_filled(a, b)),
+    Code.MINIMUM: lambda a, b: np.minimum(*_of_one_length(a, b)),
+    Code.MAXIMUM: lambda a, b: np.maximum(*_of_one_length(a, b)),
     Code.AT_LEAST: lambda a, b: (a >= b).view(np.int8),
     # `np.where` branches on every row. A difference that overflows wraps back in the sum.
     Code.SELECT: lambda condition, then, other: other + condition * (then - other),
@@ -67,9 +71,10 @@ class ColumnProgram:
 
     def __init__(self, program: Program) -> None:
         self.program = program
-        ends = {number for pair in program.results.values() for number in pair}
+        result_steps = {number for pair in program.results.values() for number in pair}
         self._sizes = {n: max(-low, high) for n, (low, high) in program.bounds.items()}
-        self._outputs = [n for n in ends if program.bounds[n][0] != program.bounds[n][1]]
+        # The steps of results that vary; a constant one is read from its bounds.
+        self._outputs = [n for n in result_steps if program.bounds[n][0] != program.bounds[n][1]]
         self._constants: dict[int, Column] = {
             number: np.array([step.data], _kind(self._sizes[number]))
             for number, step in program.steps.items()
@@ -78,9 +83,9 @@ class ColumnProgram:
         self._tasks = self._schedule()
 
     def run(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[str, Numbers], Mask]:
-        """Return the results, and which rows have none here."""
+        """Return each result as numerators and denominators, and the undecided rows."""
         blocks = []
-        for start in range(0, max(rows, 1), BLOCK):
+        for start in range(0, max(rows, 1), BLOCK):  # no rows are one empty block
             block = {name: column[start : start + BLOCK] for name, column in columns.items()}
             blocks.append(self._run_block(block, min(BLOCK, rows - start)))
         outputs: dict[int, Column | int] = {
@@ -89,21 +94,24 @@ class ColumnProgram:
         }
         results = {}
         for name, pair in self.program.results.items():
-            top, bottom = (outputs.get(n, self.program.bounds[n][0]) for n in pair)
-            if isinstance(top, int):
-                top = np.broadcast_to(narrowed(np.array(top, object)), rows)
-            results[name] = (top, bottom)
-        return results, np.concatenate([doubtful for _, doubtful in blocks])
+            # A step that is no output is a constant, which equals its lower bound.
+            numerator, denominator = (outputs.get(n, self.program.bounds[n][0]) for n in pair)
+            if isinstance(numerator, int):
+                numerator = np.broadcast_to(narrowed(np.array(numerator, object)), rows)
+            results[name] = (numerator, denominator)
+        return results, np.concatenate([undecided for _, undecided in blocks])
 
     def _run_block(self, columns: Mapping[str, Ints], rows: int) -> tuple[dict[int, Column], Mask]:
+        """Return the values of the output steps for one block of rows, and its undecided rows."""
         values = dict(self._constants)
-        doubtful = np.zeros(rows, bool)
+        undecided = np.zeros(rows, bool)
         for name, number in self.program.inputs.items():
             low, high = self.program.bounds[number]
             column = columns[name]
             if rows and (column.min() < low or column.max() > high):
+                # The proved bounds do not hold for these rows, so they run with a harmless input instead.
                 outside = (column < low) | (column > high)
-                doubtful |= outside
+                undecided |= outside
                 column = np.where(outside, np.array(low, object), column)
             if self._sizes[number] < WIDE:
                 column = column.astype(_kind(self._sizes[number]), copy=False)
@@ -113,20 +121,25 @@ class ColumnProgram:
                 values[task.number] = _estimated(task, values)
             else:
                 values[task.number] = _computed(task.step, task.kind, values)
-            for number in task.spent:
+            for number in task.spent:  # free what no later step reads
                 del values[number]
-        for number in self.program.required:
-            doubtful |= np.asarray(values[number]) == 0
-        return {number: _of_length(values[number], rows) for number in self._outputs}, doubtful
+        for number in self.program.required:  # conditions without which a row has no result
+            undecided |= np.asarray(values[number]) == 0
+        return {number: _of_length(values[number], rows) for number in self._outputs}, undecided
 
     def _schedule(self) -> list[_Task]:
+        """Return a task for each step that is computed, in working order.
+
+        The steps are walked backwards, so that the first one seen to read a value is the last that needs it.
+        """
         steps = self.program.steps
         estimated = self._steps_to_estimate()
         needed = {*self._outputs, *self.program.required}
         tasks = []
         for number, step in reversed([*steps.items()]):
-            if number in estimated or not step.args:
+            if number in estimated or not step.args:  # inputs and constants have no arguments
                 continue
+            # Follow the arguments back through estimated steps, until computed ones are reached.
             skipped = set()
             arguments = set()
             waiting = list(step.args)
@@ -146,6 +159,7 @@ class ColumnProgram:
 
     def _steps_to_estimate(self) -> set[int]:
         """Return the wide steps that lead to nothing but roundings and comparisons."""
+        # Walking backwards, gather the steps whose exact value some later one needs.
         exact = {*self._outputs, *self.program.required}
         estimated = set()
         for number, step in reversed([*self.program.steps.items()]):
@@ -153,6 +167,7 @@ class ColumnProgram:
             if is_wide and step.code in ARITHMETIC and number not in exact:
                 estimated.add(number)
             elif is_wide or step.code not in DECISIONS:
+                # Only a decision whose own value is not wide can do with estimated arguments.
                 exact.update(step.args)
         return estimated
 
@@ -178,7 +193,11 @@ def _computed(step: Step, kind: type, values: Mapping[int, Column]) -> Column:
 
 
 def _computed_wide(code: Code, args: Sequence[PartlyWide]) -> Column:
-    """Return a step whose bounds pass 64 bits; real figures are mostly far smaller than their limits."""
+    """Return the values of a wide step. Real figures are mostly far smaller than their limits.
+
+    So all rows are first computed in 64 bits. Those with a wide argument, or whose result comes near 64 bits
+    in floats, are then computed again with Python's integers.
+    """
     operation = _STEPS[code]
     narrow: Ints = operation(*[arg.narrow for arg in args])
     is_wide = np.zeros(len(narrow), bool)
@@ -195,8 +214,8 @@ def _computed_wide(code: Code, args: Sequence[PartlyWide]) -> Column:
     return PartlyWide(np.where(is_wide, 1, narrow), is_wide, wide)
 
 
-def _filled(left: Ints, right: Ints) -> tuple[Ints, Ints]:
-    """Return two columns of one length: numpy finds extremes against a constant row by row."""
+def _of_one_length(left: Ints, right: Ints) -> tuple[Ints, Ints]:
+    """Return both columns, a constant repeated for each row: against a constant, numpy's extremes are slow."""
     if len(left) == 1:
         left = np.full(len(right), left[0], left.dtype)
     elif len(right) == 1:
@@ -205,6 +224,7 @@ def _filled(left: Ints, right: Ints) -> tuple[Ints, Ints]:
 
 
 def _estimated(task: _Task, values: Mapping[int, Column]) -> Ints:
+    """Return the values of a decision: by floats, and exactly for the rows that are too close to the edge."""
     exact = {number: values[number] for number in task.arguments}
     result, is_close = decide(task.step, task.skipped, exact)
     if is_close.any():

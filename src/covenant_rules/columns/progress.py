@@ -23,12 +23,12 @@ class Progress:
 
 
 def as_progress_callback(watcher: Callable[..., None] | None) -> Watch:
-    """Return a function of two counts that calls *watcher* with as many arguments as it takes."""
+    """Return a function of the rows done and the total that calls *watcher*, which takes these two or a `Progress`."""
     if watcher is None:
         return lambda _done, _total: None
     try:
         signature(watcher).bind(0, 0)
-    except TypeError:
+    except TypeError:  # it does not take two arguments
         start = monotonic()
         return lambda done, total: watcher(
             Progress("score", done, total, done, monotonic() - start)

@@ -2,6 +2,12 @@
 
 A bloc in which something that decides a place is not known has no ranks, only the places that are
 still possible; a unit whose evidence was refused counts there as one of which nothing is known.
+
+Units are sorted by whole numbers, their *keys*: a lower key comes first, and all keys of a bloc come before those of
+the next. So one sorted array serves all blocs, and `np.searchsorted` in it counts the units ahead of a key.
+Each unit has a key *at best* and one *at worst*, its two *ends*. It is *open* while they differ, and else *finished*.
+A *breaker* is the key of a tie-breaker, and 0 where that is not known. After a tie, *dense* ranks go 1, 1, 2, and the
+others 1, 1, 3. With `listed_last`, units that nothing else parts keep the order in which they are listed.
 """
 
 from __future__ import annotations
@@ -30,6 +36,7 @@ class BlocNumbers:
 
     def __init__(self, names: pl.Series) -> None:
         blank = pl.Series([""])  # which is the first in rank, and so `NO_GROUP`
+        # A bloc's rows mostly follow each other, so each run of equal names is taken once.
         runs = names.cast(pl.String).rle().struct.field("value")
         self._names = blank.append(runs.drop_nulls()).unique()
         self._numbers = one_spelling(self._names).rank("dense").cast(pl.Int64) - 1
@@ -61,37 +68,44 @@ def ranks(table: pl.DataFrame, ranking: Ranking) -> pl.DataFrame:
 
 
 def _places(table: pl.DataFrame, ranking: Ranking) -> Ints:
-    """Return the three `RANKS` of units that all compete, as one array."""
+    """Return three rows of numbers for units that all compete: rank, best place and worst place; 0 is no rank."""
     blocs = table[GROUP].to_numpy().astype(np.int64)
-    (low, high), worst = _scores(table[LOW], table[HIGH])
-    # One key orders by bloc, and within it from the best total to the worst.
-    at_worst = blocs * (worst + 1) + low.fill_null(worst).to_numpy()
-    at_best = blocs * (worst + 1) + high.fill_null(0).to_numpy()
+    (low, high), last_key = _descending_keys(table[LOW], table[HIGH])
+    # One key orders by bloc, and within it from the best total to the worst. An unbounded end is first or last.
+    bloc_offsets = blocs * (last_key + 1)
+    at_worst = bloc_offsets + low.fill_null(last_key).to_numpy()
+    at_best = bloc_offsets + high.fill_null(0).to_numpy()
     is_open = at_best != at_worst
     keys = [at_best]
     if ranking.tie_breakers:
         is_tied = pl.Series(at_best).is_duplicated()
         for number, _ in enumerate(ranking.tie_breakers):
-            (breaker,), _ = _scores(table[f"{TIE}{number}"])
-            is_open |= (is_tied & breaker.is_null()).to_numpy()
+            (breaker,), _ = _descending_keys(table[f"{TIE}{number}"])
+            is_open |= (is_tied & breaker.is_null()).to_numpy()  # it matters only in a tie
             keys.append(breaker.fill_null(0).to_numpy())
-    if not is_open.any():
-        return np.stack([_decided(blocs, keys, ranking)] * len(RANKS))
+    if not is_open.any():  # each rank is also the best and the worst place
+        return np.stack([_final_ranks(blocs, keys, ranking)] * len(RANKS))
+    # One open unit makes its whole bloc wait.
     waits = (np.bincount(blocs, is_open) > 0)[blocs]
     places = np.zeros((len(RANKS), len(table)), np.int32)
-    places[:, ~waits] = _decided(blocs[~waits], [key[~waits] for key in keys], ranking)
+    places[:, ~waits] = _final_ranks(blocs[~waits], [key[~waits] for key in keys], ranking)
     breakers = [key[waits] for key in keys[1:]]
-    places[1, waits], places[2, waits] = _possible(
+    places[1, waits], places[2, waits] = _possible_places(
         blocs[waits], (at_best[waits], at_worst[waits]), breakers, ranking
     )
     return places
 
 
-def _scores(*columns: pl.Series) -> tuple[list[pl.Series], int]:
-    """Return exact numbers as small whole ones that fall as they rise, above 0 and below the second result."""
+def _descending_keys(*columns: pl.Series) -> tuple[list[pl.Series], int]:
+    """Return small keys for exact numbers, 1 for the greatest, and a key that comes after all of them.
+
+    >>> [keys], last_key = _descending_keys(pl.Series([90, 87, None]))
+    >>> keys.to_list(), last_key
+    ([1, 4, None], 5)
+    """
     numbers = pl.concat([column.to_physical() for column in comparable(columns)])
     narrow = numbers.cast(pl.Int32, strict=False)
-    if narrow.null_count() > numbers.null_count():
+    if narrow.null_count() > numbers.null_count():  # too large to serve as keys themselves
         narrow = numbers.rank("dense")
     least = cast("int", narrow.min() or 0)
     most = cast("int", narrow.max() or 0)
@@ -101,39 +115,54 @@ def _scores(*columns: pl.Series) -> tuple[list[pl.Series], int]:
 
 
 def _starts(blocs: Ints) -> Ints:
-    """Return for each unit how many units the blocs before its own have."""
+    """Return for each unit how many units the blocs before its own have.
+
+    >>> _starts(np.array([1, 1, 2, 1, 3])).tolist()
+    [0, 0, 3, 0, 4]
+    """
     sizes = np.bincount(blocs)
     return cast("Ints", (np.cumsum(sizes) - sizes)[blocs])
 
 
-def _decided(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
-    """Return the ranks of blocs in which everything is known."""
+def _final_ranks(blocs: Ints, keys: Sequence[Ints], ranking: Ranking) -> Ints:
+    """Return the ranks in blocs without an open unit; *keys* are those of the total and of each tie-breaker."""
     order = _stable_order(keys)
-    row = np.arange(len(order))
+    position = np.arange(len(order))
     is_new = _differs_from_previous(keys, order)
-    first_equal = np.maximum.accumulate(row * is_new)
-    ahead = np.cumsum(is_new) if ranking.method is Method.DENSE else first_equal
-    rank = ahead - ahead[_starts(blocs[order])] + 1
+    # The position at which each unit's tie begins: for the sorted keys 5, 5, 7, this is 0, 0, 2.
+    tie_start = np.maximum.accumulate(position * is_new)
+    # These ranks run on through all blocs, so that of each bloc's first unit is subtracted.
+    overall = np.cumsum(is_new) if ranking.method is Method.DENSE else tie_start
+    rank = overall - overall[_starts(blocs[order])] + 1
     if ranking.listed_last:
-        rank += row - first_equal
+        rank += position - tie_start
     in_given_order = np.empty(len(order), np.int32)
     in_given_order[order] = rank
     return in_given_order
 
 
 def _stable_order(keys: Sequence[Ints]) -> Ints:
-    """Return the order by *keys*, none of them negative; equals keep the order of the list."""
+    """Return the rows sorted by *keys*, the first key first; equals keep their order. No key may be negative.
+
+    >>> _stable_order([np.array([7, 5, 7])]).tolist()
+    [1, 0, 2]
+    """
     first, *others = keys
     row_bits = len(first).bit_length()
     if others or int(first.max(initial=0)) << row_bits > np.iinfo(np.int64).max:
         return np.lexsort(keys[::-1])
-    # Sorting values is several times faster than sorting positions, so each key carries its row.
+    # Sorting values is several times faster than sorting positions, so each key carries its row
+    # in its lowest bits: with two such bits, the key 5 in row 1 is 0b101_01.
     packed: Ints = np.sort(first << row_bits | np.arange(len(first)))
     return packed & ((1 << row_bits) - 1)
 
 
-def _whole_keys(totals: tuple[Ints, Ints], breakers: Sequence[Ints]) -> tuple[Ints, Ints]:
-    """Return numbers that sort like each unit's best and worst key; a breaker of 0 may be anything."""
+def _combined_keys(totals: tuple[Ints, Ints], breakers: Sequence[Ints]) -> tuple[Ints, Ints]:
+    """Return one key at best and one at worst for each unit, which sort like its total and then its *breakers*.
+
+    A breaker that is not known comes first at best, and last at worst. Both ends of all units are sorted together,
+    and then numbered.
+    """
     if not breakers:
         return totals
     keys = [np.concatenate(totals)]
@@ -148,6 +177,7 @@ def _whole_keys(totals: tuple[Ints, Ints], breakers: Sequence[Ints]) -> tuple[In
 
 
 def _differs_from_previous(keys: Sequence[Ints], order: Ints) -> Mask:
+    """Return for each row, taken in *order*, whether it is the first or differs in some key from the one before."""
     is_new: Mask = np.arange(len(order)) == 0
     for key in keys:
         is_new[1:] |= np.diff(key[order]) != 0
@@ -168,34 +198,40 @@ def _places_taken(
 ) -> Ints:
     """Return for each unit the fewest dense places that the *counted* units surely above it take.
 
-    Units can share a place if their ranges meet and they are equal in all *groups*.
+    Units can share a place if their ranges meet and they are equal in all *groups*. So keys from 1 to 3 and from
+    2 to 5 need one place, and a further unit from 4 to 6 makes it two.
     """
     at_best, at_worst = ends
     rows = np.flatnonzero(counted)
-    kinds = [group[rows] for group in groups]
-    order = np.lexsort([-at_best[rows], at_worst[rows], *kinds])
-    # Of the ranges that end alike, only the narrowest matters.
-    order = order[_differs_from_previous([*kinds, at_worst[rows]], order)]
-    begins_group = _differs_from_previous(kinds, order).tolist()
+    group_keys = [group[rows] for group in groups]
+    # Sort by group, then by the worst end. Of the ranges that end alike, only the narrowest matters.
+    order = np.lexsort([-at_best[rows], at_worst[rows], *group_keys])
+    order = order[_differs_from_previous([*group_keys, at_worst[rows]], order)]
+    begins_group = _differs_from_previous(group_keys, order).tolist()
     rows = rows[order]
-    takers = []
-    place = 0
+    # Greedily, a unit that cannot join the latest place opens a new one, as far back as it can stand.
+    openers = []
+    latest_place = 0
     ranges = zip(at_best[rows].tolist(), at_worst[rows].tolist(), strict=True)
     for row, is_first, (best, worst) in zip(rows.tolist(), begins_group, ranges, strict=True):
-        if is_first or best > place:
-            takers.append(row)
-            place = worst
-    in_earlier_blocs = np.searchsorted(np.sort(blocs[takers]), blocs)
-    return np.searchsorted(np.sort(at_worst[takers]), at_best) - in_earlier_blocs
+        if is_first or best > latest_place:
+            openers.append(row)
+            latest_place = worst
+    in_earlier_blocs = np.searchsorted(np.sort(blocs[openers]), blocs)
+    return np.searchsorted(np.sort(at_worst[openers]), at_best) - in_earlier_blocs
 
 
-def _possible(
+def _possible_places(
     blocs: Ints, totals: tuple[Ints, Ints], breakers: Sequence[Ints], ranking: Ranking
 ) -> tuple[Ints, Ints]:
-    """Return the best and the worst place that units may still take, whatever the missing evidence will be."""
-    if ranking.listed_last:
+    """Return the best and the worst place that units may still take, whatever the missing evidence will be.
+
+    Another unit is surely `ahead` if its worst key comes before this one's best. It is `maybe_ahead` if its best
+    key comes before this one's worst.
+    """
+    if ranking.listed_last:  # the order of the list is the last tie-breaker
         breakers = [*breakers, np.arange(1, len(blocs) + 1)]
-    ends = _whole_keys(totals, breakers)
+    ends = _combined_keys(totals, breakers)
     at_best, at_worst = ends
     is_open = at_best != at_worst
     starts = _starts(blocs)

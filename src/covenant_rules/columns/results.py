@@ -3,6 +3,9 @@
 A result that is always a decimal, whatever the evidence, is a column of decimals with that many places.
 One that may be a fraction is a column of text, each number written as everywhere in this package: `9.5`
 where a decimal exists, `25/3` where none does. Either way equal numbers are equal cells.
+
+Fractions come as *tops* and *bottoms*, their numerators and denominators. A *wide* one needs more than 64 bits.
+The *ends* of a result are its least and its greatest value, and it is *settled* where they are equal.
 """
 
 from __future__ import annotations
@@ -34,10 +37,15 @@ NEAR = 2**-40  # fractions whose floats differ by a greater part are surely in t
 
 
 def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> pl.Series:
-    """Return numerators over denominators as decimals of so many places, or as text where there may be fractions.
+    """Return fractions as decimals of so many places, or as text if *decimals* is None.
 
     Raises:
-        BeyondError: a number lies between two decimals, as the end of a range may.
+        UnsupportedFormulaError: a number lies between two decimals, as the end of a range may.
+
+    >>> exact_column(np.array([57, 50]), 6, None).to_list()
+    ['9.5', '25/3']
+    >>> exact_column(np.array([19]), 2, 2).to_list()
+    [Decimal('9.50')]
     """
     if decimals is None:
         if isinstance(bottoms, int):
@@ -46,17 +54,21 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
     tops = np.asarray(tops)
     if not isinstance(bottoms, int):
         bottoms = np.asarray(bottoms)
-    if object in (tops.dtype, np.asarray(bottoms).dtype):
-        every = np.broadcast_to(bottoms, tops.shape).tolist()
-        return folded_column(list(map(Fraction, tops.tolist(), every)), decimals)
-    if not np.any(10**decimals % bottoms):
+    is_wide = object in (tops.dtype, np.asarray(bottoms).dtype)
+    if is_wide:
+        bottom_of_each = np.broadcast_to(bottoms, tops.shape).tolist()
+        return folded_column(list(map(Fraction, tops.tolist(), bottom_of_each)), decimals)
+    # Mostly the digits are one product in 64 bits: 19/2 with two decimals has the digits 19 * 50.
+    divides_evenly = not np.any(10**decimals % bottoms)
+    if divides_evenly:
         factor = 10**decimals // bottoms
         if int(np.abs(tops).max(initial=0)) * int(np.max(factor, initial=1)) <= LARGEST:
             return _decimal_column(tops * factor, decimals)
+    # Otherwise polars multiplies and divides in 128 bits.
     rows = pl.DataFrame({"top": tops, "bottom": np.broadcast_to(bottoms, tops.shape)})
     top = pl.col("top").cast(pl.Int128) * 10**decimals
     bottom = pl.col("bottom")
-    if np.any(10**decimals % bottoms) and rows.select((top % bottom != 0).any()).item():
+    if not divides_evenly and rows.select((top % bottom != 0).any()).item():
         raise UnsupportedFormulaError
     digits = rows.select((top // bottom).cast(pl.Decimal(DIGITS, 0))).to_series()
     # Only the type moves the point. Polars 1 gives null for a product that needs over 38 digits on its way.
@@ -64,10 +76,11 @@ def exact_column(tops: Column, bottoms: int | Column, decimals: int | None) -> p
 
 
 def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
-    """Return fractions of 64-bit integers as `exact_text` writes them."""
+    """Return fractions of 64-bit integers as text. With small denominators, each distinct one is written only once."""
     base = int(bottoms.max(initial=0)) + 1
     if base > REPEATING or int(np.abs(tops).max(initial=0)) >= LARGEST // base:
         return _each_text(tops, bottoms)
+    # Pack each fraction into one number, which `divmod` takes apart again: with the base 10, 25/3 is 253.
     pairs = tops * base + bottoms
     in_order = np.sort(pairs)
     distinct = in_order[np.flatnonzero(np.diff(in_order, prepend=in_order[:1] - 1))]
@@ -75,9 +88,12 @@ def _text_column(tops: Ints, bottoms: Ints) -> pl.Series:
 
 
 def _each_text(tops: Ints, bottoms: Ints) -> pl.Series:
+    """Return fractions of 64-bit integers as text in lowest terms: 57/6 is `9.5`, and 50/6 is `25/3`."""
     common = np.gcd(tops, bottoms)
     tops = tops // common
     bottoms = bottoms // common
+    # A fraction is a decimal if its denominator has no prime factors but 2 and 5.
+    # `n & -n` is the greatest power of two in n: of 40 it is 8, which leaves the odd part 5.
     odd_part = bottoms // (bottoms & -bottoms)
     decimals = np.flatnonzero(MAX_POWER_OF_FIVE % odd_part == 0)
     if len(decimals) == len(tops):
@@ -90,7 +106,8 @@ def _each_text(tops: Ints, bottoms: Ints) -> pl.Series:
 
 
 def _decimal_texts(tops: Ints, bottoms: Ints) -> pl.Series:
-    """Return fractions in lowest terms that have a decimal, as that."""
+    """Return fractions in lowest terms that are decimals as text without trailing zeros: 19/2 is `9.5`."""
+    # Those with more than `PLACES` decimals get a stand-in denominator first, and are written last.
     is_long = 10**PLACES % bottoms != 0
     short_bottoms = np.where(is_long, 1, bottoms)
     places = decimal_places(Fraction(1, int(np.lcm.reduce(short_bottoms, initial=1))))
@@ -104,7 +121,7 @@ def _decimal_texts(tops: Ints, bottoms: Ints) -> pl.Series:
 
 
 def _wide_text_column(tops: PartlyWide, bottoms: PartlyWide) -> pl.Series:
-    """Return the same of any integers; Python writes only the rows that need more than 64 bits."""
+    """Return fractions of any size as text; Python writes only the rows that need more than 64 bits."""
     is_wide = tops.is_wide | bottoms.is_wide
     if not is_wide.any():
         return _text_column(tops.narrow, bottoms.narrow)
@@ -117,19 +134,23 @@ def _wide_text_column(tops: PartlyWide, bottoms: PartlyWide) -> pl.Series:
 
 
 def _wide_texts(tops: Ints, bottoms: Ints) -> pl.Series:
-    """Return fractions as `exact_text` writes them, with Python's integers but without a loop in Python."""
+    """Return fractions as text, with Python's integers but without a loop in Python.
+
+    All are first written like `25/3`, and those that are decimals are then overwritten.
+    """
     tops = tops.astype(object)
     bottoms = bottoms.astype(object)
     common = np.gcd(tops, bottoms)
     tops //= common
     bottoms //= common
     texts = pl.Series(list(map("%d/%d".__mod__, zip(tops, bottoms, strict=True))), dtype=pl.String)
-    rows = np.flatnonzero(np.gcd(bottoms, SMALL_PRIMES) == 1)
+    rows = np.flatnonzero(np.gcd(bottoms, SMALL_PRIMES) == 1)  # a cheap test that rules out most
     # A denominator of a decimal divides this power of ten.
     places = int(bottoms[rows].max(initial=1)).bit_length()
     rows = rows[10**places % bottoms[rows] == 0]
     if not len(rows):
         return texts
+    # With five places, 1/20 has the digits 5000, padded to 005000, written as 0.05000 and cut to 0.05.
     digits = np.abs(tops[rows]) * (10**places // bottoms[rows])
     padded = pl.Series(list(map(str, digits))).str.zfill(places + 1)
     signs = pl.Series(["", "-"]).gather((tops[rows] < 0).astype(np.int8))
@@ -138,7 +159,11 @@ def _wide_texts(tops: Ints, bottoms: Ints) -> pl.Series:
 
 
 def _decimal_column(digits: Ints, decimals: int) -> pl.Series:
-    """Return whole numbers as decimals with the same digits; any cast of polars would multiply in 128 bits."""
+    """Return whole numbers as decimals with the same digits: 950 with two *decimals* is 9.50.
+
+    Any cast of polars would multiply in 128 bits, so Arrow's memory is written directly. There a decimal is two
+    words of 64 bits. The high one only repeats the sign: it is 0, or -1 for a negative number.
+    """
     words = np.empty((len(digits), 2), np.int64)
     words[:, 0] = digits
     words[:, 1] = digits >> 63
@@ -154,14 +179,15 @@ def _series(array: pa.Array) -> pl.Series:
 def folded_column(
     values: Sequence[Fraction | None], decimals: int | None, *, high: bool = False
 ) -> pl.Series:
-    """Return exact numbers like `exact_column`; None is no number.
+    """Return Python's fractions as decimals of so many places, or as text if *decimals* is None; None is null.
 
     The end of a range that was only estimated may lie between two decimals. The next one inwards is as true:
-    the one above, or with *high* the one below.
+    the one above, or with *high* the one below. With one decimal, 1/3 is 0.4 as a low end, and 0.3 as a high one.
     """
     if decimals is not None:
-        unit, inward = 10**decimals, floor if high else ceil
-        values = [None if v is None else Fraction(inward(v * unit), unit) for v in values]
+        scale = 10**decimals
+        inward = floor if high else ceil
+        values = [None if v is None else Fraction(inward(v * scale), scale) for v in values]
     texts = pl.Series([None if v is None else exact_text(v) for v in values], dtype=pl.String)
     return texts if decimals is None else texts.cast(pl.Decimal(DIGITS, decimals))
 
@@ -172,7 +198,7 @@ def only(values: pl.Series, kept: pl.Series) -> pl.Series:
 
 
 def settled(ends: pl.DataFrame, name: str) -> pl.Series:
-    """Return a result where its two ends meet."""
+    """Return the result *name* where its two ends are equal, and null elsewhere; one without a high end as it is."""
     if name + HIGH_END_SUFFIX not in ends:
         return ends[name]
     return only(
@@ -192,21 +218,34 @@ def rounded_range(
 
 
 def comparable(columns: Sequence[pl.Series]) -> list[pl.Series]:
-    """Return numbers that compare like the exact ones in *columns*, within a column and between them."""
+    """Return numbers that compare like the exact ones in *columns*, within a column and between them.
+
+    Decimals stay as they are. A text is replaced by its place among all distinct texts, sorted by value.
+
+    >>> comparable([pl.Series(["9.5", "25/3", "10"])])[0].to_list()
+    [1, 0, 2]
+    """
     if all(column.dtype != pl.String for column in columns):
         return list(columns)
     distinct = pl.concat(columns).drop_nulls().unique()
     if not len(distinct):
         return [column.cast(pl.Int64) for column in columns]
-    parts = distinct.str.split_exact("/", 1).struct.unnest().cast(pl.Float64)
-    sizes = (parts["field_0"] / parts["field_1"].fill_null(1)).to_numpy()
-    order = np.argsort(sizes)
-    apart = np.diff(sizes[order]) > NEAR * np.maximum(1, np.abs(sizes[order][1:]))
-    edges = np.concatenate([[0], np.flatnonzero(apart) + 1, [len(order)]])
-    for run in np.flatnonzero(np.diff(edges) > 1):  # floats cannot tell these apart
-        close = slice(edges[run], edges[run + 1])
-        exact = {row: Fraction(distinct[int(row)]) for row in order[close]}
-        order[close] = sorted(exact, key=exact.__getitem__)
+    order = _order_by_value(distinct)
     places = np.empty(len(order), np.int64)
     places[order] = np.arange(len(order))
     return [column.replace_strict(distinct, places, return_dtype=pl.Int64) for column in columns]
+
+
+def _order_by_value(texts: pl.Series) -> Ints:
+    """Return the rows of *texts* such as `9.5` and `25/3` in rising order: by floats, and exactly among near ones."""
+    parts = texts.str.split_exact("/", 1).struct.unnest().cast(pl.Float64)
+    floats = (parts["field_0"] / parts["field_1"].fill_null(1)).to_numpy()
+    order: Ints = np.argsort(floats)
+    # Cut the order into runs wherever two neighbours are clearly apart.
+    apart = np.diff(floats[order]) > NEAR * np.maximum(1, np.abs(floats[order][1:]))
+    edges = np.concatenate([[0], np.flatnonzero(apart) + 1, [len(order)]])
+    for run in np.flatnonzero(np.diff(edges) > 1):  # floats cannot tell these apart
+        close = slice(edges[run], edges[run + 1])
+        exact = {row: Fraction(texts[int(row)]) for row in order[close]}
+        order[close] = sorted(exact, key=exact.__getitem__)
+    return order

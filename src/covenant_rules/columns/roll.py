@@ -1,4 +1,9 @@
-"""Who signed what, as a table; it is made once for a covenant and its registrations."""
+"""The *roll*: the registrations of a bloc as a table. It is made once for a covenant and its registrations.
+
+A *member* is one registration. A *form* is the covenant with one choice of indicators in its slots. Members that differ
+only in name and targets are scored alike, and the first of them is the *peer* that stands for all.
+A *situation* is what follows from a peer and some *marks*, the special rows of a report, whatever the figures are.
+"""
 
 from __future__ import annotations
 
@@ -28,9 +33,8 @@ from covenant_rules.files.tabular.vocabulary import Vocabulary as ReportVocabula
 from covenant_rules.text.language import Text
 from covenant_rules.text.memo import once_per_value
 
-ANYONE = Registration(
-    "-", Text.same("-")
-)  # has filled nothing, promised nothing, is active all year
+# It has filled no slot, has no target, and is active all year.
+ANYONE = Registration("-", Text.same("-"))
 MAX_SITUATIONS = 4096
 # The columns of a roll.
 ID = "#unit"
@@ -95,7 +99,8 @@ class Roll:
         """Return a row of `table` for each of *units*; None unless all are found under their exact ids."""
         if units.equals(self.table[ID]):
             return self.table
-        # A join would index all ids anew. The hashes only propose rows, and are found soonest in their order.
+        # A join would index all ids anew, so each unit's hash is looked up among the sorted hashes of the roll.
+        # That is fastest in sorted order. It only proposes a row, so the ids are compared in the end.
         hashes = units.hash().to_numpy()
         order = hashes.argsort()
         places = np.empty_like(order)
@@ -136,27 +141,32 @@ def roll_of(covenant: Covenant, registrations: Sequence[Registration]) -> Roll:
 
 @once_per_value
 def _latest(_covenant: Covenant, _is_registered: object) -> list[Roll]:
+    """Return the same list for the same arguments; `roll_of` keeps the latest roll in it."""
     return []
 
 
 def _build(bloc: Bloc) -> Roll:
+    """Number the forms and peers of a bloc's registrations, and gather their targets and the names of columns."""
     covenant = bloc.covenant
     members = bloc.registrations or (ANYONE,)
     has_floors = any(criterion.slot and criterion.slot.floors for criterion in covenant.criteria)
     jurors = set(covenant.jurors.values())
     forms: list[Covenant] = []
-    examples: list[Covenant] = []
+    examples: list[Covenant] = []  # each form with the numbers of its first member
     form_numbers: dict[Hashable, int] = {}
     peers: dict[Hashable, int] = {}
     rows = []
     for number, member in enumerate(members):
         # A table may give the targets that a unit left open, but not the arguments of its fillings.
-        slots = [(slot, own.shared, *own.arguments) for slot, own in member.slots.items()]
+        slots = [
+            (slot, filling.shared, *filling.arguments) for slot, filling in member.slots.items()
+        ]
         form = form_numbers.setdefault(frozenset(slots), len(forms))
-        if form == len(forms):
+        if form == len(forms):  # the first member with this form
             forms.append(shared_covenant(covenant, member))
             examples.append(fill(covenant, member))
-        likeness = (
+        # All that decides a member's situation. Each `and` leaves out what this covenant does not look at.
+        peer_key = (
             form,
             member.active,
             covenant.registration_due and member.signed,
@@ -165,27 +175,49 @@ def _build(bloc: Bloc) -> Roll:
             member.unit in jurors and member.unit,
             has_floors and (*member.targets, *facts(covenant, member).values()),
         )
-        rows.append((member.unit, number, peers.setdefault(likeness, number), form, member.ranked))
-    table = pl.DataFrame(rows, [ID, MEMBER, PEER, FORM, SIGNED], orient="row")
-    same = {}
-    scales = {}
-    fits = True
-    signed = [all_targets(member) for member in members]
-    for key in dict.fromkeys(key for numbers in signed for key in numbers):
-        name = ":".join((Role.TARGET, *key))
-        targets = [numbers.get(key) for numbers in signed]
-        if all(target == targets[0] for target in targets):
-            same[name] = signed[0][key]
-            continue
-        scale = lcm(*(target.denominator for target in targets if target is not None))
-        tops = [None if t is None else t.numerator * scale // t.denominator for t in targets]
-        largest = max(map(abs, filter(None, tops)), default=0)
-        if largest > MAX_NUMERATOR:
-            fits = False
-            continue
-        scales[name] = scale
-        table = table.hstack([pl.Series(name, tops, integer_type(largest))])
+        rows.append((member.unit, number, peers.setdefault(peer_key, number), form, member.ranked))
+    targets = _Targets.of(members)
+    table = pl.DataFrame(rows, [ID, MEMBER, PEER, FORM, SIGNED], orient="row").hstack(
+        targets.columns
+    )
     is_registered = bool(bloc.registrations)
     own = [vocabulary([form], registered=is_registered) for form in examples]
     known = own[0] if len(forms) == 1 else vocabulary(examples, registered=is_registered)
-    return Roll(bloc, forms, known, own, same, table, scales, fits)
+    return Roll(bloc, forms, known, own, targets.same, table, targets.scales, targets.fits)
+
+
+@frozen(eq=False)
+class _Targets:
+    """The registered targets by symbol: the *same* number for all, or a column of numerators over its scale."""
+
+    same: Mapping[str, Fraction]
+    columns: list[pl.Series]
+    scales: Mapping[str, int]
+    fits: bool
+
+    @classmethod
+    def of(cls, members: Sequence[Registration]) -> _Targets:
+        """Return the targets of *members*; `fits` is false if a column would need more than 128 bits."""
+        same = {}
+        columns = []
+        scales = {}
+        fits = True
+        by_member = [all_targets(member) for member in members]
+        for key in dict.fromkeys(key for numbers in by_member for key in numbers):
+            name = ":".join((Role.TARGET, *key))
+            targets = [numbers.get(key) for numbers in by_member]
+            if all(target == targets[0] for target in targets):
+                same[name] = by_member[0][key]
+                continue
+            scale = lcm(*(target.denominator for target in targets if target is not None))
+            numerators = [
+                None if target is None else target.numerator * scale // target.denominator
+                for target in targets
+            ]
+            largest = max(map(abs, filter(None, numerators)), default=0)
+            if largest > MAX_NUMERATOR:
+                fits = False
+                continue
+            scales[name] = scale
+            columns.append(pl.Series(name, numerators, integer_type(largest)))
+        return cls(same, columns, scales, fits)

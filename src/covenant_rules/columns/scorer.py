@@ -1,4 +1,13 @@
-"""Score a plain table as columns, a chunk of rows at a time."""
+"""Check and score a table as columns, a chunk of rows at a time.
+
+A *chunk* has its cells as they were written. Its *numbers* are the same rows as numerators over their *scales*, beside
+what each unit registered; `AT` is a row's position in the chunk. A *finding* is such a position, a column, and an
+error or warning. An error *refuses* its row, which then gets no score.
+
+The *roll* is the table of registrations, and a *form* is the covenant with one choice of indicators in its slots.
+A *part* is the rows of a chunk that share one formula. A *situation* is what follows from a registration and its
+*marks*, such as waivers, whatever the figures. *Aggregates* are values of a whole bloc, such as a mean.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +28,11 @@ from covenant_rules.columns.layout import EXACT, TOTAL, VETO, layout_of
 from covenant_rules.columns.names import MARKS, Kind, NotPlainError, Word
 from covenant_rules.columns.outcome import Request, warn_of_absent_units
 from covenant_rules.columns.plan import Plan, plan
-from covenant_rules.columns.plausibility import ScaleSample, doubted_targets, may_be_misscaled
+from covenant_rules.columns.plausibility import (
+    ScaleSample,
+    may_be_misscaled,
+    percent_target_warnings,
+)
 from covenant_rules.columns.ranking import GROUP, NO_GROUP, RANKED
 from covenant_rules.columns.roll import FORM, ID, MEMBER, PEER, SIGNED, Roll, roll_of
 from covenant_rules.columns.sources import ROW
@@ -49,6 +62,7 @@ class Scorer:
         self.roll = request.roll
         self.table = table
         known = self.roll.known.words
+        # On Spark, the columns of other partitions decide the types of this one too.
         words = {name: known[name] for name in request.names_elsewhere & known.keys()}
         self.layout = layout_of(
             self.roll,
@@ -62,11 +76,12 @@ class Scorer:
         registrations = self.roll.bloc.registrations
         if any(request.year.jurors.values()) and not registrations:
             raise NotPlainError  # the id of a unit decides which marks count
+        # Reports are checked against the whole year, even if `roll` scores only one period.
         self._year = roll_of(request.year, registrations)
         plans = [plan(form, frozenset()) for form in self._year.forms]
         needed = {symbol.name: symbol for own in plans for symbol in own.symbols()}
         self._aggregates = [
-            s for name, s in needed.items() if split_variable_name(name)[0] is Role.BLOC
+            symbol for name, symbol in needed.items() if split_variable_name(name)[0] is Role.BLOC
         ]
         self._of_blocs: Aggregates | None = None
         self._samples = [
@@ -81,40 +96,32 @@ class Scorer:
 
     def scored(self) -> Iterator[pl.DataFrame]:
         """Yield the scores of all rows, in their order; refused cells are added to `bad`."""
-        if self._aggregates:
+        if self._aggregates:  # these take a first pass, since a bloc's units may lie in any chunk
             covenant = self._year.bloc.covenant
             self._of_blocs = Aggregates(self._aggregates, covenant, self._compared_parts())
         for chunk in self.table.chunks():
             numbers, scales, findings = self._read_with_blocs(chunk)
-            self._sample(chunk, numbers, scales)
+            self._add_to_samples(chunk, numbers, scales)
             findings += self._misplaced(numbers)
-            gaps: list[Wrong] = []
+            gap_warnings: list[Wrong] = []
             if not self.roll.bloc.registrations:
-                gaps += split_unit_rows(numbers, self.table.words)
-            parts_of_year = self._parts(numbers, scales, self._year)
-            for part in parts_of_year:
+                gap_warnings += split_unit_rows(numbers, self.table.words)
+            parts = self._parts(numbers, scales, self._year)
+            for part in parts:
                 findings += self._foreign_cells(part)
                 findings += self._inconsistent(part)
-                findings += doubted_targets(part, chunk)
-            is_refused = self._note(chunk, findings)
-            for part in parts_of_year:
-                sound = part
-                if is_refused.any():
-                    sound = part.filter(~is_refused[part.table[AT].to_numpy()])
-                named, more = absent_zero_rows(sound, self._year)
-                gaps += named
-                self._unnamed_gaps += more
-            self._warn_of_gaps(chunk, gaps, is_refused)
-            is_whole_year = self.roll is self._year
-            scored_parts = (
-                parts_of_year if is_whole_year else self._parts(numbers, scales, self.roll)
-            )
-            rows = self._score(numbers, scored_parts, is_refused)
+                findings += percent_target_warnings(part, chunk)
+            is_refused = self._record_findings(chunk, findings)
+            gap_warnings += self._absent_zeros(parts, is_refused)
+            self._warn_of_gaps(chunk, gap_warnings, is_refused)
+            if self.roll is not self._year:  # one period is scored alone, by a formula of its own
+                parts = self._parts(numbers, scales, self.roll)
+            rows = self._score(numbers, parts, is_refused)
             yield rows.hstack([chunk[UNIT], chunk[BLOC], numbers[GROUP]])
 
     def exact(self, is_wanted: Mask) -> pl.DataFrame:
-        """Return both ends of the layout's estimated results as exact text, for some rows that were scored."""
-        places = dict.fromkeys(self.layout.estimated)
+        """Score some rows again, and return both ends of the results that were only estimated, as exact text."""
+        places = dict.fromkeys(self.layout.estimated)  # None for the places means text
         results = []
         start = 0
         for chunk in self.table.chunks():
@@ -125,14 +132,14 @@ class Scorer:
             numbers, scales, _ = self._read_with_blocs(wanted)
             ends = []
             for part in self._parts(numbers, scales, self.roll):
-                own = _plan_of(part)
-                known = part.known(own.symbols(places))
-                ends.append(own.run(known, places).hstack([part.table[AT]]))
+                part_plan = _plan_of(part)
+                known = part.known(part_plan.symbols(places))
+                ends.append(part_plan.run(known, places).hstack([part.table[AT]]))
             results.append(pl.concat(ends, how="diagonal").sort(AT))
         return pl.concat(results, how="diagonal")
 
     def warnings(self) -> Iterator[Diagnostic]:
-        """Yield what is doubtful in the rows that were scored."""
+        """Yield the warnings about the rows that were scored, how many more there are, and the units without a row."""
         yield from self._warnings
         count = max(0, self._warned_rows - MAX_WARNED_ROWS) + self._unnamed_gaps
         if count:
@@ -145,7 +152,9 @@ class Scorer:
 
     def _compared_parts(self) -> Iterator[Evidence]:
         """Yield all units with the figures that blocs are compared by, and the marks that say who takes part."""
-        measures = {split_variable_name(symbol.name)[1][1] for symbol in self._aggregates}
+        # The key of `bloc:mean:revenue` is ("mean", "revenue").
+        keys = [split_variable_name(symbol.name)[1] for symbol in self._aggregates]
+        measures = {measure for _, measure in keys}
         words = {
             name: word
             for name, word in self.table.words.items()
@@ -176,17 +185,18 @@ class Scorer:
         units = chunk[UNIT].cast(pl.String).fill_null("")
         if self.roll.bloc.registrations:
             heads = heads.hstack(self.roll.signed_by(units))
-        else:
+        else:  # the roll has one row, which serves every unit
             signed = self.roll.table.drop(ID).row(0, named=True)
             heads = heads.with_columns(units.str.strip_chars().alias(ID), **signed)
         numbers = heads.hstack(cells.numbers.get_columns())
-        if Kind.RANKED in self.table.words:
+        if Kind.RANKED in self.table.words:  # a no in this column takes a unit out of the ranking
             numbers = numbers.with_columns(pl.col(SIGNED) & (pl.col(Kind.RANKED).fill_null(1) != 0))
         return numbers, {**self.roll.scales, **cells.scales}, cells.wrong
 
     def _parts(
         self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
     ) -> list[Evidence]:
+        """Return the parts of a chunk, with the aggregates that differ by unit, such as its rank by a measure."""
         parts = self._split(numbers, scales, roll)
         if self._of_blocs is None:
             return list(parts)
@@ -195,16 +205,21 @@ class Scorer:
     def _split(
         self, numbers: pl.DataFrame, scales: Mapping[str, int], roll: Roll
     ) -> Iterator[Evidence]:
-        """Yield the units that share a form of the covenant and state the points of the same nodes."""
+        """Yield the parts of a chunk: rows that share a form, and state points for the same criteria or contents.
+
+        Within a part, the rows with the same peer (registrations that are alike) and marks share a situation.
+        """
         words = self.table.words
         stated = [name for name, word in words.items() if word.kind is Kind.STATED]
         marks = [name for name, word in words.items() if word.kind in MARKS]
         if not (stated or marks) and numbers[PEER].eq_missing(0).all():
+            # The usual case: one part, with one situation.
             alike = np.zeros(len(numbers), np.int64)
             yield Evidence(roll.forms[0], numbers, scales, roll.same, [roll.situation(0)], alike)
             return
         holds = [pl.col(name).is_not_null() for name in stated]
         holds += [pl.col(name).fill_null(0) != 0 for name in marks]
+        # A unit that nobody registered has no form, and is in no part.
         keys = numbers.select(AT, FORM, PEER, *holds).drop_nulls(FORM)
         for (form, *_), rows in keys.partition_by(FORM, *stated, as_dict=True).items():
             distinct = rows.drop(AT, FORM).unique(maintain_order=True)
@@ -212,6 +227,7 @@ class Scorer:
                 roll.situation(peer, tuple(compress([*stated, *marks], flags)))
                 for peer, *flags in distinct.iter_rows()
             ]
+            # Each row gets the index of its situation, under `ROW`.
             numbered = rows.join(
                 distinct.with_row_index(ROW), on=distinct.columns, maintain_order="left"
             )
@@ -220,9 +236,11 @@ class Scorer:
                 roll.forms[form], table, scales, roll.same, situations, numbered[ROW].to_numpy()
             )
 
-    def _sample(
+    def _add_to_samples(
         self, chunk: pl.DataFrame, numbers: pl.DataFrame, scales: Mapping[str, int]
     ) -> None:
+        """Keep enough figures of a chunk to find those in another scale, such as 0.95 for 95 %."""
+
         def owner(at: int, column: str) -> tuple[str, Span]:
             return numbers[ID][at], self.table.place(_row_of(chunk, at, column), column)
 
@@ -230,7 +248,10 @@ class Scorer:
             sample.add(numbers[sample.name], scales[sample.name], chunk[sample.name], owner)
 
     def _misplaced(self, numbers: pl.DataFrame) -> Iterator[Wrong]:
-        """Yield the rows that belong to nobody: no unit, no bloc, a unit that nobody registered."""
+        """Yield an error for each row without a unit or a bloc, each second row of a unit, and each unknown unit.
+
+        It also notes in `_has_row` which registered units were seen.
+        """
         for column, is_blank in ((UNIT, numbers[ID] == ""), (BLOC, numbers[GROUP] == NO_GROUP)):
             for at in np.flatnonzero(is_blank.to_numpy()).tolist():
                 yield at, column, diagnostic(BLANK_NAME, column=column)
@@ -241,7 +262,8 @@ class Scorer:
         count_before = np.count_nonzero(self._has_row)
         had_row = self._has_row[members.to_numpy()]
         self._has_row[members.to_numpy()] = True
-        if np.count_nonzero(self._has_row) - count_before < len(members):
+        newly_seen = np.count_nonzero(self._has_row) - count_before
+        if newly_seen < len(members):  # some unit had a row already, in this chunk or before
             is_second = had_row | ~members.is_first_distinct().to_numpy()
             for at in is_registered.arg_true().filter(is_second):
                 yield at, UNIT, diagnostic(SECOND_ROW, unit=numbers[ID][at], measure=UNIT)
@@ -249,6 +271,7 @@ class Scorer:
             yield from self._unregistered(numbers.filter(~is_registered & (numbers[ID] != "")))
 
     def _unregistered(self, numbers: pl.DataFrame) -> Iterator[Wrong]:
+        """Yield an error for each of these rows: its unit was merged into another, or is not known at all."""
         roster = roster_of(self.roll.bloc)
         units = ", ".join(islice(roster.registrations, MAX_LISTED))[:MAX_LISTED]
         for at, unit in numbers.select(AT, ID).iter_rows():
@@ -258,7 +281,7 @@ class Scorer:
                 yield at, UNIT, diagnostic(UNKNOWN_UNIT, unit=unit[:80], units=units)
 
     def _foreign_cells(self, part: Evidence) -> Iterator[Wrong]:
-        """Yield cells that mean something only to units that filled their slots otherwise."""
+        """Yield an error for each filled cell whose column is only for units with other indicators in their slots."""
         if len(self.roll.forms) == 1 or part.table.is_empty():
             return
         own = self.roll.own[part.table[FORM][0]]
@@ -269,29 +292,46 @@ class Scorer:
                 yield from ((at, name, meaning) for at in part.table.filter(is_filled)[AT])
 
     def _inconsistent(self, part: Evidence) -> Iterator[Wrong]:
-        """Yield what contradicts itself in a row: every error, and the warnings of the first rows."""
-        suspects, doubtful = suspect_rows(part)
-        warned = np.flatnonzero(doubtful & ~suspects)
-        suspects[warned[: max(0, MAX_WARNED_ROWS - self._warned_rows)]] = True
+        """Yield what contradicts itself in a row: every error, and the warnings of the first rows.
+
+        Judging a row is slow. So of the rows that can only get a warning, those after the first few are just counted.
+        """
+        to_judge, may_warn = suspect_rows(part)
+        warned = np.flatnonzero(may_warn & ~to_judge)
+        room = max(0, MAX_WARNED_ROWS - self._warned_rows)
+        to_judge[warned[:room]] = True
         self._warned_rows += len(warned)
-        if suspects.any():
+        if to_judge.any():
             yield from judge_rows(
-                part.filter(suspects), self._year, self.table.words, self._aggregates
+                part.filter(to_judge), self._year, self.table.words, self._aggregates
             )
 
-    def _note(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
-        """Keep *findings* with their locations, and return the rows that are refused."""
+    def _absent_zeros(self, parts: Iterable[Evidence], is_refused: Mask) -> list[Wrong]:
+        """Return warnings for the first empty cells that earn nothing where 0 would be best, and count the rest."""
+        warnings: list[Wrong] = []
+        for part in parts:
+            accepted = part
+            if is_refused.any():
+                accepted = part.filter(~is_refused[part.table[AT].to_numpy()])
+            named, unnamed_count = absent_zero_rows(accepted, self._year)
+            warnings += named
+            self._unnamed_gaps += unnamed_count
+        return warnings
+
+    def _record_findings(self, chunk: pl.DataFrame, findings: Sequence[Wrong]) -> Mask:
+        """Add *findings* to `bad` or to the warnings, with their places in the file, and return the refused rows."""
         is_refused = np.zeros(len(chunk), bool)
         if not findings and not self.table.bad:
             return is_refused
         units = chunk[UNIT].cast(pl.String).replace("", None)
         cells: list[BadCell] = []
-        if self.table.bad:
+        if self.table.bad:  # rows that were refused before any cell was read
             is_refused |= chunk[ROW].is_in(list(self.table.bad)).to_numpy()
             for at in np.flatnonzero(is_refused).tolist():
                 cells += [evolve(cell, unit=units[at]) for cell in self.table.bad[chunk[ROW][at]]]
         # The readers of a folder have said already what is wrong with these names.
         named = {cell.unit for cell in cells if cell.column == UNIT and cell.found.span}
+        # Agreed points were renamed to be scored as stated ones; messages use the table's own heading.
         headings = {name: word.heading for name, word in self.table.words.items() if word.is_agreed}
         chunk = chunk.rename(headings)
         for at, name, problem in sorted(findings, key=lambda finding: finding[:2]):
@@ -319,8 +359,9 @@ class Scorer:
     def _score(
         self, numbers: pl.DataFrame, parts: Iterable[Evidence], is_refused: Mask
     ) -> pl.DataFrame:
-        sound = (part.filter(~is_refused[part.table[AT].to_numpy()]) for part in parts)
-        scores = [self._score_part(part) for part in sound if len(part.table)]
+        """Return a row of scores for each row of a chunk, in its order; that of a refused unit is empty."""
+        accepted = (part.filter(~is_refused[part.table[AT].to_numpy()]) for part in parts)
+        scores = [self._score_part(part) for part in accepted if len(part.table)]
         if len(scores) == 1 and not is_refused.any():
             return scores[0].drop(AT)
         # Nothing is known of a refused unit, but its bloc counts it.
@@ -331,22 +372,29 @@ class Scorer:
         return pl.concat([empty, *scores, refused], how="diagonal").sort(AT).drop(AT)
 
     def _score_part(self, part: Evidence) -> pl.DataFrame:
-        own = _plan_of(part)
+        part_plan = _plan_of(part)
+        # The wanted results that this part has, each with its number of decimals.
         places = {
-            name: decimals for name, decimals in self.layout.places.items() if name in own.results
+            name: decimals
+            for name, decimals in self.layout.places.items()
+            if name in part_plan.results
         }
+        # Totals are given as ranges while a figure is missing. The other points are then just null.
         if_settled = places.keys() - {TOTAL, EXACT}
-        places |= {name: 0 for name in own.results if name.startswith(VETO)}
-        ends = own.run(part.known(own.symbols(places)), places, if_settled, self.layout.roundings)
+        places |= {name: 0 for name in part_plan.results if name.startswith(VETO)}
+        known = part.known(part_plan.symbols(places))
+        ends = part_plan.run(known, places, if_settled, self.layout.roundings)
         rows = self.layout.rows(ends, pl.Series(part.unclassified()), part.table[SIGNED])
         return rows.hstack([part.table[AT]])
 
 
 def _plan_of(part: Evidence) -> Plan:
+    """Return the formulas of a part; all its situations state the same points, so the first speaks for them."""
     return plan(part.covenant, part.situations[0].evidence.participation.stated)
 
 
 def _row_of(chunk: pl.DataFrame, at: int, column: str) -> int:
     """Return the row of the frame or file, counted from 1, in which a cell stands."""
+    # A cell that came from a long table has a row of its own.
     own = chunk.get_column(f"{ROW}:{column}", default=chunk[ROW])[at]
     return int(chunk[ROW][at] if own is None else own) + 1

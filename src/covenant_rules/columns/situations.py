@@ -1,5 +1,6 @@
-"""What follows from the registration and the marks of a unit, whatever its figures are.
+"""A *situation*: what follows from the registration and the marks of a unit, whatever its figures are.
 
+*Marks* are the names of its special rows, such as `waiver:LINE` or `points:2.1`.
 A large table has few such situations. The scoring of single units answers for each of them once, so that the
 rules of periods, posts, juries and exemptions are not written a second time.
 """
@@ -34,10 +35,12 @@ def report_of(unit: str, cells: Mapping[str, Fraction]) -> Report:
     """Return the report that the filled *cells* of a row make, by the names of their columns."""
 
     def under(kind: Kind) -> dict[str, Fraction]:
+        """Return the cells of one kind by what follows its prefix: `points:2.1` is under `2.1`."""
         prefix = f"{kind}:"
         return {n.removeprefix(prefix): value for n, value in cells.items() if n.startswith(prefix)}
 
     def holding(kind: Kind) -> list[str]:
+        """Return what the marks of one kind say yes to."""
         return [key for key, value in under(kind).items() if value]
 
     return Report(
@@ -62,13 +65,14 @@ class Situation:
             for period in covenant.period_ids
             for name in (*covenant.measures, *BUILT_IN_MEASURES)
         }
+        # In this made-up report every figure is 1 and every mark is yes.
         report = report_of(registration.unit, dict.fromkeys([*self._measures, *marks], Fraction(1)))
         bloc = Bloc(covenant, (registration,), (report,))
         self.evidence = evidence_of(bloc, DEFAULT_STAGE).of(registration.unit)
         self._switches: dict[str, bool] = {}
 
     def switch(self, name: str) -> bool:
-        """Return a symbol such as `applies:2.1@t3`."""
+        """Say whether a switch holds, such as `applies:2.1@t3`: criterion 2.1 applies in March."""
         if name not in self._switches:
             value = self.evidence.symbol_value(*split_variable_name(name))
             self._switches[name] = bool(value and value.exact)

@@ -1,4 +1,9 @@
-"""Frames and files as rows of polars, where they have their header on top and nothing else around them."""
+"""Frames and files as rows of polars, where they have their header on top and nothing else around them.
+
+A small file is held whole, and a large one is scanned lazily. `NotPlainError` leaves a file of another shape
+to the *readers of a folder*, the slower code by which `load` reads reports. A line of a CSV file is *regular* if it
+has as many cells as the header, and no quotes. A *bad* row does not fit the header, and its unit gets no score.
+"""
 
 from __future__ import annotations
 
@@ -141,7 +146,7 @@ def chunks_of(rows: pl.DataFrame | pl.LazyFrame, size: int) -> Iterator[pl.DataF
         chunks = rows.collect_batches(chunk_size=size, engine="streaming")
     for chunk in chunks:
         yield chunk
-    if chunk is None:
+    if chunk is None:  # there are no rows
         yield rows.lazy().collect()
 
 
@@ -157,20 +162,22 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
         ReportError: it is no frame.
     """
     if isinstance(frame, list) and frame and isinstance(frame[0], tuple | list):
+        # Nothing names the columns of such rows.
         reason = NAMELESS_ROW.format(shown="frame", kind=type(frame[0]).__name__)
         raise ReportError(diagnostic("E801", reason=reason))
     try:
         frame = normalise_frame(frame, vocabulary)
         if has_columns(frame) and not isinstance(frame, Mapping | pl.DataFrame):
-            return _from_arrow(arrow_table(frame, "frame", vocabulary))
+            return _from_arrow(arrow_table(frame, "frame", vocabulary))  # such as one of pandas
         if isinstance(frame, Sequence) and all(isinstance(row, Mapping) for row in frame):
+            # Turn the rows into a mapping of columns.
             names = dict.fromkeys(chain.from_iterable(frame))
             frame = {name: [row.get(name) for row in frame] for name in names}
-        given: Any = frame
+        columns: Any = frame
         if isinstance(frame, Mapping):
             check_columns(frame, "frame", (Mapping, set, frozenset))  # polars repeats a text
-            given = {str(name): _of_one_kind(cells) for name, cells in frame.items()}
-        rows = pl.DataFrame(given)
+            columns = {str(name): _of_one_type(cells) for name, cells in frame.items()}
+        rows = pl.DataFrame(columns)
     except CovenantError:
         raise
     except (*UNREADABLE, TypeError, OverflowError) as error:
@@ -181,18 +188,24 @@ def as_frame(frame: object, vocabulary: Vocabulary) -> pl.DataFrame:
     return rows.drop(pl.selectors.matches(UNNAMED_LEVEL))
 
 
-def _of_one_kind(cells: Any) -> Any:
-    """Return a list whose cells are of several types as texts: polars makes 1 of yes, and a number of a date."""
+def _of_one_type(cells: Any) -> Any:
+    """Return the cells of a column so that polars keeps their meaning; those of several types become texts.
+
+    In a mixed list, polars would make 1 of yes, and a number of a date.
+    """
     if isinstance(cells, Mapping):  # its keys are the units
         cells = list(cells)
-    kinds = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
-    if kinds == {int} and max(map(abs, filter(None, cells)), default=0) > sys.maxsize:
-        return [None if cell is None else str(cell) for cell in cells]
-    if len(kinds) < 2 and all(kind.__module__ == "builtins" for kind in kinds):  # noqa: PLR2004
+    types = {*map(type, cells)} - {NoneType} if isinstance(cells, list | tuple) else set()
+    if types == {int} and max(map(abs, filter(None, cells)), default=0) > sys.maxsize:
+        return [None if cell is None else str(cell) for cell in cells]  # too large for 64 bits
+    if len(types) <= 1 and all(kind.__module__ == "builtins" for kind in types):
         return cells
-    held = [to_python_scalar(cell) for cell in cells]
-    _, *others = {type(cell) for cell in held} - {NoneType} or {str}
-    return [None if cell is None else scalar_text(cell) for cell in held] if others else held
+    # Scalars of numpy or pandas may be of one type once they are Python's own.
+    scalars = [to_python_scalar(cell) for cell in cells]
+    is_mixed = len({type(cell) for cell in scalars} - {NoneType}) > 1
+    return (
+        [None if cell is None else scalar_text(cell) for cell in scalars] if is_mixed else scalars
+    )
 
 
 class FileError(CovenantError, OSError):
@@ -214,7 +227,7 @@ def kind_of(path: Path) -> str:
 
 
 def _from_arrow(table: pa.Table) -> pl.DataFrame:
-    """Return a table of Arrow; decimals of 256 bits, which polars has not, in 128."""
+    """Return a table of Arrow as a frame. Polars lacks 256-bit decimals, so these get 128 and the places they use."""
     for number, column in enumerate(table.schema):
         if pa.types.is_decimal256(column.type):
             cells = [None if cell is None else f"{cell:f}" for cell in table[number].to_pylist()]
@@ -261,6 +274,7 @@ def _scan_parquet(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Sourc
 
 
 def _scan_arrow(path: Path, stream: BinaryIO, vocabulary: Vocabulary) -> Source:
+    """Return the rows of either format of Arrow: a file, which can be scanned lazily, or a stream."""
     is_file = stream.read(len(ARROW_FILE)) == ARROW_FILE
     stream.seek(0)
     reader = pa.ipc.open_file(stream) if is_file else pa.ipc.open_stream(stream)
@@ -300,17 +314,10 @@ def _ragged_rows_allowed() -> dict[str, Any]:
 
 
 def _scan_csv(path: Path) -> Source:
-    with path.open(encoding="utf-8-sig", newline="") as file:
-        filled = ((number, line) for number, line in enumerate(file, 1) if line.strip(' \t\r\n,;"'))
-        above, head = next(filled, (0, ""))
-    delimiter = find_delimiter([head])
-    names = [normalise(name.strip()) for name in next(csv.reader([head], delimiter=delimiter), [])]
-    while names and not names[-1]:  # spreadsheets leave empty columns at the end
-        names.pop()
-    has_units = any(column_role(name) in (UNIT, PERSON) for name in names)
-    if not has_units or len(set(names)) < len(names) or head.endswith("\r"):
-        raise NotPlainError
+    """Return the rows of a CSV file as text, and note those that do not fit its header."""
+    above, delimiter, names = _read_csv_header(path)
     lines, is_regular, has_blank_rows = _count_lines(path, delimiter, len(names))
+    # A header with titles in place of ids is read here only in a large and regular file.
     if UNIT not in names and (lines < MANY_ROWS or not is_regular):
         raise NotPlainError
     rows = pl.scan_csv(  # every cell stays the text that it is
@@ -328,15 +335,14 @@ def _scan_csv(path: Path) -> Source:
     if is_small:
         rows = rows.collect(engine="in-memory").lazy()
     texts = {} if is_regular else _irregular_rows(path, above, delimiter, len(names))
-    bad = _torn(texts, delimiter, names)
+    bad = _rows_of_wrong_length(texts, delimiter, names)
     has_stray_quotes = any(_has_stray_quote(texts[row + 1], delimiter) for row in bad)
     if delimiter == ",":
         bad = _parted_numbers(rows, names) | bad
     if has_blank_rows or not is_regular:  # with this filter, every query must parse all columns
         rows = rows.filter(pl.any_horizontal(pl.exclude(ROW).is_not_null()))
-    held = rows.collect() if is_small else rows
     return Source(
-        held,
+        rows.collect() if is_small else rows,
         lines - above,
         str(path),
         above,
@@ -346,14 +352,36 @@ def _scan_csv(path: Path) -> Source:
     )
 
 
+def _read_csv_header(path: Path) -> tuple[int, str, list[str]]:
+    """Return the number of the first line that is not blank, its delimiter, and the names in it.
+
+    Raises:
+        NotPlainError: it has no column of units, repeats a name, or ends in a bare carriage return.
+    """
+    with path.open(encoding="utf-8-sig", newline="") as file:
+        filled = ((number, line) for number, line in enumerate(file, 1) if line.strip(' \t\r\n,;"'))
+        number, head = next(filled, (0, ""))
+    delimiter = find_delimiter([head])
+    names = [normalise(name.strip()) for name in next(csv.reader([head], delimiter=delimiter), [])]
+    while names and not names[-1]:  # spreadsheets leave empty columns at the end
+        names.pop()
+    has_units = any(column_role(name) in (UNIT, PERSON) for name in names)
+    if not has_units or len(set(names)) < len(names) or head.endswith("\r"):
+        raise NotPlainError
+    return number, delimiter, names
+
+
 def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, bool]:
-    """Return the number of lines, whether each has *width* cells and no quotes, and whether such a one may be blank.
+    """Return the number of lines, whether all are regular with *width* cells, and whether a regular one may be blank.
+
+    For speed, every byte but delimiters, quotes and line ends is deleted. Of each regular line such as `a,95,3`,
+    the same *marks* are then left: two commas and the line end.
 
     Raises:
         UnicodeError: the file is not in UTF-8.
         NotPlainError: a quote opens after a space, which polars takes for text.
     """
-    others = bytes(set(range(256)) - set(f'{delimiter}\n"'.encode()))
+    other_bytes = bytes(set(range(256)) - set(f'{delimiter}\n"'.encode()))
     regular_line = f"{delimiter * (width - 1)}\n".encode()
     lines = 0
     is_regular = True
@@ -362,10 +390,10 @@ def _count_lines(path: Path, delimiter: str, width: int) -> tuple[int, bool, boo
     is_small = path.stat().st_size < SMALL_BYTES
     spaced_quote = re.compile(f'[{delimiter}] +"[^"{delimiter}\r\n]'.encode())
     with path.open("rb") as stream:
-        while block := stream.read(BLOCK_BYTES) + stream.readline():
+        while block := stream.read(BLOCK_BYTES) + stream.readline():  # whole lines
             if not block.isascii():
                 _check_utf8(block)
-            marks = block.translate(None, others)
+            marks = block.translate(None, other_bytes)
             if is_small and b'"' in marks and spaced_quote.search(block):
                 raise NotPlainError
             if not block.endswith(b"\n"):
@@ -386,23 +414,30 @@ def _check_utf8(block: bytes) -> None:
 
 
 def _parted_numbers(rows: pl.LazyFrame, names: Sequence[str]) -> dict[int, tuple[BadCell, ...]]:
-    """Return the rows in which a decimal comma may have moved digits into a column of words."""
+    """Return the rows in which a decimal comma may have moved digits into the column of stages or of notes.
+
+    Under the header `unit,rate,note`, the line `a,95,5` has the note `5`, but likely means the rate 95.5.
+    """
     bad: dict[int, tuple[BadCell, ...]] = {}
     for before, name in pairwise(names):
-        if name in (STAGE, NOTE) and before not in (*HEADS, MEASURE):
-            parted = pl.col(name).str.contains(DIGITS_PATTERN) & pl.col(before).str.contains(
-                INTEGER_PATTERN
-            )
-            for row, text in rows.filter(parted).select(ROW, name).collect().iter_rows():
-                bad[row] = (
-                    BadCell(row + 1, name, text, diagnostic(PARTED_NUMBER, column=name, text=text)),
-                )
+        follows_figures = before not in (*HEADS, MEASURE)
+        if name in (STAGE, NOTE) and follows_figures:
+            has_digits = pl.col(name).str.contains(DIGITS_PATTERN)
+            follows_integer = pl.col(before).str.contains(INTEGER_PATTERN)
+            parted = rows.filter(has_digits & follows_integer).select(ROW, name).collect()
+            for row, text in parted.iter_rows():
+                error = diagnostic(PARTED_NUMBER, column=name, text=text)
+                bad[row] = (BadCell(row + 1, name, text, error),)
     return bad
 
 
 def _irregular_rows(path: Path, skipped: int, delimiter: str, width: int) -> dict[int, str]:
-    """Return the text of each row of a CSV file that may not have *width* cells, which polars does not tell."""
+    """Return the text of each row of a CSV file that may not have *width* cells, which polars does not tell.
+
+    Rows are counted from 1. A cell in quotes may hold line breaks, so a row may have several lines.
+    """
     line = pl.col("line")
+    # 1 where a line ends inside quotes, since their number so far is odd.
     quotes = line.str.count_matches('"', literal=True).cum_sum() % 2
     goes_on = quotes.shift(1, fill_value=0) == 1  # a cell in quotes goes on from the line before
     cells = line.str.replace_all(QUOTED, "").str.count_matches(delimiter, literal=True) + 1
@@ -423,23 +458,24 @@ def _irregular_rows(path: Path, skipped: int, delimiter: str, width: int) -> dic
 
 
 def _has_stray_quote(text: str, delimiter: str) -> bool:
+    """Say whether a row has a quote that does not enclose a whole cell, as in `a,5" pipe,3`."""
     quoted_cell = f"(?<![^{delimiter}])({QUOTED})+(?![^{delimiter}])"
     return '"' in re.sub(quoted_cell, "", text)
 
 
-def _torn(
+def _rows_of_wrong_length(
     texts: Mapping[int, str], delimiter: str, names: list[str]
 ) -> dict[int, tuple[BadCell, ...]]:
-    """Return those rows that have more or fewer cells than the header."""
+    """Return an error for each row with more or fewer cells than the header, by `ROW`; *texts* count from 1."""
     width = len(names)
     bad: dict[int, tuple[BadCell, ...]] = {}
     for row, text in texts.items():
         values = re.sub(QUOTED, "_", text).split(delimiter)
         # Blank cells may be too many, and a note may be missing.
-        fits = not "".join(values[width:]).strip() and {*names[len(values) :]} <= {
-            *OPTIONAL_COLUMNS
-        }
-        if not fits and text.strip(delimiter + " "):
-            why = diagnostic(WRONG_ROW_LENGTH, found=len(values), wanted=width)
-            bad[row - 1] = (BadCell(row, UNIT, None, why),)
+        has_extra_values = bool("".join(values[width:]).strip())
+        lacks_values = any(name not in OPTIONAL_COLUMNS for name in names[len(values) :])
+        is_blank = not text.strip(delimiter + " ")
+        if (has_extra_values or lacks_values) and not is_blank:
+            error = diagnostic(WRONG_ROW_LENGTH, found=len(values), wanted=width)
+            bad[row - 1] = (BadCell(row, UNIT, None, error),)
     return bad

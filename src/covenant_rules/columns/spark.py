@@ -1,6 +1,7 @@
 """Scores on Spark: the scorer of one machine, run on every partition of a cluster.
 
 All units of a bloc are brought together, so points, ranks and types are those of `covenant_rules.score`.
+A *long* table has a row for each unit and measure. `numbered` renames the columns of a frame to `c0`, `c1`, ….
 Every machine of the cluster needs the extra `spark` and the plugins of the covenant; see docs/large-tables.md.
 """
 
@@ -77,7 +78,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         ReportError: a column is unknown; while the job runs, Spark reports a cell that is refused.
     """
 
-    def found(scores: ScoredFrame) -> pa.Table:
+    def to_output(scores: ScoredFrame) -> pa.Table:
         if strict and scores.bad:
             raise ReportError([cell.found for cell in scores.bad])
         return pa.table(scores)
@@ -90,7 +91,7 @@ def score(  # noqa: PLR0913  (each is a decision of the caller)
         all_registered=all_registered,
         decimals=decimals,
     )
-    return _mapped(df, request, found, tasks)
+    return _score_partitions(df, request, to_output, tasks)
 
 
 def refused(
@@ -103,21 +104,24 @@ def refused(
 ) -> DataFrame:
     """Return the refused cells of *df*: unit, column, value, code, and the reason in *language*."""
 
-    def found(scores: ScoredFrame) -> pa.Table:
-        cells = as_table(scores.bad, language).drop("row")  # the rows of a part are nobody's
+    def to_output(scores: ScoredFrame) -> pa.Table:
+        # A row's number counts within its partition, so it would mean nothing to the caller.
+        cells = as_table(scores.bad, language).drop("row")
         return pa.table(cells.select(UNIT, *cells.drop(UNIT).columns))
 
-    return _mapped(df, Request(minimal_bloc(covenant, registrations), stage), found)
+    return _score_partitions(df, Request(minimal_bloc(covenant, registrations), stage), to_output)
 
 
-def _mapped(
+def _score_partitions(
     df: DataFrame,
     request: Request,
-    found: Callable[[ScoredFrame], pa.Table],
+    to_output: Callable[[ScoredFrame], pa.Table],
     tasks: DataFrame | None = None,
 ) -> DataFrame:
-    """Return what *found* makes of the scores of every partition, in which blocs are whole."""
-    from pyspark.sql import functions as F  # noqa: N812, PLC0415
+    """Score *df* in partitions that hold whole blocs, and return what *to_output* makes of the scores of each.
+
+    Spark needs the schema beforehand, so what decides it is looked up in the whole table first.
+    """
     from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema  # noqa: PLC0415
 
     registrations = request.signed.registrations
@@ -125,55 +129,64 @@ def _mapped(
     if tasks is not None:
         df = with_task_sums(df, tasks, request.signed)
     names = df.columns
-    bloc = _column_of(BLOC, df, request)
-    stage = _column_of(STAGE, df, request)
+    bloc_column = _column_of(BLOC, df, request)
+    stage_column = _column_of(STAGE, df, request)
 
-    def scored(table: pa.Table) -> pa.Table:
-        table = found(score_frame(request, table))
-        kinds = {
-            f.name: pa.string() if f.type == pa.string_view() else f.type for f in table.schema
-        }
-        return table.cast(pa.schema(kinds))
-
-    has_corrections = stage and request.year.corrects
-    if (
-        has_corrections
-        or request.scores_absent_units
-        or any(member.merged_from for member in registrations)
-    ):
+    has_corrections = stage_column and request.year.corrects
+    has_mergers = any(member.merged_from for member in registrations)
+    if has_corrections or request.scores_absent_units or has_mergers:
         # These are scored unit by unit, within the limits of a folder, and their figures decide the types.
-        return df.sparkSession.createDataFrame(scored(df.toArrow()))
+        return df.sparkSession.createDataFrame(_score_table(df.toArrow(), request, to_output))
     # Stages and measures are looked up in the tables as given, so that the tasks are summed only once.
-    if stage:
+    if stage_column:
         chosen, spellings = _stage([figures] if tasks is None else [figures, tasks], request)
         request = evolve(request, stage=chosen)
         df = _at_stage(df, spellings, request)
         figures = _at_stage(figures, spellings, request)
     reported = _reported(figures, request)
+    # Stated or agreed points anywhere make the results text in all partitions.
     fractions = any(name.startswith((f"{STATED}:", f"{AGREED}:")) for name in reported)
     request = evolve(request, fractions=fractions, names_elsewhere=reported)
-    schema = scored(to_arrow_schema(df.schema).empty_table()).schema
-    has_blocs = bloc or any(member.bloc for member in registrations)
+    schema = _score_table(to_arrow_schema(df.schema).empty_table(), request, to_output).schema
+    # The scores of an empty table may lack the column of blocs. Refused cells have neither it nor a status.
+    has_blocs = bloc_column or any(member.bloc for member in registrations)
     if has_blocs and "status" in schema.names and BLOC not in schema.names:
         schema = schema.insert(1, pa.field(BLOC, pa.string()))
 
-    def change(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
-        if held := list(batches):
-            yield from (
-                scored(pa.Table.from_batches(held).rename_columns(names)).cast(schema).to_batches()
-            )
+    def score_partition(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
+        if all_batches := list(batches):
+            table = pa.Table.from_batches(all_batches).rename_columns(names)
+            yield from _score_table(table, request, to_output).cast(schema).to_batches()
 
-    together = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
-    if bloc is None or registrations:  # a registered unit has one row, whichever bloc that names
-        together = together.repartition(1)
+    # A registered unit has one row, whichever bloc that names, so registered units stay in one partition.
+    partitioned = _partition_by_bloc(df, None if registrations else bloc_column)
+    return partitioned.mapInArrow(score_partition, from_arrow_schema(schema))
+
+
+def _score_table(
+    table: pa.Table, request: Request, to_output: Callable[[ScoredFrame], pa.Table]
+) -> pa.Table:
+    """Score *table* on this machine, and return the output with plain strings in place of polars' string views."""
+    output = to_output(score_frame(request, table))
+    types = {
+        field.name: pa.string() if field.type == pa.string_view() else field.type
+        for field in output.schema
+    }
+    return output.cast(pa.schema(types))
+
+
+def _partition_by_bloc(df: DataFrame, bloc_column: str | None) -> DataFrame:
+    """Return *df* numbered, each bloc's rows in one partition and in their order; without a column, all are in one."""
+    from pyspark.sql import functions as F  # noqa: N812, PLC0415
+
+    rows = numbered(df).withColumn(ORDER, F.monotonically_increasing_id())
+    if bloc_column is None:
+        rows = rows.repartition(1)
     else:
-        name = F.lower(F.col(f"c{names.index(bloc)}").cast("string"))
-        together = together.repartition(F.regexp_replace(name, NOT_CONSONANT_OR_DIGIT, ""))
-    return (
-        together.sortWithinPartitions(ORDER)
-        .drop(ORDER)
-        .mapInArrow(change, from_arrow_schema(schema))
-    )
+        # "Cụm 1" and "CUM 1" both become "cm1". Different blocs may share a partition without harm.
+        name = F.lower(F.col(f"c{df.columns.index(bloc_column)}").cast("string"))
+        rows = rows.repartition(F.regexp_replace(name, NOT_CONSONANT_OR_DIGIT, ""))
+    return rows.sortWithinPartitions(ORDER).drop(ORDER)
 
 
 def _reported(df: DataFrame, request: Request) -> frozenset[str]:
@@ -192,7 +205,7 @@ def _stage(tables: Sequence[DataFrame], request: Request) -> tuple[str, list[str
     written = set()
     for table in tables:
         column = _column_of(STAGE, table, request)
-        if column is None:
+        if column is None:  # its rows count as having a blank stage, which is the default one
             written.add("")
         else:
             written.update(_distinct(numbered(table), table.columns.index(column)))
@@ -220,7 +233,7 @@ def _distinct(rows: DataFrame, position: int) -> list[str]:
 
 
 def _text(position: int) -> Column:
-    """Return a column as text without blanks around it; null is empty."""
+    """Return the column at a *position* of a numbered frame as text without blanks around it; null is empty."""
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
 
     text = F.coalesce(F.col(f"c{position}").cast("string"), F.lit(""))
@@ -228,5 +241,6 @@ def _text(position: int) -> Column:
 
 
 def _column_of(role: str, df: DataFrame, request: Request) -> str | None:
+    """Return the first column with a *role* such as `bloc`, by its id or its title; a measure's id has no role."""
     heads = (name for name in df.columns if name not in request.year.measures)
     return next((name for name in heads if column_role(name) == role), None)

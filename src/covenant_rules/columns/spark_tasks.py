@@ -1,4 +1,8 @@
-"""Lists of tasks on Spark: each partition sums those of its units, as one machine does."""
+"""Lists of tasks on Spark: each partition sums those of its units, as one machine does.
+
+A table of tasks has a row for each piece of work, and only the sums of each unit's list are figures. These are added
+to a table in *long* form, which has a row for each unit and measure.
+"""
 
 from __future__ import annotations
 
@@ -41,23 +45,33 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
     from pyspark.sql import functions as F  # noqa: N812, PLC0415
 
     names = tasks.columns
-    units = [n for n, name in enumerate(names) if column_role(name) in (UNIT, PERSON)]
+    unit_columns = [n for n, name in enumerate(names) if column_role(name) in (UNIT, PERSON)]
     lacking = [name for name in LONG_TABLE_COLUMNS if name not in df.columns]
-    if lacking or not units:
+    if lacking or not unit_columns:
         column = lacking[0] if lacking else UNIT
         raise ReportError(diagnostic(MISSING_COLUMN, column=column, suggestion=None))
     bloc = Bloc(signed.covenant, signed.registrations)
 
-    def summed(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
-        if held := list(batches):
-            yield from summed_tasks(
-                bloc, pa.Table.from_batches(held).rename_columns(names)
-            ).to_batches()
+    def sum_partition(batches: Iterator[pa.RecordBatch]) -> Iterator[pa.RecordBatch]:
+        if all_batches := list(batches):
+            table = pa.Table.from_batches(all_batches).rename_columns(names)
+            yield from summed_tasks(bloc, table).to_batches()
 
     schema = ", ".join(f"{name} string" for name in SUM_COLUMNS)
-    sums = numbered(tasks).repartition(f"c{units[0]}").mapInArrow(summed, schema)
+    # All tasks of a unit go to one partition.
+    sums = numbered(tasks).repartition(f"c{unit_columns[0]}").mapInArrow(sum_partition, schema)
     if STAGE not in map(column_role, names):
         sums = sums.drop(STAGE)
+    df = _with_text_values(df)
+    if BLOC in df.columns:  # the sums take each unit's bloc from its other rows
+        sums = sums.join(df.groupBy(UNIT).agg(F.min(BLOC).alias(BLOC)), UNIT, "left")
+    return df.unionByName(sums, allowMissingColumns=True)
+
+
+def _with_text_values(df: DataFrame) -> DataFrame:
+    """Return a long table with its units and values as text, as the sums have them."""
+    from pyspark.sql import functions as F  # noqa: N812, PLC0415
+
     has_floats = dict(df.dtypes)[VALUE] in ("float", "double")
     df = df.withColumns({name: F.col(name).cast("string") for name in (UNIT, VALUE)})
     if has_floats:
@@ -65,9 +79,7 @@ def with_task_sums(df: DataFrame, tasks: DataFrame, signed: Bloc) -> DataFrame:
         padded = F.expr(f"try_cast({VALUE} as decimal(38, 20))").cast("string")
         digits = F.regexp_replace(padded, r"\.?0+$", "")
         df = df.withColumn(VALUE, F.coalesce(F.when(F.col(VALUE).contains("E"), digits), VALUE))
-    if BLOC in df.columns:
-        sums = sums.join(df.groupBy(UNIT).agg(F.min(BLOC).alias(BLOC)), UNIT, "left")
-    return df.unionByName(sums, allowMissingColumns=True)
+    return df
 
 
 def numbered(df: DataFrame) -> DataFrame:
@@ -86,9 +98,11 @@ def summed_tasks(bloc: Bloc, tasks: pa.Table) -> pa.Table:
         table = TaskTable(Source.of(as_frame(tasks, vocabulary)), vocabulary)
         sums = task_sums({0: table}, vocabulary)
     except NotPlainError:
+        # Columns cannot read it, so it is read cell by cell, like a file in a folder.
         problems: list[Diagnostic] = []
         cells = list(row_by_row(frame_cells(tasks, "frame", bloc, problems)))
-        sums = sums_read_singly(cells, {"frame": -1}, vocabulary, problems)
+        line_to_row = {"frame": -1}  # a frame's lines count from 1, and its rows from 0
+        sums = sums_read_singly(cells, line_to_row, vocabulary, problems)
     if sums.bad:
         errors = [cell.found for cells in sums.bad.values() for cell in cells]
         raise ReportError(errors[:MAX_PROBLEMS])

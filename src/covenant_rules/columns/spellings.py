@@ -1,6 +1,8 @@
 """Names compared a whole column at a time.
 
-These functions only pick suspects. `name_key` and the readers of a folder judge them.
+A *bare* name has small ASCII letters, single spaces and no marks: "Đà Nẵng" is `da nang`. A *key* is coarser still,
+without spaces and with `i` for `y`, so that all spellings of a name share it. Different names may share one too, so
+keys only pick suspects, and `name_key` judges them. For speed, names are joined by `END` and rewritten as one text.
 """
 
 from __future__ import annotations
@@ -48,15 +50,16 @@ def one_spelling(names: pl.Series) -> pl.Series:
     ['Hòa', 'Hòa', 'Hóa', '']
     """
     keys = _rewritten(names, as_keys=True)
-    if keys is names:
+    if keys is names:  # each name is its own key
         return names
     is_blank = keys == ""
     distinct = keys.n_unique()
     if not is_blank.any() and (distinct == len(names) or distinct == names.n_unique()):
-        return names
+        return names  # no two different names share a key
     suspects = pl.DataFrame({"name": names, "key": keys}).unique("name", maintain_order=True)
     suspects = suspects.filter(pl.col("key").is_duplicated() | (pl.col("key") == ""))
-    # Many names differ only in their marks, as Tân Thạnh and Tân Thành do.
+    # Many names differ only in their marks, as Tân Thạnh and Tân Thành do. Two spellings of one name
+    # have the same tones and the same other marks, wherever these stand.
     marks = pl.col("name").str.normalize("NFKD").str.replace_all("[^\u0300-\u0323]", "")
     likeness = pl.struct(
         "key",
@@ -64,6 +67,7 @@ def one_spelling(names: pl.Series) -> pl.Series:
         others=marks.str.replace_all(f"[{_TONES}]", ""),
     )
     suspects = suspects.filter(likeness.is_duplicated() | (pl.col("key") == ""))
+    # Each remaining suspect becomes the first spelling of its name.
     first_spellings = {"": ""}
     spellings = {
         name: first_spellings.setdefault(name_key(name), name) for name in suspects["name"]
@@ -85,6 +89,7 @@ def _rewritten(names: pl.Series, *, as_keys: bool) -> pl.Series:
         text = _key_text(letters) if as_keys else _bare_text(letters)
         if text.decode() != written:
             is_changed = True
+            # Drop the `END` before the first name and after the last, and split at the others.
             own = pl.Series([text[1:-1].decode()]).str.split(END)[0]
         slices.append(own)
     return pl.concat(slices) if is_changed else names
@@ -93,12 +98,13 @@ def _rewritten(names: pl.Series, *, as_keys: bool) -> pl.Series:
 def _joined(names: pl.Series) -> str:
     """Return one text with `END` before and after each name."""
     text: str = names.str.join(END).item()
-    if text.count(END) >= len(names):
+    if text.count(END) >= len(names):  # a name holds it too, and gets another invisible character
         text = names.str.replace_all(END, "\x01", literal=True).str.join(END).item()
     return f"{END}{text}{END}"
 
 
 def _bare_text(letters: bytes) -> bytes:
+    """Return joined ASCII names in small letters, without invisible characters, double spaces or spaces around them."""
     bare = letters.translate(_AS_BARE, _INVISIBLE)
     # A stray space stands beside another or beside `END`. Most columns have none, which numpy sees soonest.
     is_gap = np.frombuffer(bare, np.uint8) <= ord(" ")
@@ -110,7 +116,10 @@ def _bare_text(letters: bytes) -> bytes:
 
 
 def _looked_up(text: str) -> bytes:
-    """Return `_in_ascii` of a long text, several times sooner where it has only Latin letters and marks."""
+    """Return a long text in ASCII by a table of code points, which is several times faster than normalising it.
+
+    A text with any character beyond that table is normalised after all.
+    """
     codes = np.frombuffer(text.encode("utf-32-le"), np.uint32)
     letters = _latin_letters().take(codes, mode="clip").tobytes()
     return _in_ascii(text) if _NO_LETTER in letters else letters
@@ -118,13 +127,18 @@ def _looked_up(text: str) -> bytes:
 
 @cache
 def _latin_letters() -> Ints:
-    """Return the byte of each code point up to the Vietnamese letters; a mark gets an invisible one."""
+    """Return the ASCII byte of each code point up to the Vietnamese letters: that of `ẵ` is `a`.
+
+    A mark has no letter, and gets an invisible byte. A character of several letters gets `_NO_LETTER`,
+    and so does the last entry, which stands for all higher code points.
+    """
     readings = _in_ascii(END.join(map(chr, range(1, _AFTER_LATIN)))).split(END.encode())
     letters = [_NO_LETTER if len(reading) > 1 else reading or b"\x7f" for reading in readings]
     return np.frombuffer(b"".join([END.encode(), *letters, _NO_LETTER]), np.uint8)
 
 
 def _in_ascii(text: str) -> bytes:
+    """Return *text* in small letters without marks, and drop what has no ASCII form: "Đà" is `da`."""
     text = unicodedata.normalize("NFKD", text).casefold()
     for characters, reading in _READ_AS.items():
         for character in characters:
@@ -133,6 +147,7 @@ def _in_ascii(text: str) -> bytes:
 
 
 def _key_text(letters: bytes) -> bytes:
+    """Return the keys of joined ASCII names, without dots or colons at their ends: `Ky Anh.` is `kianh`."""
     key = letters.translate(_AS_KEY, _NOT_IN_KEYS)
     # NUL ends each name. One byte is found faster than two, and most columns have neither.
     while (b"." in key or b":" in key) and (b".\0" in key or b":\0" in key):

@@ -1,4 +1,10 @@
-"""Tables of evidence in one form: a row for each unit, whatever frame or file they come from."""
+"""Tables of figures in one form: a row for each unit, whatever frame or file they come from.
+
+That form is *wide*, with a column for each measure. A *long* table has the measure's name under `measure` and its
+figure under `value`, and is pivoted here. *heads* are the names in the header, and *words* their meanings.
+`ROW` numbers the rows of the source from 0; a *bad* one is refused. A *finding* is a row, a column and a diagnostic.
+`NotPlainError` leaves a table to the *readers of a folder*, the slower code by which `load` reads reports.
+"""
 
 from __future__ import annotations
 
@@ -83,7 +89,9 @@ class Table:
 
     def place(self, row: int, column: str) -> Span:
         """Return where a cell stands, by its row, counted from 1, and its column or measure."""
+        # A table that was joined from several files has a part for each.
         part = self.source.part_of(row - 1) or Part(0, self.file, self.source.above, self.heads)
+        # A long table has no column for a measure.
         named = column if column in part.heads else VALUE
         at = part.heads.index(named) if named in part.heads else 0
         return Span(part.file, row - part.start + part.above, at + 1)
@@ -115,11 +123,12 @@ class Table:
         if self.source.parts:
             raise NotPlainError
         rows = self.source.rows.lazy()
-        if MEASURE not in self.heads:
+        if MEASURE not in self.heads:  # make the text columns of a wide table long
             texts = pl.selectors.string() & pl.selectors.by_name(*self.words)
             rows = rows.select(texts).unpivot(variable_name=MEASURE, value_name=VALUE)
         text = pl.col(VALUE)
-        # Only the size of a number like `2.500` can tell its mark; of all others one of each shape is enough.
+        # Only the size of a number like `2.500` can tell its mark. Of all others one of each shape is enough,
+        # so that few are parsed: `95,5` and `87,3` are both `11,1`.
         depends_on_size = text.str.contains(THREE_DIGITS)
         # The further decimals of a computed rate tell no more.
         short = text.str.replace("^(-?[0-9]{1,9}[.,][0-9]{4})[0-9]{1,24}$", "$1")
@@ -140,16 +149,19 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
         NotPlainError: it has more than ids and figures.
         ReportError: the stage is not clear.
     """
-    if not roll.fits:
+    if not roll.fits:  # the registered targets need more than 128 bits
         raise NotPlainError
+    # Tidy the header.
     names = {name: normalise(name.strip()) for name in source.header}
     heads = tuple(names.values())
     words = _words_of(heads, roll.known)
     unread = pl.selectors.starts_with(SERIAL, SKIPPED)
     source = evolve(source, rows=source.rows.rename(names).drop(unread))
-    source = _agreed_as_stated(_without_torn_cells(source), words)
+    source = _agreed_as_stated(_without_cells_of_bad_rows(source), words)
     if _may_be_month_first(source, roll):
-        raise NotPlainError  # its dates are held against each other
+        raise NotPlainError  # the readers of a folder compare its dates to tell day from month
+
+    # Keep one stage, and make it wide.
     rows, findings = _at_stage(source.rows.lazy(), stage, roll.bloc.covenant.corrects)
     warnings = [*source.warnings, *_lost_digits(source, heads)]
     if STAGE in heads and not roll.bloc.registrations:
@@ -158,14 +170,17 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     bad = source.bad
     wide: pl.DataFrame | pl.LazyFrame = rows
     if MEASURE in heads:
-        wide, bad = _gathered(rows.collect(), source, roll.known)
+        wide, bad = _pivot(rows.collect(), source, roll.known)
         words = {name: roll.known.words[name] for name in wide.columns if name in roll.known.words}
-    elif isinstance(source.rows, pl.DataFrame):
+    elif isinstance(source.rows, pl.DataFrame):  # what was in memory stays there
         wide = rows.collect()
+
+    # Warn of the table as a whole.
     if not source.count:
         findings.append((0, UNIT, diagnostic(NO_ROWS)))
     elif STAGE not in heads:
         stage = stage or DEFAULT_STAGE
+        # Such a stage only corrects an earlier one, which a table of one stage cannot have.
         if earlier := corrected_stages(stage, roll.bloc.covenant.corrects):
             warning = diagnostic(NOTHING_TO_CORRECT, stage=stage, earlier=earlier[0])
             findings.append((0, UNIT, warning))
@@ -173,15 +188,15 @@ def table_of(source: Source, roll: Roll, stage: str | None) -> Table:
     table = Table(source, wide, words, heads, bad, has_blocs, warnings)
     if not roll.bloc.registrations:
         findings += _repeated_units(table)
+    # Only the table can place the findings, and it holds this very list.
     warnings += (evolve(why, span=table.place(row + 1, column)) for row, column, why in findings)
     return table
 
 
-def _without_torn_cells(source: Source) -> Source:
+def _without_cells_of_bad_rows(source: Source) -> Source:
     """Empty the rows that do not fit the header, except for units and blocs, which mostly stand in front."""
-    if (
-        not source.bad or source.parts
-    ):  # the refused rows of joined tables are tasks, which are whole
+    # The refused rows of joined tables are tasks, which do fit their header.
+    if not source.bad or source.parts:
         return source
     is_whole = ~pl.col(ROW).is_in(list(source.bad))
     cells = pl.when(is_whole).then(pl.exclude(ROW, UNIT, BLOC))
@@ -189,6 +204,7 @@ def _without_torn_cells(source: Source) -> Source:
 
 
 def _lost_digits(source: Source, heads: Sequence[str]) -> Iterator[Diagnostic]:
+    """Yield the warnings about columns of 32-bit floats, which keep only about seven digits."""
     for name, kind in source.rows.collect_schema().items():
         if kind == pl.Float32:
             start = Span(source.file, 1, heads.index(name) + 1 if name in heads else 1)
@@ -207,7 +223,10 @@ def _units_left_out(source: Source, kept: pl.LazyFrame) -> pl.Series:
 
 
 def _words_of(heads: Sequence[str], known: Vocabulary) -> dict[str, Word]:
-    """Return the meaning of the columns that count. Agreed points are stated ones that are checked otherwise."""
+    """Return the meaning of the columns that count; self-scores, row numbers and skipped columns do not.
+
+    Agreed points are scored as stated ones, so their word stands under `points:ID`, with `is_agreed` set.
+    """
     stated = {
         name: STATED + name.removeprefix(AGREED) for name in heads if name.startswith(f"{AGREED}:")
     }
@@ -221,7 +240,7 @@ def _words_of(heads: Sequence[str], known: Vocabulary) -> dict[str, Word]:
 
 
 def _agreed_as_stated(source: Source, words: Mapping[str, Word]) -> Source:
-    """Return *source* with its agreed points under the names of *words*.
+    """Return *source* with its columns of agreed points renamed to those of stated points, as *words* has them.
 
     Raises:
         NotPlainError: some lack the note that says who agreed.
@@ -247,6 +266,7 @@ def has_self_scores(table: Table) -> bool:
 
 
 def _may_be_month_first(source: Source, roll: Roll) -> bool:
+    """Say whether the covenant has dates, and some cell looks like a date with its month before its day."""
     measures = roll.bloc.covenant.measures.values()
     if all(measure.quantity.unit is not Unit.DATE for measure in measures):
         return False
@@ -260,7 +280,7 @@ def _with_blocs(rows: pl.LazyFrame, roll: Roll) -> pl.LazyFrame:
     registered = roll.blocs
     if BLOC in rows.collect_schema():
         if len(registered):
-            raise NotPlainError  # the two are held against each other
+            raise NotPlainError  # the readers of a folder check that the two agree
         return rows
     if registered.is_empty():
         return rows.with_columns(pl.lit("-").alias(BLOC))
@@ -279,7 +299,7 @@ def _repeated_units(table: Table) -> Iterator[Wrong]:
     rows = table.names
     names = one_spelling(rows[UNIT])
     hashes = np.sort(names.hash().to_numpy())  # ten times sooner than texts are counted
-    if (hashes[1:] != hashes[:-1]).all():
+    if (hashes[1:] != hashes[:-1]).all():  # no name stands twice, in any bloc
         return
     keys = pl.DataFrame({UNIT: names, BLOC: table.blocs_of(rows)})
     is_repeated = ~pl.struct(UNIT, BLOC).is_first_distinct() & (pl.col(UNIT) != "")
@@ -307,99 +327,139 @@ def pick_stage(stages: Sequence[str], wanted: str | None, corrects: Mapping[str,
 def _at_stage(
     rows: pl.LazyFrame, wanted: str | None, corrects: Mapping[str, str]
 ) -> tuple[pl.LazyFrame, list[Wrong]]:
-    """Return the rows of one stage without that column, and warnings about the stages."""
+    """Return the rows of one stage without that column, and warnings about the stages.
+
+    A blank stage is the default one. It gets a warning beside other stages, as does one that seems to be a typo.
+    """
     if STAGE not in rows.collect_schema():
         return rows, []
     written = pl.col(STAGE).cast(pl.String).str.strip_chars().fill_null("")
     grouped = rows.group_by(written, maintain_order=True).agg(pl.col(ROW).first())
     first_rows: dict[str, int] = dict(grouped.collect().iter_rows())
-    spellings: dict[str, list[str]] = {}
+    spellings_by_key: dict[str, list[str]] = {}
     for spelling in first_rows:
-        spellings.setdefault(stage_key(spelling or DEFAULT_STAGE), []).append(spelling)
-    stages = [own[0] or DEFAULT_STAGE for own in spellings.values()]
+        spellings_by_key.setdefault(stage_key(spelling or DEFAULT_STAGE), []).append(spelling)
+    stages = [spellings[0] or DEFAULT_STAGE for spellings in spellings_by_key.values()]
 
     def rows_of(stage: str) -> pl.LazyFrame:
-        return rows.filter(written.is_in(spellings.get(stage_key(stage), [""])))
+        return rows.filter(written.is_in(spellings_by_key.get(stage_key(stage), [""])))
 
     warnings = []
     others = [stage for stage in stages if stage_key(stage) != DEFAULT_STAGE]
     if others and "" in first_rows:
         warnings.append((first_rows[""], STAGE, diagnostic(BLANK_STAGE, stage=others[0])))
     for stage, near in similarly_spelt_stages(stages):
-        shared = _said(rows_of(stage)).join(_said(rows_of(near)), on=[UNIT, MEASURE], how="semi")
+        # If no unit has the same measure under both, they are likely one stage.
+        shared = _filled_cells(rows_of(stage)).join(
+            _filled_cells(rows_of(near)), on=[UNIT, MEASURE], how="semi"
+        )
         if shared.collect().is_empty():
-            row = first_rows[spellings[stage_key(stage)][0]]
+            row = first_rows[spellings_by_key[stage_key(stage)][0]]
             warnings.append((row, STAGE, diagnostic(SIMILAR_STAGES, stage=stage, near=near)))
     return rows_of(pick_stage(stages, wanted, corrects)).drop(STAGE), warnings
 
 
-def _said(rows: pl.LazyFrame) -> pl.LazyFrame:
-    """Return of which units and measures *rows* say something."""
+def _filled_cells(rows: pl.LazyFrame) -> pl.LazyFrame:
+    """Return the unit and the measure of each filled cell of a wide or long table."""
     text = rows.drop(ROW, STAGE, NOTE, BLOC, strict=False).cast(pl.String)
     if MEASURE not in text.collect_schema().names():
         text = text.unpivot(index=UNIT, variable_name=MEASURE, value_name=VALUE)
     return text.filter(pl.col(VALUE).str.strip_chars() != "").select(UNIT, MEASURE)
 
 
-def _gathered(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.DataFrame, Bad]:
-    """Return the units of a long table in the order in which they first appear, and what is wrong.
+def _pivot(rows: pl.DataFrame, source: Source, known: Vocabulary) -> tuple[pl.DataFrame, Bad]:
+    """Return a long table in wide form, its units in the order in which they first appear, and its refused cells.
+
+    A row is refused if its measure is unknown, or if its unit has that figure already.
 
     Raises:
         NotPlainError: the readers of a folder have more to say.
     """
+    # Units and measures are numbered; `unit_of` and `name_of` have the numbers of each row.
     is_first, unit_of = _units_of(rows)
     heads = rows.select(ROW, UNIT, BLOC).filter(is_first)
     names, name_of = _measures_of(rows)
-    is_blank = rows.select(as_text(VALUE).str.strip_chars() == "").to_series().to_numpy()
-    if NOTE in rows:
-        is_mark = names.str.contains(f"^({'|'.join(MARKS)}):").to_numpy()[name_of]
-        if (is_mark & is_blank & rows.select(as_text(NOTE) != "").to_series().to_numpy()).any():
-            raise NotPlainError  # a reason without an answer
-    is_own = names.str.starts_with(f"{SELF_SCORE}:").to_numpy()  # which never counts
-    is_filled = ~is_blank & ~is_own[name_of]
+    is_filled = _counting_rows(rows, names, name_of)
     used = pl.Series(name_of[is_filled]).unique(maintain_order=True)
     meanings = {number: known.read(names[number]) for number in used}
-    strange = {number: why for number, why in meanings.items() if isinstance(why, Diagnostic)}
+    unknown = {number: why for number, why in meanings.items() if isinstance(why, Diagnostic)}
     bad: dict[int, list[BadCell]] = {}
 
     def refuse(at: int, *cells: BadCell) -> None:
+        """Keep *cells* under the first row of their unit, which becomes its row in the wide table."""
         bad.setdefault(heads[ROW][int(unit_of[at])], []).extend(cells)
 
     earlier = dict(source.bad)
     for at in rows[ROW].is_in(list(source.bad)).arg_true():
         refuse(at, *earlier.pop(rows[ROW][at], ()))
-    is_strange = is_filled & np.isin(name_of, list(strange))
-    for at in np.flatnonzero(is_strange).tolist():
+    is_unknown = is_filled & np.isin(name_of, list(unknown))
+    for at in np.flatnonzero(is_unknown).tolist():
         number = int(name_of[at])
-        refuse(at, BadCell(rows[ROW][at] + 1, MEASURE, names[number], strange[number]))
-    sound = np.flatnonzero(is_filled & ~is_strange).astype(np.uint32)
-    numbers = [number for number in used if number not in strange]
+        refuse(at, BadCell(rows[ROW][at] + 1, MEASURE, names[number], unknown[number]))
+
+    # Each accepted row fills one cell of the wide table, given by its column and its unit.
+    accepted = np.flatnonzero(is_filled & ~is_unknown).astype(np.uint32)
+    measures = [number for number in used if number not in unknown]
     column_of = np.zeros(len(names), np.uint32)
-    column_of[numbers] = np.arange(len(numbers))
-    cells = (column_of[name_of[sound]], unit_of[sound])
-    # The first row that fills each cell of the wide table; one behind the last row where none does.
-    positions = np.full((len(numbers), len(heads)), len(rows), np.uint32)
-    np.minimum.at(positions, cells, sound)
-    for at in sound[positions[cells] != sound].tolist():
+    column_of[measures] = np.arange(len(measures))
+    cells = (column_of[name_of[accepted]], unit_of[accepted])
+    # The first row that fills each cell; one behind the last row where none does.
+    positions = np.full((len(measures), len(heads)), len(rows), np.uint32)
+    np.minimum.at(positions, cells, accepted)
+    repeated = accepted[positions[cells] != accepted]
+    for at in repeated.tolist():
         name = names[int(name_of[at])]
         first = int(positions[column_of[name_of[at]], unit_of[at]])
         if source.part_of(rows[ROW][first]) is not source.part_of(rows[ROW][at]):
-            raise NotPlainError  # they name both files
+            raise NotPlainError  # the two rows are in different files, and those readers name both
         twice = diagnostic(REPORTED_TWICE, unit=rows[UNIT][at], measure=name)
         refuse(at, BadCell(rows[ROW][at] + 1, name, rows[VALUE][at], twice))
-    given = rows.select(VALUE, ROW)
-    given = pl.concat([given, given.clear(1)], rechunk=True)
-    values, lines = (column.gather(positions.ravel()) for column in given)
-    columns = []
-    for column, number in enumerate(numbers):
-        start = column * len(heads)
-        columns.append(values.slice(start, len(heads)).alias(names[number]))
-        columns.append(lines.slice(start, len(heads)).alias(f"{ROW}:{names[number]}"))
+    columns = _wide_columns(rows, positions, [names[number] for number in measures])
     return heads.hstack(columns), {row: tuple(own) for row, own in bad.items()}
 
 
+def _counting_rows(rows: pl.DataFrame, names: pl.Series, name_of: Ints) -> Mask:
+    """Return the rows of a long table that have a value and are no self-score; *name_of* indexes *names* by row.
+
+    Raises:
+        NotPlainError: a waiver, exemption or rejection has a reason in its note, but neither yes nor no.
+    """
+    is_blank = rows.select(as_text(VALUE).str.strip_chars() == "").to_series().to_numpy()
+    if NOTE in rows:
+        is_mark = names.str.contains(f"^({'|'.join(MARKS)}):").to_numpy()[name_of]
+        has_note = rows.select(as_text(NOTE) != "").to_series().to_numpy()
+        if (is_mark & is_blank & has_note).any():
+            raise NotPlainError
+    is_self_score = names.str.starts_with(f"{SELF_SCORE}:").to_numpy()[name_of]
+    counts: Mask = ~is_blank & ~is_self_score
+    return counts
+
+
+def _wide_columns(rows: pl.DataFrame, positions: Ints, measures: Sequence[str]) -> list[pl.Series]:
+    """Return two columns for each of *measures*: its values, and under `#row:MEASURE` the rows that they came from.
+
+    `positions[m, u]` is where the long table has measure m of unit u, or `len(rows)` if nowhere.
+    """
+    long = rows.select(VALUE, ROW)
+    # A last row of nulls serves the empty cells.
+    long = pl.concat([long, long.clear(1)], rechunk=True)
+    values, lines = (column.gather(positions.ravel()) for column in long)
+    _, unit_count = positions.shape
+    columns = []
+    for index, measure in enumerate(measures):
+        start = index * unit_count
+        columns.append(values.slice(start, unit_count).alias(measure))
+        columns.append(lines.slice(start, unit_count).alias(f"{ROW}:{measure}"))
+    return columns
+
+
 def _units_of(rows: pl.DataFrame) -> tuple[Mask, Ints]:
-    """Return the rows of a long table in which a unit first appears, and the number of each row's unit."""
+    """Return the rows of a long table in which a unit first appears, and the number of each row's unit.
+
+    >>> is_first, unit_of = _units_of(pl.DataFrame({UNIT: ["b", "b", "a", "b"], BLOC: "-"}))
+    >>> is_first.tolist(), unit_of.tolist()
+    ([True, False, True, False], [0, 0, 1, 0])
+    """
     # The rows of a unit mostly follow each other, so only the first of each run is looked up.
     changes = [pl.col(name).ne_missing(pl.col(name).shift()) for name in (UNIT, BLOC)]
     starts_run = rows.select(pl.any_horizontal(changes)).to_series().to_numpy(writable=True)
@@ -419,5 +479,6 @@ def _measures_of(rows: pl.DataFrame) -> tuple[pl.Series, Ints]:
     spellings = written.unique()
     cleaned = spellings.str.strip_chars().str.normalize("NFC")
     names = cleaned.unique()
+    # A cast to an enum gives each text its index: from a row to its spelling, and from that to its name.
     numbers = cleaned.cast(pl.Enum(names)).to_physical().to_numpy()
     return names, numbers[written.cast(pl.Enum(spellings)).to_physical().to_numpy()]

@@ -1,6 +1,10 @@
 """Lists of tasks as rows of a long table, for frames, folders and Spark alike.
 
-Columns sum the lists. A unit with anything odd in them is read by the readers of a folder, which word the diagnostics.
+A table of tasks has a row for each piece of work. A *list* is the tasks of one unit, stage and period under one of the
+covenant's lists. Its sums become figures such as `LIST.done`, each on a row of a *long* table.
+
+Columns sum the lists. A unit with anything *odd* in them is read *singly*, by the slower readers of a folder, which
+word the diagnostics. `ROW` numbers the rows of all files through, from 0.
 """
 
 from __future__ import annotations
@@ -64,6 +68,7 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
     problems: list[Diagnostic] = []
     cells: list[Cell] = []
     for (start,), odd in lists.filter(IS_ODD).partition_by(TABLE, as_dict=True).items():
+        # Fetch all tasks of this file's odd units, by their names as written, and read them singly.
         table = tables[start]
         is_odd = as_text(table.columns[UNIT]).is_in(odd[WRITTEN].unique().implode())
         count = odd.select(pl.col(LAST_ROW).max()).item() + 1
@@ -71,6 +76,7 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
         if len(cells) + len(rows) >= MAX_ROWS:
             raise NotPlainError
         cells += file_cells([table.grid(rows)], table.source.file, vocabulary, problems)
+    # What must be added to a line of each file to give its `ROW`.
     shifts = {table.source.file: start - table.source.above - 1 for start, table in tables.items()}
     singly = sums_read_singly(cells, shifts, vocabulary, problems)
     plain = _long_rows(lists.filter(~pl.col(IS_ODD)))
@@ -79,7 +85,7 @@ def task_sums(tables: Mapping[int, TaskTable], vocabulary: Vocabulary) -> TaskSu
 
 def _with_odd_units(lists: pl.DataFrame, vocabulary: Vocabulary) -> pl.DataFrame:
     """Return *lists* with `IS_ODD` in all those of a unit that has an odd one, or one in two places."""
-    if not vocabulary.unit_titles:
+    if not vocabulary.unit_titles:  # nobody registered, so units have names and no ids
         lists = lists.with_columns(one_spelling(lists[UNIT].fill_null("")).alias(UNIT))
     keys = {stage: stage_key(stage) for stage in lists[STAGE].drop_nulls().unique()}
     owners = lists.select(UNIT, pl.col(STAGE).replace(keys), PERIOD, LIST)
@@ -90,24 +96,24 @@ def _with_odd_units(lists: pl.DataFrame, vocabulary: Vocabulary) -> pl.DataFrame
         for period in vocabulary.covenant.period_ids
     ]
     # A list lacks its period where the covenant has periods and the row names none.
-    strange = lists.join(pl.DataFrame(known), on=[LIST, PERIOD], how="anti")
-    is_odd |= lists[ROW].is_in(strange[ROW].implode())
+    unknown = lists.join(pl.DataFrame(known), on=[LIST, PERIOD], how="anti")
+    is_odd |= lists[ROW].is_in(unknown[ROW].implode())
     return lists.with_columns(is_odd).with_columns(pl.col(IS_ODD).any().over(UNIT))
 
 
 def _long_rows(lists: pl.DataFrame) -> pl.DataFrame:
+    """Return a row for each sum of each list; `done` of the list `work` in `q1` is the measure `work.done@q1`."""
     parts = []
-    pairs = lists.select(LIST, PERIOD).unique().rows()
-    pair = pl.concat_str(LIST, PERIOD, separator="@")
-    lists = lists.with_columns(pair.alias(MEASURE))
-    for name in SUMS:
-        keys = {
-            f"{own}@{period}": id_at_period(f"{own}.{name}", period or None)
-            for own, period in pairs
+    lists_and_periods = lists.select(LIST, PERIOD).unique().rows()
+    lists = lists.with_columns(pl.concat_str(LIST, PERIOD, separator="@").alias(MEASURE))
+    for sum_name in SUMS:
+        measure_ids = {
+            f"{list_id}@{period}": id_at_period(f"{list_id}.{sum_name}", period or None)
+            for list_id, period in lists_and_periods
         }
         # With all their decimals, no sum can be taken for thousands.
-        values = exact_column(lists[name].to_numpy(), 10**FINEST, FINEST).cast(pl.String)
-        measures = pl.col(MEASURE).replace_strict(keys, return_dtype=pl.String)
+        values = exact_column(lists[sum_name].to_numpy(), 10**FINEST, FINEST).cast(pl.String)
+        measures = pl.col(MEASURE).replace_strict(measure_ids, return_dtype=pl.String)
         parts.append(lists.select(ROW, UNIT, STAGE, BLOC, measures, values.alias(VALUE)))
     return pl.concat(parts).cast(pl.Schema(SCHEMA))
 
@@ -122,12 +128,14 @@ def sums_read_singly(
     rows = []
 
     def add(cell: Cell, measure: str = "", value: str | None = None) -> int:
+        """Append a row at the place of *cell*, and return its `ROW`."""
         row = cell.row + shifts[cell.origin.grid.file]
         unit = vocabulary.unit(cell.unit) or clean_name(cell.unit)
         rows.append((row, unit, cell.stage, cell.bloc, measure, value))
         return row
 
-    for cell in _first_of_each_owner(cells):
+    # An empty row keeps a unit in the table even if it has no sums.
+    for cell in _first_of_each_unit_and_stage(cells):
         add(cell)
     for draft in draft_reports(vocabulary, cells, problems):
         for measure, value in draft.values.items():
@@ -140,7 +148,7 @@ def sums_read_singly(
     return TaskSums(pl.DataFrame(rows, SCHEMA, orient="row"), bad, warnings)
 
 
-def _first_of_each_owner(cells: Iterable[Cell]) -> Iterable[Cell]:
+def _first_of_each_unit_and_stage(cells: Iterable[Cell]) -> Iterable[Cell]:
     firsts: dict[tuple[str, str], Cell] = {}
     for cell in cells:
         firsts.setdefault((cell.unit, cell.stage), cell)

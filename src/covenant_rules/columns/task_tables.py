@@ -1,6 +1,11 @@
 """A table of tasks read as columns: the sums of each list, and whether anything in it is odd.
 
-The readers of a folder say what the header, each unit, each period and each list mean.
+A *task* is a row with a coefficient and four counts: assigned, done, with defects, and late. A *list* is the tasks of
+one unit, stage and period under one of the covenant's lists, whose *rules* say what a fault costs. Its `SUMS` are
+weighted by the coefficients. A column is known by its *role*, such as `unit` or `period`.
+
+An *odd* list is left to the *readers of a folder*, the slower code by which `load` reads reports. These also say what
+the header, each unit, each period and each list mean.
 """
 
 from __future__ import annotations
@@ -73,11 +78,13 @@ class TaskTable:
             raise NotPlainError
         self._table = tables[0]
         layout = self._table.layout
-        is_whole = len(layout.read_columns) == len(source.header)
-        if TASK not in layout.roles or list(layout.header.rows) != [source.above] or not is_whole:
+        reads_all_columns = len(layout.read_columns) == len(source.header)
+        has_header_on_top = list(layout.header.rows) == [source.above]
+        if TASK not in layout.roles or not has_header_on_top or not reads_all_columns:
             raise NotPlainError
-        is_torn = any(cell.found.code != PARTED_NUMBER for (cell,) in source.bad.values())
-        if is_torn or any(map(_is_unusual, head.schema.values())):
+        # A number that a decimal comma split only makes its list odd; a row of the wrong length is worse.
+        has_wrong_lengths = any(cell.found.code != PARTED_NUMBER for (cell,) in source.bad.values())
+        if has_wrong_lengths or any(map(_is_unusual, head.schema.values())):
             raise NotPlainError
         self.columns = {role: source.header[column - 1] for role, column in layout.roles.items()}
         self._keys = [role for role in (UNIT, STAGE, BLOC, PERIOD, LIST) if role in self.columns]
@@ -102,8 +109,9 @@ class TaskTable:
         for chunk in chunks_of(self.source.rows, CHUNK):
             tasks = self._tasks(chunk)
             contents.append(tasks.select(CONTENT).collect().to_series().to_numpy())
-            parts.append(self._added(tasks))
-        lists = self._added(pl.concat(parts).lazy())
+            parts.append(self._sum_by_list(tasks))
+        lists = self._sum_by_list(pl.concat(parts).lazy())  # a list may lie in several chunks
+        # A task that stands twice makes its list odd. Equal tasks have equal hashes, which sorting puts side by side.
         hashes = np.concatenate(contents)
         hashes.sort()
         repeated = hashes[1:][hashes[1:] == hashes[:-1]]
@@ -113,12 +121,13 @@ class TaskTable:
         return self._with_ids(self._in_decimals(lists))
 
     def _tasks(self, chunk: pl.DataFrame) -> pl.LazyFrame:
-        """Return what each task adds to the sums of its list."""
+        """Return for each task what it adds to the sums of its list, whether it is odd, and the hash of its content."""
         rows = chunk.select(ROW, **{role: pl.col(name) for role, name in self.columns.items()})
         cells = read_cells(rows, WORDS, lambda: None)
-        names, is_odd = _names(rows.select(as_text(TASK)).to_series())
+        names, is_odd = _task_names(rows.select(as_text(TASK)).to_series())
         for role in {STAGE, NOTE} & self.columns.keys():  # a decimal comma may have parted a number
             is_odd |= rows.select(as_text(role).str.contains(DIGITS_PATTERN)).to_series()
+        # Each chunk may have its own scale, so all coefficients are brought to the finest one.
         weight = pl.col("coefficient") * (10**FINEST // cells.scales["coefficient"])
         tasks = rows.select(ROW, *self._keys).hstack(cells.numbers.get_columns())
         tasks = tasks.with_columns(weight, names.alias(TASK), is_odd.alias(IS_ODD))
@@ -128,13 +137,14 @@ class TaskTable:
             pl.col(ROW).alias(LAST_ROW),
             tasks.drop(ROW, IS_ODD).hash_rows().alias(CONTENT),
         )
-        counts: list[Any] = [pl.col(name) for name in TASK_NUMBERS[1:]]
+        counts: list[Any] = [pl.col(name) for name in TASK_NUMBERS[1:]]  # all but the coefficient
         parts = []
         for rules, own in self._by_list(tasks):
             added = task_counts(*counts, rules=rules, maximum=pl.max_horizontal)
             sums = {
                 name: pl.col("coefficient") * part for name, part in zip(SUMS, added, strict=True)
             }
+            # Sums of integers may overflow silently, so their size is added up in floats beside them.
             size = pl.col("coefficient").cast(pl.Float64) * pl.max_horizontal("assigned", "done")
             kept = (*self._keys, ROW, LAST_ROW, IS_ODD, CONTENT)
             parts.append(own.lazy().select(*kept, size.alias(SIZE), **sums))
@@ -150,7 +160,7 @@ class TaskTable:
         for (written,), own in rows.partition_by(LIST, as_dict=True).items():
             yield lists.get(self._list(written) or "", any_rules), own
 
-    def _added(self, rows: pl.LazyFrame) -> pl.DataFrame:
+    def _sum_by_list(self, rows: pl.LazyFrame) -> pl.DataFrame:
         sums = rows.group_by(self._keys).agg(
             pl.col(ROW).min(),
             pl.col(LAST_ROW).max(),
@@ -167,9 +177,10 @@ class TaskTable:
         return lists.join(pl.concat(keys), on=self._keys, how="semi", nulls_equal=True)[ROW]
 
     def _in_decimals(self, lists: pl.DataFrame) -> pl.DataFrame:
-        """Return the sums in parts of their last decimal. One that is finer, or may have overflowed, is odd."""
+        """Return the sums as numerators over `10**FINEST`. One that is finer, or may have overflowed, is odd."""
         parts = []
         for rules, own in self._by_list(lists):
+            # So far a task counted as this many parts, so that a fault's per cent is a whole number of them.
             whole = 100 * rules.each_fault.denominator
             is_odd = pl.col(IS_ODD) | (pl.col(SIZE) > min(MOST_SUMMED, LARGEST // (2 * whole)))
             is_odd |= pl.any_horizontal(pl.col(*SUMS) % whole != 0)
@@ -177,6 +188,7 @@ class TaskTable:
         return pl.concat(parts).sort(ROW)
 
     def _with_ids(self, lists: pl.DataFrame) -> pl.DataFrame:
+        """Return *lists* with ids in place of what their cells say; a list with a cell that has no id is odd."""
         absent = {role: pl.lit("") for role in (STAGE, BLOC, PERIOD, LIST) if role not in lists}
         lists = lists.with_columns(**absent)
         ids = {
@@ -187,7 +199,7 @@ class TaskTable:
             PERIOD: _each(lists[PERIOD], lambda cell: self._fact(PERIOD, cell)),
             LIST: _each(lists[LIST], self._list),
         }
-        # The readers see the first unit of each stage, and so all that they have to say of the table.
+        # The first list of each stage counts as odd, so that the readers give their warnings about the whole table.
         kinds = pl.DataFrame([lists[STAGE], ids[UNIT].is_null().alias(UNIT)])
         is_odd = lists[IS_ODD] | kinds.to_struct().is_first_distinct()
         for column in ids.values():
@@ -195,12 +207,14 @@ class TaskTable:
         return lists.with_columns(is_odd, **ids)
 
     def _fact(self, role: str, cell: object) -> str | None:
+        """Return a cell with a unit, stage, bloc or period as the readers of a folder read it; None if they refuse."""
         written = {role: cell} if role in self.columns else {}
         facts = read_facts(self._table, self.source.above, written, self._vocabulary, [])
         return None if facts is None else str(getattr(facts, role))
 
     def _unit(self, cell: object) -> str | None:
-        if isinstance(cell, str) and cell in self._vocabulary.unit_titles:
+        """Return the id of a registered unit, or without registrations the tidied name; None if it may be no unit."""
+        if isinstance(cell, str) and cell in self._vocabulary.unit_titles:  # it is an id already
             return cell
         name = self._fact(UNIT, cell) or ""
         if column_role(name) or name == cell_text(self.columns[UNIT]):
@@ -219,8 +233,8 @@ def _is_unusual(kind: pl.DataType) -> bool:
     return kind.is_nested() or kind in (pl.Float32, pl.Binary, pl.Object)
 
 
-def _names(names: pl.Series) -> tuple[pl.Series, pl.Series]:
-    """Return the names of tasks as a folder compares them, and those that may be no task or need more cleaning."""
+def _task_names(names: pl.Series) -> tuple[pl.Series, pl.Series]:
+    """Return the tidied names of tasks, and the odd rows: totals such as "Tổng cộng", and unprintable characters."""
     distinct = names.unique()
     doubtful = distinct.filter(bare_names(distinct).str.contains(NO_UNIT))
     odd = pl.Series([name for name in doubtful if is_total(name)], dtype=pl.String)

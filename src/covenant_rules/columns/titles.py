@@ -1,6 +1,7 @@
 """Titles in the header of a large table, which would otherwise be scored unit by unit.
 
-The readers of a folder decide what each column means. Only a table with nothing else to interpret is renamed.
+Columns need ids in the header, such as `unit` for "Đơn vị". The *readers of a folder*, the slower code by which `load`
+reads reports, decide what each title means. Only a table with nothing else to interpret is renamed.
 """
 
 from __future__ import annotations
@@ -24,15 +25,15 @@ NO_BARE_NAME = r"(?i)^(\W|$|[a-z]$|\w{1,4}[.)/]|[ivx]+\b|(khối|cụm|nhóm|bi�
 
 
 def with_ids(source: Source, signed: Bloc) -> Source:
-    """Return *source* with ids in place of titles, or as it is."""
-    if source.count < MANY_ROWS and UNIT not in source.header:
+    """Return *source* with ids in place of titles, if each row is plainly a unit of its own; else as it is."""
+    if source.count < MANY_ROWS and UNIT not in source.header:  # it is scored sooner unit by unit
         return source
     vocabulary = Vocabulary.of(signed)
     if all(
         name in (UNIT, BLOC) or name.startswith("target:") or name in vocabulary.measures
         for name in source.header
     ):
-        return source
+        return source  # it has only ids
     ids = _ids_of(source.header, vocabulary)
     if not ids:
         return source
@@ -48,7 +49,10 @@ def with_ids(source: Source, signed: Bloc) -> Source:
 
 
 def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
-    """Return the id of each title that needs no conversion; other names are left to be refused or read later."""
+    """Return the id for each title in a header, unless its figures are in another unit of measure than declared.
+
+    There are none unless the table is wide, has no stages and one column of units, and no two titles mean the same.
+    """
     columns = dict(enumerate(names, 1))
     unit_columns = [
         column
@@ -57,6 +61,7 @@ def _ids_of(names: list[str], vocabulary: Vocabulary) -> dict[str, str]:
     ]
     if len(unit_columns) != 1 or any(column_role(name) in (MEASURE, STAGE) for name in names):
         return {}
+    # Let the readers of a folder lay out a header of this one row.
     labels = {column: (clean_name(name),) for column, name in columns.items()}
     layout = layout_of(Header((0,), labels, {UNIT: unit_columns[0]}, UNIT in names), vocabulary)
     ids = dict(columns)

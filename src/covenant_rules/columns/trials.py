@@ -1,6 +1,7 @@
 """Ranges found by trying every value of the missing figures, one pass over the columns for each.
 
-The fold does the same for one unit where a result both rises and falls with a figure that has few values.
+The *fold*, which scores one unit, does the same where a result both rises and falls with a figure that has few values.
+A figure's *grain* is the step between these, such as 1/2. `Numbers` are numerators and their denominators.
 """
 
 from __future__ import annotations
@@ -26,14 +27,16 @@ Results = Mapping[str, Numbers]
 def count_of_trials(missing: Sequence[Symbol], known: Known) -> int | None:
     """Return how many ways there are to fill the *missing* symbols; None if the fold would not try them all."""
     grids = [_grid(symbol) for symbol in missing]
-    if any(symbol.name + LOW_END_SUFFIX in known.table for symbol in missing) or not all(grids):
+    # Such as an aggregate of the bloc, whose range differs by row.
+    has_own_ends = any(symbol.name + LOW_END_SUFFIX in known.table for symbol in missing)
+    if has_own_ends or not all(grids):
         return None
     count = prod(grid.stop - grid.start for grid in grids)
     return count if count <= MOST_TRIED else None
 
 
 def filled(missing: Sequence[Symbol], known: Known) -> Iterator[Known]:
-    """Yield *known* with the *missing* symbols filled in each of those ways."""
+    """Yield *known* once for each combination of values of the *missing* symbols, with that in all rows."""
     grains = {symbol.name: symbol.quantity.grain or 1 for symbol in missing}
     scales = {**known.scales, **{name: grain.denominator for name, grain in grains.items()}}
     for steps in product(*map(_grid, missing)):
@@ -45,7 +48,10 @@ def filled(missing: Sequence[Symbol], known: Known) -> Iterator[Known]:
 
 
 def _grid(symbol: Symbol) -> range:
-    """Return the values of a symbol in multiples of its grain; none unless both its ends are among them."""
+    """Return the values of a symbol in multiples of its grain; none unless both its limits are among them.
+
+    A mark from 1 to 3 in steps of 1/2 has the values 2 to 6.
+    """
     quantity = symbol.quantity
     grain = quantity.grain
     if grain is None or quantity.low is None or quantity.high is None:
@@ -59,20 +65,29 @@ def ends_of(runs: Iterable[tuple[Results, Mask]]) -> tuple[Results, Mask]:
     """Return the least and the greatest of each result over all *runs*, and the rows that one left undecided."""
     ends: dict[str, Numbers] = {}
     undecided: Mask = np.zeros(1, bool)
-    for results, doubtful in runs:
-        undecided = undecided | doubtful
+    for results, undecided_in_run in runs:
+        undecided = undecided | undecided_in_run
         for name, value in results.items():
             least = ends.setdefault(name + LOW_END_SUFFIX, value)
             most = ends.setdefault(name + HIGH_END_SUFFIX, value)
-            if least is not value:
+            if least is not value:  # it is not the first run
                 ends[name + LOW_END_SUFFIX] = _chosen(is_less(value, least), value, least)
                 ends[name + HIGH_END_SUFFIX] = _chosen(is_less(most, value), value, most)
     return ends, undecided
 
 
 def _chosen(condition: Mask, then: Numbers, otherwise: Numbers) -> Numbers:
-    tops = np.where(condition, np.asarray(then[0]), np.asarray(otherwise[0]))
-    if isinstance(then[1], int) and isinstance(otherwise[1], int) and then[1] == otherwise[1]:
-        return tops, then[1]
-    bottoms = np.where(condition, np.asarray(then[1], object), np.asarray(otherwise[1], object))
+    """Return *then* in the rows where *condition* holds, and *otherwise* in the others."""
+    then_tops, then_bottoms = then
+    other_tops, other_bottoms = otherwise
+    tops = np.where(condition, np.asarray(then_tops), np.asarray(other_tops))
+    if (
+        isinstance(then_bottoms, int)
+        and isinstance(other_bottoms, int)
+        and then_bottoms == other_bottoms
+    ):
+        return tops, then_bottoms  # one denominator still serves all rows
+    bottoms = np.where(
+        condition, np.asarray(then_bottoms, object), np.asarray(other_bottoms, object)
+    )
     return tops, bottoms

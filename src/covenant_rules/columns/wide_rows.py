@@ -1,4 +1,7 @@
-"""Columns in which some rows need more than 64 bits. Only those rows are computed with Python's integers."""
+"""Columns in which some rows are *wide*: they need more than 64 bits. Only those are computed with Python's integers.
+
+The column 5, 2**70, 7 is held as `narrow` 5, 1, 7, `is_wide` no, yes, no, and `wide` 2**70.
+"""
 
 from __future__ import annotations
 
@@ -59,9 +62,9 @@ def partly_wide(column: Column) -> PartlyWide:
 
 def rows_of(column: PartlyWide, rows: Mask) -> Ints:
     """Return some *rows*, among which are all wide ones, as Python's integers; a constant stays one."""
-    if len(column) < len(rows):
+    if len(column) < len(rows):  # a constant, which has one row
         return np.asarray(column)
-    if np.count_nonzero(rows) == len(column.wide):
+    if np.count_nonzero(rows) == len(column.wide):  # just the wide ones are wanted
         return column.wide
     return np.asarray(column[rows])
 
@@ -70,7 +73,7 @@ def is_less(left: Numbers, right: Numbers) -> Mask:
     """Return the rows in which one exact number is less than another."""
     left_top, left_bottom = map(np.asarray, left)
     right_top, right_bottom = map(np.asarray, right)
-    if not np.array_equal(left_bottom, right_bottom):
+    if not np.array_equal(left_bottom, right_bottom):  # multiply crosswise, where nothing overflows
         left_top = left_top.astype(object) * right_bottom.astype(object)
         right_top = right_top.astype(object) * left_bottom.astype(object)
     less: Mask = left_top < right_top
@@ -88,7 +91,7 @@ def concatenated(blocks: Sequence[Column]) -> Column:
         return narrow
     is_wide = np.concatenate([part.is_wide for part in parts])
     column = PartlyWide(narrow, is_wide, np.concatenate([part.wide for part in parts]))
-    try:
+    try:  # rows that were computed as wide may fit after all
         column.wide.astype(np.int64)
     except OverflowError:
         return column
