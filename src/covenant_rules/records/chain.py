@@ -32,13 +32,14 @@ def records_of(folder: Path) -> tuple[Path, ...]:
         RecordError: the folder cannot be read, or what has the name of a record is no file.
     """
     try:
-        found = [path for path in folder.iterdir() if _NAME.fullmatch(path.name)]
-        odd = next((path for path in found if not path.is_file()), None)  # a pipe would never end
+        paths = [path for path in folder.iterdir() if _NAME.fullmatch(path.name)]
+        # Reading a pipe would never end.
+        no_file = next((path for path in paths if not path.is_file()), None)
     except OSError as error:
         raise RecordError(diagnostic("E101", Span(str(folder), 1, 1), file=folder)) from error
-    if odd is not None:
-        raise RecordError(diagnostic("E101", Span(str(odd), 1, 1), file=odd))
-    return tuple(sorted(found, key=_number))
+    if no_file is not None:
+        raise RecordError(diagnostic("E101", Span(str(no_file), 1, 1), file=no_file))
+    return tuple(sorted(paths, key=_number))
 
 
 def append_record(
@@ -56,13 +57,14 @@ def append_record(
         WriteError: the folder is missing, read-only or full.
     """
     while True:
-        last = records_of(folder)[-1:]
-        before = None if not last else read_record(last[0])
-        number = _number(last[0]) + 1 if last else 1
+        paths = records_of(folder)
+        before = read_record(paths[-1]) if paths else None
+        number = _number(paths[-1]) + 1 if paths else 1
         sealed = seal(continuing(record, before))
         path = folder / f"{number:04}.json"
         if create_atomically(path, serialize_record(sealed)):
             return path, sealed
+        # Another writer took this number first, so the next round continues that record.
 
 
 def read_record(path: Path) -> Record:
@@ -75,7 +77,7 @@ def read_record(path: Path) -> Record:
 
 
 def read_record_bytes(path: Path) -> bytes:
-    """Return what a file holds, but never much more than a record may.
+    """Return the bytes of a file, but at most one more than a record may have, which shows that it is too large.
 
     Raises:
         RecordError: there is no such file, or it cannot be read.

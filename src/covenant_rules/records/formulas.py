@@ -1,5 +1,8 @@
 """A formula as a list of nodes that a record can hold, and back.
 
+An operator names its arguments by their positions in the list: `x + 2` is the symbol `x`, the constant 2, and the
+addition of the nodes 0 and 1.
+
 What a record holds is untrusted: a few nodes that use each other twice can stand for a tree or a number of any size.
 """
 
@@ -63,18 +66,19 @@ def store_formula(formula: Node) -> tuple[StoredNode, ...]:
 
 
 def _store_operator(op: Op, args: tuple[int, ...], data: object) -> StoredNode:
+    """Return an operator's node, with the *data* that it has beside its arguments in named fields."""
     match data:
-        case (int(decimals), RoundingMode() as mode):
+        case (int(decimals), RoundingMode() as mode):  # of a rounding
             return StoredNode(op, args, decimals=decimals, mode=mode)
-        case (int(degree), int(decimals)):
+        case (int(degree), int(decimals)):  # of a root
             return StoredNode(op, args, degree=degree, decimals=decimals)
-        case int():
+        case int():  # of a logarithm
             return StoredNode(op, args, decimals=data)
         case Table():
             return StoredNode(op, args, table=data)
         case Text():
             return StoredNode(op, args, label=data)
-        case str():
+        case str():  # a table or a label that is given by a name
             return StoredNode(op, args, name=data)
     return StoredNode(op, args)
 
@@ -99,6 +103,7 @@ def restore_formula(stored: Sequence[StoredNode]) -> Node:
 
 
 def _operator_data(node: StoredNode) -> Hashable:
+    """Return what an operator has beside its arguments, as the formula's tree holds it."""
     match node.op:
         case Op.ROUND:
             return (node.decimals, node.mode)
@@ -114,8 +119,10 @@ def _operator_data(node: StoredNode) -> Hashable:
 
 
 def _check_limits(stored: Sequence[StoredNode]) -> None:
+    """Raise a `ValueError` unless the nodes are a well-formed formula that is cheap enough to compute."""
     if not stored:
         raise ValueError("no nodes")
+    # For each node: the depth and the size of the tree that it stands for, and the digits that its value may have.
     depths: list[int] = []
     sizes: list[int] = []
     digits: list[int] = []
@@ -134,8 +141,9 @@ def _check_limits(stored: Sequence[StoredNode]) -> None:
 
 
 def _estimate_digits(node: StoredNode, argument_digits: list[int]) -> int:
-    if node.op is None and node.value is not None:
+    """Return roughly how many digits the value of a node may have, as a fraction."""
+    if node.op is None and node.value is not None:  # a constant
         return len(str(node.value))
-    if node.op in _ARITHMETIC:
+    if node.op in _ARITHMETIC:  # even a sum of fractions multiplies their denominators
         return sum(argument_digits)
     return max([INPUT_DIGITS, *argument_digits]) + node.decimals * node.degree

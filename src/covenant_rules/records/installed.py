@@ -1,4 +1,8 @@
-"""What a record says of its rules, measures and profiles, held against the installed plugins."""
+"""The rules, measures and profiles of a record, compared with those of the installed plugins.
+
+A record mostly *embeds* the sectors that it used. It also names the version of each plugin, and the *fingerprint* of
+each rule, which is the hash of its formula. A rule is named with its sector and *edition*: `core.declining@1`.
+"""
 
 from __future__ import annotations
 
@@ -20,8 +24,8 @@ CHANGED_SINCE = "W732"
 
 def package_of(registry: Registry, name: str) -> str | None:
     """Return the package that supplies a sector and its version, or None; nothing is loaded for it."""
-    found = (plugin.origin for plugin in registry.plugins if plugin.sector == name)
-    return next((f"{origin.package} {origin.version}" for origin in found), None)
+    origins = (plugin.origin for plugin in registry.plugins if plugin.sector == name)
+    return next((f"{origin.package} {origin.version}" for origin in origins), None)
 
 
 def versions_of(record: Record, registry: Registry) -> tuple[str, str]:
@@ -33,7 +37,7 @@ def versions_of(record: Record, registry: Registry) -> tuple[str, str]:
 
 
 def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> Iterator[Diagnostic]:
-    """Yield where the *embedded* sectors of *record* are not those of *registry*.
+    """Yield a diagnostic for each difference between the *embedded* sectors of *record* and those of *registry*.
 
     An edition of a rule never changes its formula. All else may change with the version of a plugin, or of a package
     that it builds on, so it is an error only where the record names the very versions that are installed.
@@ -75,39 +79,48 @@ def compare_sectors(record: Record, embedded: Registry, registry: Registry) -> I
 def missing_rules(
     record: Record, registry: Registry, rules: dict[str, Rule]
 ) -> Iterator[Diagnostic]:
-    """Yield what is missing for a *record* that holds no formulas; gather the rules that are there in *rules*."""
+    """Yield an error for each sector or rule that is missing or changed, of a *record* that embeds no sectors.
+
+    The installed rules that it names are put into *rules*.
+    """
     plugins: Mapping[str, str] = record.parts["plugins"]
-    named: Mapping[str, str] = record.parts["rules"]
-    # A package that is only named is not loaded: the covenant asks for what it needs.
-    missing = {name.partition(".")[0] for name in named}
-    missing = {sector for sector in missing if registry.sector(sector) is None}
-    for sector in sorted(missing):
+    fingerprints: Mapping[str, str] = record.parts["rules"]
+    # Only the sectors of applied rules are loaded here; the covenant asks for whatever else it needs.
+    sectors = {name.partition(".")[0] for name in fingerprints}
+    missing_sectors = {sector for sector in sectors if registry.sector(sector) is None}
+    for sector in sorted(missing_sectors):
         yield diagnostic("E710", sector=sector, recorded=plugins.get(sector, "?"))
-        yield from (r for p in registry.plugins if p.sector == sector for r in p.reasons)
-    for name, fingerprint in sorted(named.items()):
+        for plugin in registry.plugins:
+            if plugin.sector == sector:  # it is installed, but was refused
+                yield from plugin.reasons
+    for name, fingerprint in sorted(fingerprints.items()):
         sector = name.partition(".")[0]
-        if sector in missing:
+        if sector in missing_sectors:
             continue
         recorded, installed = plugins.get(sector, "?"), package_of(registry, sector)
         try:
             rule = registry[name]
-        except CovenantError:
-            have = ", ".join(_editions(registry, name)) or "—"
+        except CovenantError:  # the sector lacks this rule, or this edition of it
+            editions = ", ".join(_editions(registry, name)) or "—"
             yield diagnostic(
-                "E711", rule=name, recorded=recorded, installed=installed, editions=have
+                "E711", rule=name, recorded=recorded, installed=installed, editions=editions
             )
             continue
         rules[name] = rule
         if rule.fingerprint != fingerprint:
             yield diagnostic(
-                "E712", rule=name, recorded=recorded, installed=installed, stated=fingerprint[:40],
+                FORMULA_DIFFERS,
+                rule=name,
+                recorded=recorded,
+                installed=installed,
+                stated=fingerprint[:40],
                 found=rule.fingerprint,
-            )  # fmt: skip
+            )
 
 
 def _editions(registry: Registry, name: str) -> list[str]:
-    """Return the editions that are there of the rule that *name* asks for."""
-    rule_id, sector = name.partition("@")[0], name.partition(".")[0]
-    found = registry.sector(sector)
-    rules = () if found is None else found.editions.values()
-    return [edition_name(r) for r in rules if rule_id in (r.id, *r.formerly)]
+    """Return the installed editions of the rule that *name* asks for, even if it has been renamed since."""
+    rule_id = name.partition("@")[0]
+    sector = registry.sector(name.partition(".")[0])
+    rules = () if sector is None else sector.editions.values()
+    return [edition_name(rule) for rule in rules if rule_id in (rule.id, *rule.formerly)]

@@ -1,4 +1,8 @@
-"""Whether a bloc that an earlier release loaded, and a program kept, is what its texts load to today."""
+"""Whether a bloc that a program *kept*, such as a pickle of an earlier release, equals what its texts load to today.
+
+Differences that change no decision are ignored, above all in *our* wording: that of the library and its plugins,
+as opposed to the titles that an office wrote.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,10 @@ WORDED_BY_US = (Computed, Filling, LinkedValue, Measure, Rule)
 
 
 def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
-    """Return whether two values are equal but for our own wording, and the side that a rule calls better."""
+    """Say whether two values are equal, part by part, but for our wording and the side that a rule calls better.
+
+    *is_ours* says that the texts inside them are our wording, and so may differ.
+    """
     if kept == loaded:
         return True
     if isinstance(kept, Mapping) and isinstance(loaded, Mapping):
@@ -30,33 +37,36 @@ def is_alike(kept: Any, loaded: Any, *, is_ours: bool = False) -> bool:
         pairs = [(kept[key], loaded[key]) for key in kept]
     elif type(kept) is not type(loaded):
         return False
-    elif isinstance(kept, Apply):
+    elif isinstance(kept, Apply):  # a formula
         return _unlabelled(kept) == _unlabelled(loaded)
     elif isinstance(kept, Ready):
-        # Its lines are compared where they are used. The unused ones vary with the editions at hand.
+        # A ready criterion's lines are compared where they are used. The unused ones vary with the editions at hand.
         return bool(kept.id == loaded.id)
     elif isinstance(kept, Text):
         return is_ours
     elif isinstance(kept, tuple) and len(kept) == len(loaded):
         pairs = list(zip(kept, loaded, strict=True))
-    elif has(type(kept)):
+    elif has(type(kept)):  # any other class of attrs
         if not isinstance(kept, Line | Group):  # these are worded by whoever wrote their criterion
             is_ours = isinstance(kept, WORDED_BY_US)
-        names = [
-            field.name for field in fields(type(kept)) if field.eq and _holds(kept, field.name)
-        ]
-        if isinstance(kept, Rule):
-            names.remove("better")  # it bears on warnings and proofs, and on no points
-        pairs = [(getattr(kept, name), getattr(loaded, name)) for name in names]
+        pairs = [(getattr(kept, name), getattr(loaded, name)) for name in _compared_fields(kept)]
     else:
         return False
     return all(is_alike(before, now, is_ours=is_ours) for before, now in pairs)
 
 
-def _holds(kept: object, name: str) -> bool:
+def _compared_fields(kept: Any) -> list[str]:
+    names = [field.name for field in fields(type(kept)) if field.eq and _has_own(kept, field.name)]
+    if isinstance(kept, Rule):
+        names.remove("better")  # it bears on warnings and proofs, and on no points
+    return names
+
+
+def _has_own(kept: object, name: str) -> bool:
     """Say whether *kept* has a value of its own in that field; a pickle lacks those of later releases."""
     getattr(kept, name)  # a deferred field is worked out now
     try:
+        # Unlike `getattr`, this does not fall back on the default that the class gives for an added field.
         object.__getattribute__(kept, name)
     except AttributeError:
         return False

@@ -1,4 +1,9 @@
-"""The rules of a record that its release read otherwise than Python runs them."""
+"""The rules of a record that its release *misread*: it made another formula of them than Python runs.
+
+A rule is a Python function. Its *reading* is the formula that the library makes of it, and its *fingerprint* is the
+hash of that, which a record holds. A *correction* is a named change by which a later release mended a fault.
+To verify an old record, each such rule gets back the *former* reading that has the recorded fingerprint.
+"""
 
 from __future__ import annotations
 
@@ -37,26 +42,29 @@ def as_released(record: Record, registry: Registry) -> tuple[Registry, list[Diag
     plugins = []
     warnings = []
     for plugin in registry.plugins:
-        own = {
-            name: mark for name, mark in recorded.items() if name.startswith(f"{plugin.sector}.")
-        }
-        changed = [name for name, mark in own.items() if not _has(registry, name, mark)]
+        prefix = f"{plugin.sector}."
+        fingerprints = {name: recorded[name] for name in recorded if name.startswith(prefix)}
+        changed = [name for name in fingerprints if not _has(registry, name, fingerprints[name])]
         sector = None
-        if own and (changed or not _reads_whole(plugin)):
-            sector = _former_sector(plugin, own.values())
+        # The record uses this sector, and some rule of it is read otherwise or refused today.
+        if fingerprints and (changed or not _loads_all_rules(plugin)):
+            sector = _former_sector(plugin, fingerprints.values())
         if sector is None:
             plugins.append(plugin)
             continue
-        plugins.append(Plugin.of(sector))
-        former = Registry((plugins[-1],))
+        former_plugin = Plugin.of(sector)
+        plugins.append(former_plugin)
+        former = Registry((former_plugin,))
         for name in changed:
-            if not _has(former, name, own[name]):
-                continue
+            if not _has(former, name, fingerprints[name]):
+                continue  # no former reading explains the change
             ended_by = _correction_of(former[name])
             warnings += [
-                diagnostic(MISREAD, rule=name, name=one.name, description=one.description)
-                for one in corrections
-                if one.name == ended_by
+                diagnostic(
+                    MISREAD, rule=name, name=correction.name, description=correction.description
+                )
+                for correction in corrections
+                if correction.name == ended_by
             ]
     return evolve(registry, plugins=tuple(plugins)), warnings
 
@@ -74,11 +82,14 @@ def _correction_of(rule: Rule) -> str | None:
     A sound rule may be missing today only because its sector is refused as a whole.
     """
     readings = () if rule.function is None else former_readings(rule.function)
-    return next((name for one, name in readings if fingerprint_of(one) == rule.fingerprint), None)
+    for reading, correction in readings:
+        if fingerprint_of(reading) == rule.fingerprint:
+            return correction
+    return None
 
 
-def _reads_whole(plugin: Plugin) -> bool:
-    """Say whether no rule of a lazy sector is refused today; verification looks at all of them."""
+def _loads_all_rules(plugin: Plugin) -> bool:
+    """Say whether no rule of a sector is refused today. Rules may be read only on first use, so this touches each."""
     sector = plugin.outcome.sector
     try:
         return sector is not None and all(sector.editions.values())
@@ -87,16 +98,20 @@ def _reads_whole(plugin: Plugin) -> bool:
 
 
 def _former_sector(plugin: Plugin, recorded: Collection[str]) -> LoadedSector | None:
-    """Return the sector of *plugin* with the former reading of each rule that is recorded so, or refused today."""
+    """Return the sector of *plugin* with a former reading for each rule that is refused today, or *recorded* with one.
+
+    *recorded* are fingerprints. None means that the sector does not load even so.
+    """
     sector = plugin.outcome.sector
-    if sector is not None and _reads_whole(plugin):
+    if sector is not None and _loads_all_rules(plugin):  # only readings need to be exchanged
         editions = {name: _as_recorded(rule, recorded) for name, rule in sector.editions.items()}
         rules = {name: editions[f"{name}@{rule.edition}"] for name, rule in sector.rules.items()}
         return evolve(sector, rules=FrozenDict(rules), editions=FrozenDict(editions))
+    # The sector is refused today, so load it again from its declaration, with a reader that knows former readings.
     declared = _declared_sector(plugin)
     if declared is None:
         return None
-    reader = partial(_reading, recorded=recorded)
+    reader = partial(_best_reading, recorded=recorded)
     drafts = [evolve(draft, read=partial(draft.read, reader=reader)) for draft in declared.drafts]
     former = copy(declared)
     object.__setattr__(former, "drafts", drafts)  # `evolve` would leave out all that was declared
@@ -110,7 +125,7 @@ def _declared_sector(plugin: Plugin) -> Sector | None:
     """Return the sector as its author declared it, if nothing but its rules kept it from loading."""
     if any(reason.code in NOT_OF_RULES for reason in plugin.reasons):
         return None
-    claims, _ = find_entry_points()
+    claims, _ = find_entry_points()  # the entry points by which packages offer sectors
     for claim in claims:
         if (claim.name, claim.origin) == (plugin.sector, plugin.origin):
             declared = call_plugin_hook(claim)
@@ -119,6 +134,7 @@ def _declared_sector(plugin: Plugin) -> Sector | None:
 
 
 def _as_recorded(rule: Rule, recorded: Collection[str]) -> Rule:
+    """Return *rule* with the former reading that has one of the *recorded* fingerprints, unless today's has one."""
     if rule.function is None or rule.fingerprint in recorded:
         return rule
     former = _recorded_reading(rule.function, recorded)
@@ -130,7 +146,8 @@ def _recorded_reading(function: Callable[..., Any], recorded: Collection[str]) -
     return next((reading for reading in readings if fingerprint_of(reading) in recorded), None)
 
 
-def _reading(function: Callable[..., Any], recorded: Collection[str]) -> Reading:
+def _best_reading(function: Callable[..., Any], recorded: Collection[str]) -> Reading:
+    """Return the recorded reading of a rule's function, else today's, else the first former one that succeeds."""
     former = _recorded_reading(function, recorded)
     if former is not None:
         return former

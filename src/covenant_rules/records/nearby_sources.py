@@ -1,4 +1,8 @@
-"""Where the sources of a record may be found on this machine, so that `verify` compares them unasked."""
+"""Where the sources of a record may be found on this machine, so that `verify` compares them unasked.
+
+A *source* is another year from which the recorded one takes results. The year's *links* name each source with its path,
+and the record holds an *extract* of what was taken. A *home* is a folder that holds the recorded year itself.
+"""
 
 from __future__ import annotations
 
@@ -25,18 +29,20 @@ MOST_FOLDERS = 5_000
 def find_sources(
     bloc: Bloc, record_file: Path, registry: Registry, semantics: int
 ) -> dict[str, list[Path]]:
-    """Return, by source, what its path leads to now, or else the records of it beside *record_file*."""
+    """Return for each source the paths where it may be: where its link leads now, or else records beside this one."""
     beside = record_file.resolve().parent
     places: dict[str, list[Path]] = {name: [] for name in bloc.links.extracts}
     for name, path in _linked_paths(bloc, beside):
-        if name in places and os.path.exists(path):  # noqa: PTH110  (raises for no name)
+        if name in places and os.path.exists(path):  # noqa: PTH110  (`Path` may raise)
             places[name].append(path.resolve())
     missing = {name for name, paths in places.items() if not paths}
-    for file in sorted(beside.glob("*.json")) if missing else ():
+    if not missing:
+        return places
+    for file in sorted(beside.glob("*.json")):
         if file == record_file.resolve():
             continue
         names = list(_sources_recorded_in(file, bloc))
-        if len(names) > 1:  # only its results tell whose record it is
+        if len(names) > 1:  # it looks like several sources, so keep those whose results it has
             names = [
                 name for name in names if not compare_source(bloc, name, file, registry, semantics)
             ]
@@ -46,7 +52,7 @@ def find_sources(
 
 
 def _linked_paths(bloc: Bloc, beside: Path) -> Iterator[tuple[str, Path]]:
-    """Yield the paths in the year's own folder; without one, those that the record holds."""
+    """Yield each source with its path, by the links in the year's homes; without one, by the record's own links."""
     homes = _homes(bloc, beside)
     for folder, links in (homes or {beside: read(Links, bloc)}).items():
         for name, source in links.sources.items():
@@ -58,6 +64,7 @@ def _linked_paths(bloc: Bloc, beside: Path) -> Iterator[tuple[str, Path]]:
 
 def _homes(bloc: Bloc, beside: Path) -> dict[Path, Links]:
     """Return the nearest folders that hold the recorded year, with their links as they are now."""
+    # From near to far: the record's folder, its parent, what lies under it, and under the working folder.
     searches = ([beside], [beside.parent], _folders_under(beside), _folders_under(Path.cwd()))
     for folders in searches:
         homes = {folder: links for folder in folders if (links := _links_of_year(folder, bloc))}
@@ -67,6 +74,7 @@ def _homes(bloc: Bloc, beside: Path) -> dict[Path, Links]:
 
 
 def _folders_under(root: Path) -> Iterator[Path]:
+    """Yield the folders under *root* that may have links, in a file or a workbook; hidden ones are not entered."""
     for folder, children, files in islice(os.walk(root), MOST_FOLDERS):
         children[:] = sorted(name for name in children if not name.startswith("."))
         if LINKS in files or WORKBOOK in files:
@@ -74,10 +82,11 @@ def _folders_under(root: Path) -> Iterator[Path]:
 
 
 def _links_of_year(folder: Path, bloc: Bloc) -> Links | None:
+    """Return the links in *folder* if its covenant is that of *bloc*, by id, edition and title; else None."""
     recorded = bloc.covenant
     with suppress(CovenantError, OSError):
         covenant = read(Covenant, covenant_file_in(folder))
-        identity = (covenant.covenant, covenant.edition, covenant.title)
+        identity = (covenant.covenant, covenant.edition, covenant.title)  # the first is its id
         if identity == (recorded.id, recorded.edition, recorded.title):
             return read(Links, folder / (LINKS if (folder / LINKS).exists() else WORKBOOK))
     return None
@@ -94,7 +103,8 @@ def _sources_recorded_in(file: Path, bloc: Bloc) -> Iterator[str]:
             is_alike = identity == (extract.title, extract.edition, extract.stage)
             # Several blocs may sign the same covenant, and number their units alike.
             same_units = units & {(unit, title.vi) for unit, title in extract.units.items()}
-            if is_alike and 2 * len(same_units) > len(extract.units):
+            has_most_units = 2 * len(same_units) > len(extract.units)
+            if is_alike and has_most_units:
                 yield name
 
 

@@ -1,7 +1,11 @@
-"""Decision records: canonical JSON, a hash for every part, a chain from one record to the next.
+"""The file format of decision records: canonical JSON, a hash for every part, a chain from one record to the next.
 
-Pure: nothing here knows of covenants or rules; `replay` makes records and recomputes them. A file that
-was written by somebody else is bounded in size and depth, and says what is wrong with it.
+A record is named *parts*, such as `covenant.yaml` and `results`. In its file each is *sealed*: its value stands beside
+its hash. The hash of the whole is that of these hashes. A record has exactly one *form* as a file, with sorted keys and
+one value on each line, so that no byte can change unnoticed. *shown* is the name that messages give a file.
+
+Nothing here knows of covenants or rules; `replay` makes records and recomputes them. A file may come from anybody,
+so its size and depth are limited.
 """
 
 from __future__ import annotations
@@ -13,6 +17,7 @@ from collections.abc import Callable, Mapping, Sequence
 from hashlib import sha256
 from itertools import zip_longest
 from json.encoder import encode_basestring
+from math import ceil
 from typing import Any, NoReturn
 
 from attrs import frozen
@@ -26,9 +31,9 @@ SINCE_FORMAT_2 = ("sectors", "semantics")
 INPUTS = ("covenant.yaml", "registrations.yaml", "reports.csv", "awards.yaml", "links.yaml")
 REQUIRED = ("covenant.yaml", "decision", "engine", "plugins", "previous", "results", "rules")
 LONGEST_SHOWN = 80
-LARGEST = (
-    256_000_000  # bytes: twice what 3,321 communes with 100 criteria, notes and two stages take
-)
+# Bytes: twice what 3,321 communes with 100 criteria, notes and two stages take.
+LARGEST = 256_000_000
+MEGABYTE = 1_000_000
 DEEPEST = 20
 MOST_NAMED = 500  # rules, and packages
 LONGEST_NAME = 1_000
@@ -71,13 +76,13 @@ class Record:
     @property
     def hash(self) -> str:
         """The hash of the whole: of the form and of the hash of every part, the chain included."""
-        return _whole({name: digest(value) for name, value in self.parts.items()})
+        return _whole_hash({name: digest(value) for name, value in self.parts.items()})
 
     @property
     def previous(self) -> str | None:
         """The hash of the record before, or None for the first."""
-        found = self.parts["previous"]
-        return None if found is None else str(found)
+        previous = self.parts["previous"]
+        return None if previous is None else str(previous)
 
 
 def canonical(value: Json) -> bytes:
@@ -95,7 +100,7 @@ def digest(value: Json) -> str:
     return f"sha256:{sha256(canonical(value)).hexdigest()}"
 
 
-def _whole(hashes: Mapping[str, Json]) -> str:
+def _whole_hash(hashes: Mapping[str, Json]) -> str:
     return digest({"format": _format_of(hashes), "parts": hashes})
 
 
@@ -104,7 +109,7 @@ def _format_of(parts: Mapping[str, Json]) -> str:
 
 
 def plain(value: object) -> Json:
-    """Return what the engine says as a record holds it: numbers as strings, text in NFC.
+    """Return *value* as a record holds it: numbers as strings, tuples as lists, text in NFC.
 
     Raises:
         TypeError: a float, or anything else that is not exact.
@@ -132,41 +137,47 @@ def serialize_record(record: Record) -> bytes:
     parts = {name: _sealed(value) for name, value in record.parts.items()}
     document = {
         "format": _format_of(parts),
-        "hash": _whole({name: part["sha256"] for name, part in parts.items()}),
+        "hash": _whole_hash({name: part["sha256"] for name, part in parts.items()}),
         "parts": parts,
         "signature": _sealed(record.signature),
     }
     data = (_indented(document, "\n", {}) + "\n").encode()
     if len(data) > LARGEST:
-        size, most = (-(-number // 1_000_000) for number in (len(data), LARGEST))
+        size, most = ceil(len(data) / MEGABYTE), ceil(LARGEST / MEGABYTE)
         raise RecordError(diagnostic("E718", size=size, most=most))
     return data
 
 
 def _written(document: Json) -> bytes:
+    """Return *document* in the form of a record's file."""
     return (json.dumps(document, ensure_ascii=False, sort_keys=True, indent=2) + "\n").encode()
 
 
-def _indented(value: Json, margin: str, done: dict[tuple[int, str], str]) -> str:
-    """Return the values of a record as `_written` does, several times sooner; a shared mapping is written once."""
+def _indented(value: Json, margin: str, cache: dict[tuple[int, str], str]) -> str:
+    """Return *value* as `json.dumps` does with sorted keys and `indent=2`, but several times faster.
+
+    *margin* is a line break with the current indentation. One mapping, such as a criterion's score, may stand
+    under many units, so *cache* keeps the text of each short one.
+    """
     if isinstance(value, str):
         return encode_basestring(value)
-    if not value or not isinstance(value, dict | list):
+    if not value or not isinstance(value, dict | list):  # null, true, false, `[]` or `{}`
         return _EMPTY.get(type(value)) or json.dumps(value)
     key = (id(value), margin)
-    if key in done:
-        return done[key]
+    if key in cache:
+        return cache[key]
     inner = margin + "  "
+    separator = "," + inner
     if isinstance(value, list):
-        items = [_indented(item, inner, done) for item in value]
-        return f"[{inner}{f',{inner}'.join(items)}{margin}]"
+        items = [_indented(item, inner, cache) for item in value]
+        return f"[{inner}{separator.join(items)}{margin}]"
     items = [
-        f"{encode_basestring(name)}: {_indented(value[name], inner, done)}"
+        f"{encode_basestring(name)}: {_indented(value[name], inner, cache)}"
         for name in sorted(value)
     ]
-    text = f"{{{inner}{f',{inner}'.join(items)}{margin}}}"
+    text = f"{{{inner}{separator.join(items)}{margin}}}"
     if len(text) < LONGEST_NAME:
-        done[key] = text
+        cache[key] = text
     return text
 
 
@@ -175,10 +186,10 @@ def _sealed(value: Json) -> Json:
 
 
 def read(given: bytes | Mapping[str, Json], shown: str) -> Record:
-    """Return the record that a file holds, or the values that were read from one, every hash of it checked.
+    """Return the record in the bytes of a file, or in the JSON values that were read from one; all hashes are checked.
 
     Raises:
-        RecordError: it is no record, or the parts that were changed, each with both hashes.
+        RecordError: it is no record, or it was changed; each changed part is named with both its hashes.
     """
     try:
         return _read(_file(given), shown)
@@ -188,7 +199,7 @@ def read(given: bytes | Mapping[str, Json], shown: str) -> Record:
 
 
 def _file(given: bytes | Mapping[str, Json]) -> bytes:
-    """Return the file of a record; of its values there is only one."""
+    """Return the bytes of a record's file. Values are written out again, which is safe since they have one form."""
     try:
         return _written(given) if isinstance(given, Mapping) else given
     except UnicodeEncodeError:
@@ -198,13 +209,31 @@ def _file(given: bytes | Mapping[str, Json]) -> bytes:
 
 
 def _read(data: bytes, shown: str) -> Record:
+    """Check a file's shape, its hashes, what its parts hold and its exact form, in this order; return its record."""
     end = _end_of_form(data) if len(data) <= LARGEST else 0
-    formed = data[end:] == b"\n}\n"
-    if not formed and SMALL < len(data) <= LARGEST:
-        raise RecordError(diagnostic("E704", _place(data, end + 1, shown)))
+    has_form = data[end:] == b"\n}\n"
+    # The form limits what parsing may cost, so a large file without it is not even parsed.
+    if not has_form and SMALL < len(data) <= LARGEST:
+        raise RecordError(diagnostic("E704", _span_at(data, end + 1, shown)))
     document = _parsed(data)
     _check_shape(document)
     sealed = {**document["parts"], "signature": document["signature"]}
+    _check_hashes(document, sealed, shown)
+    malformed = _malformed_part({name: part["value"] for name, part in sealed.items()})
+    if malformed is not None:  # a hash that is right proves nothing about what it is of
+        raise _Refused("part", malformed)
+    # Another order of keys or another escape would be the same JSON, but not this file.
+    # The indentation is known from `has_form`, so the rest is compared without it.
+    unspaced = re.sub(rb"\n *", b"", data)
+    expected = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ": "))
+    if not has_form or unspaced != expected.encode():
+        raise RecordError(diagnostic("E704", _first_change(data, _written(document), shown)))
+    parts = {name: part["value"] for name, part in document["parts"].items()}
+    return Record(parts, document["signature"]["value"])
+
+
+def _check_hashes(document: Json, sealed: Mapping[str, Json], shown: str) -> None:
+    """Raise a `RecordError` unless each *sealed* part, and then the whole *document*, has the hash that it states."""
     changed = [
         diagnostic(
             "E702", file=shown, part=name, stated=cut(part["sha256"]), found=digest(part["value"])
@@ -214,63 +243,62 @@ def _read(data: bytes, shown: str) -> Record:
     ]
     if changed:
         raise RecordError(changed)
-    whole = _whole({name: part["sha256"] for name, part in document["parts"].items()})
+    whole = _whole_hash({name: part["sha256"] for name, part in document["parts"].items()})
     if document["hash"] != whole:
         raise RecordError(diagnostic("E703", file=shown, stated=cut(document["hash"]), found=whole))
-    odd = _odd({name: part["value"] for name, part in sealed.items()})
-    if odd is not None:  # a hash that is right proves nothing about what it is of
-        raise _Refused("part", odd)
-    # Another spacing or escape would be the same JSON, but not this file.
-    unspaced = re.sub(rb"\n *", b"", data)
-    same = json.dumps(document, ensure_ascii=False, sort_keys=True, separators=(",", ": "))
-    if not formed or unspaced != same.encode():
-        raise RecordError(diagnostic("E704", _first_change(data, _written(document), shown)))
-    parts = {name: part["value"] for name, part in document["parts"].items()}
-    return Record(parts, document["signature"]["value"])
 
 
 def _end_of_form(data: bytes) -> int:
-    """Return where *data* is no longer written as a record is; a whole one ends with its last bracket."""
+    """Return the offset up to which the lines of *data* have a record's form. In a good file only `}` follows."""
     # One pattern for all lines would be quicker, but Python 3.11.2 loses its way in a possessive repetition of groups.
-    end = int(data.startswith(b"{"))
+    end = 1 if data.startswith(b"{") else 0
     for line in _LINE.finditer(data, end):
-        if line.start() != end:
+        if line.start() != end:  # the search skipped a line of another form
             break
         end = line.end()
     return end
 
 
 def _first_change(data: bytes, wanted: bytes, shown: str) -> Span:
-    pairs = enumerate(zip(data, wanted, strict=False))
-    at = next((i for i, (one, other) in pairs if one != other), min(len(data), len(wanted)))
-    return _place(data, at, shown)
+    """Return the place of the first byte in which *data* differs from *wanted*, or where the shorter one ends."""
+    for offset, (byte, wanted_byte) in enumerate(zip(data, wanted, strict=False)):
+        if byte != wanted_byte:
+            return _span_at(data, offset, shown)
+    return _span_at(data, min(len(data), len(wanted)), shown)
 
 
-def _place(data: bytes, at: int, shown: str) -> Span:
-    begins = data.rfind(b"\n", 0, at) + 1
-    column = len(data[begins:at].decode(errors="ignore")) + 1
-    return Span(shown, data.count(b"\n", 0, at) + 1, column)
+def _span_at(data: bytes, offset: int, shown: str) -> Span:
+    """Return the line and column of a byte; columns count characters."""
+    line_start = data.rfind(b"\n", 0, offset) + 1
+    column = len(data[line_start:offset].decode(errors="ignore")) + 1
+    return Span(shown, data.count(b"\n", 0, offset) + 1, column)
 
 
 class _Refused(Exception):  # noqa: N818  (never leaves this module)
     """Why a file is no record: the key of the words in the catalogue, what they name, and the place."""
 
     def __init__(self, key: str, *named: str, place: tuple[int, int] | None = None) -> None:
-        self.reason, self.place = word(f"commands.{key}").filled(*map(cut, named)), place
+        self.reason = word(f"commands.{key}").filled(*map(cut, named))
+        self.place = place
         super().__init__(key)
 
 
 def _parsed(data: bytes) -> Json:
+    """Return the JSON in *data*; refuse it if it is too large or too deep, repeats a key, or holds a number."""
     if len(data) > LARGEST:
-        raise _Refused("large", str(LARGEST // 1_000_000))
+        raise _Refused("large", str(LARGEST // MEGABYTE))
     try:
-        found = json.loads(
-            data.decode(), object_pairs_hook=_once, parse_int=_number, parse_float=_number,
-            parse_constant=_number,
-        )  # fmt: skip
-        canonical(found)  # refuses half a surrogate pair
-        if len(data) > SMALL or _depth(found) <= DEEPEST:  # the form of a larger one says it
-            return found
+        document = json.loads(
+            data.decode(),
+            object_pairs_hook=_without_repeated_keys,
+            parse_int=_refuse_number,
+            parse_float=_refuse_number,
+            parse_constant=_refuse_number,
+        )
+        canonical(document)  # refuses half a surrogate pair
+        # A larger file has had its form checked, which limits its depth.
+        if len(data) > SMALL or _depth(document) <= DEEPEST:
+            return document
     except UnicodeError:
         raise _Refused("no_utf8") from None
     except json.JSONDecodeError as error:
@@ -280,23 +308,28 @@ def _parsed(data: bytes) -> Json:
     raise _Refused("deep")
 
 
-def _once(pairs: list[tuple[str, Json]]) -> dict[str, Json]:
-    found = dict(pairs)
-    if len(found) < len(pairs):
-        raise _Refused("twice", Counter(key for key, _ in pairs).most_common(1)[0][0])
-    return found
+def _without_repeated_keys(pairs: list[tuple[str, Json]]) -> dict[str, Json]:
+    mapping = dict(pairs)
+    if len(mapping) < len(pairs):
+        [(repeated, _)] = Counter(key for key, _ in pairs).most_common(1)
+        raise _Refused("twice", repeated)
+    return mapping
 
 
-def _number(text: str) -> NoReturn:
+def _refuse_number(text: str) -> NoReturn:
     raise _Refused("number", text)
 
 
 def _depth(value: Json) -> int:
-    inner = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
-    return 1 + max(map(_depth, inner), default=0)
+    if isinstance(value, dict):
+        return 1 + max(map(_depth, value.values()), default=0)
+    if isinstance(value, list):
+        return 1 + max(map(_depth, value), default=0)
+    return 1
 
 
 def _check_shape(document: Json) -> None:
+    """Refuse a document unless it has a known format, all required parts and no unknown one, each of them sealed."""
     if not isinstance(document, dict) or set(document) != {"format", "hash", "parts", "signature"}:
         raise _Refused("shape")
     if document["format"] not in (FORMAT, FORMAT_1):
@@ -312,8 +345,8 @@ def _check_shape(document: Json) -> None:
     for name, part in (*parts.items(), ("signature", document["signature"])):
         if name not in PARTS or (is_format_1 and name in SINCE_FORMAT_2):
             raise _Refused("unknown", name)
-        whole = isinstance(part, dict) and set(part) == {"sha256", "value"}
-        if not whole or not isinstance(part["sha256"], str):
+        is_sealed = isinstance(part, dict) and set(part) == {"sha256", "value"}
+        if not is_sealed or not isinstance(part["sha256"], str):
             raise _Refused("part", name)
 
 
@@ -327,8 +360,9 @@ def _is_name(value: Json) -> bool:
 
 
 def _is_words(value: Json) -> bool:
-    named = isinstance(value, dict) and len(value) <= MOST_NAMED
-    return named and all(_is_name(text) for pair in value.items() for text in pair)
+    """Say whether *value* is a small mapping from names to names."""
+    is_small_mapping = isinstance(value, dict) and len(value) <= MOST_NAMED
+    return is_small_mapping and all(_is_name(text) for pair in value.items() for text in pair)
 
 
 # What each part may hold, and the signature.
@@ -351,7 +385,7 @@ PARTS: Mapping[str, Callable[[Json], bool]] = {
 }
 
 
-def _odd(parts: Mapping[str, Json]) -> str | None:
+def _malformed_part(parts: Mapping[str, Json]) -> str | None:
     """Return the name of a part that does not hold what it may, or None."""
     return next(
         (name for name, fits in PARTS.items() if name in parts and not fits(parts[name])), None
@@ -359,14 +393,16 @@ def _odd(parts: Mapping[str, Json]) -> str | None:
 
 
 def readable(record: Record) -> Record:
-    """Return *record*, which can be read back.
+    """Return *record* unchanged, after checking that it could be read back from its file.
 
     Raises:
-        RecordError: a name in it, such as that of the stage, is one that no reader takes.
+        RecordError: it has too many names, or one that is too long or has a line break, such as that of the stage.
     """
-    odd = _odd(record.parts)
-    if odd is not None:
-        raise RecordError(diagnostic("E726", part=odd, names=MOST_NAMED, letters=LONGEST_NAME))
+    malformed = _malformed_part(record.parts)
+    if malformed is not None:
+        raise RecordError(
+            diagnostic("E726", part=malformed, names=MOST_NAMED, letters=LONGEST_NAME)
+        )
     return record
 
 
@@ -382,24 +418,28 @@ def cut(text: str) -> str:
 
 def missing_start_error(chain: Sequence[tuple[str, Record]]) -> Diagnostic | None:
     """Return a diagnostic if the chain's first record continues a missing record."""
-    name, wanted = chain[0][0], chain[0][1].previous
+    name, first = chain[0]
+    wanted = first.previous
     if wanted in (None, *(record.hash for _, record in chain)):
         return None
     return diagnostic("E719", record=name, hash=cut(str(wanted)))
 
 
 def broken_link_error(chain: Sequence[tuple[str, Record]], number: int) -> Diagnostic | None:
-    """Return why record *number* of a chain of names and records does not continue the one before it."""
-    (before, first), (name, second) = chain[max(0, number - 1)], chain[number]
-    wanted = second.previous
-    if number == 0 or wanted == first.hash:
+    """Return an error if the record at index *number* does not continue the one before it; *chain* has their names."""
+    name, record = chain[number]
+    wanted = record.previous
+    if number == 0:
         return None
-    if wanted is None:
-        return diagnostic("E705", record=name, before=before)
-    names = {record.hash: name for name, record in chain}
-    if wanted in names:
-        return diagnostic("E706", record=name, before=before, wanted=names[wanted])
-    return diagnostic("E707", record=name, before=before, hash=cut(wanted))
+    name_before, record_before = chain[number - 1]
+    if wanted == record_before.hash:
+        return None
+    if wanted is None:  # it begins a chain of its own
+        return diagnostic("E705", record=name, before=name_before)
+    names_by_hash = {other.hash: other_name for other_name, other in chain}
+    if wanted in names_by_hash:  # it continues another record of this chain
+        return diagnostic("E706", record=name, before=name_before, wanted=names_by_hash[wanted])
+    return diagnostic("E707", record=name, before=name_before, hash=cut(wanted))
 
 
 @frozen
@@ -416,38 +456,53 @@ class Difference:
         return Text.each(self._where)
 
     def _where(self, language: Language) -> str:
-        said, rest = [], list(self.path)
+        """Word the path's leading pairs, such as ("units", "a"), that the catalogue knows; join the rest by dots."""
+        phrases = []
+        rest = list(self.path)
         while len(rest) > 1 and f"place_{rest[0]}" in words("commands"):
-            said.append(f"{say(f'commands.place_{rest[0]}', language)} `{rest[1]}`")
-            rest = rest[2:]
-        return ", ".join([*said, f"`{'.'.join(rest)}`"] if rest else said)
+            kind, name, *rest = rest
+            phrases.append(f"{say(f'commands.place_{kind}', language)} `{name}`")
+        if rest:
+            phrases.append(f"`{'.'.join(rest)}`")
+        return ", ".join(phrases)
 
 
 _ABSENT = object()  # what one side does not say at all, unlike null
-_FIRST = ("covenant", "edition", "stage", "units", "unit", "criteria", "contents")
+_COMPARED_FIRST = ("covenant", "edition", "stage", "units", "unit", "criteria", "contents")
 
 
 def first_difference(
     recorded: Json, recomputed: Json, path: tuple[str, ...] = ()
 ) -> Difference | None:
-    """Return the first difference: units in order, in each the criteria before what they add up to."""
+    """Return the first difference between two results: units in order, in each the criteria before their sums.
+
+    >>> first_difference({"total": "9", "criteria": {"1": "4"}}, {"total": "8", "criteria": {"1": "3"}})
+    Difference(path=('criteria', '1'), recorded='4', recomputed='3')
+    """
     if recorded == recomputed:
         return None
+    # Each child is a step of the path, with what the two sides have there.
     if isinstance(recorded, dict) and isinstance(recomputed, dict):
-        every = {**recomputed, **recorded}
-        keys = dict.fromkeys([*(key for key in _FIRST if key in every), *every])
-        pairs = [(k, recorded.get(k, _ABSENT), recomputed.get(k, _ABSENT)) for k in keys]
+        merged = {**recomputed, **recorded}
+        keys = dict.fromkeys([*(key for key in _COMPARED_FIRST if key in merged), *merged])
+        children = [(key, recorded.get(key, _ABSENT), recomputed.get(key, _ABSENT)) for key in keys]
     elif isinstance(recorded, list) and isinstance(recomputed, list):
-        both = enumerate(zip_longest(recorded, recomputed, fillvalue=_ABSENT))
-        pairs = [(_name(a if b is _ABSENT else b, i), a, b) for i, (a, b) in both]
+        pairs = zip_longest(recorded, recomputed, fillvalue=_ABSENT)
+        children = [
+            (_item_name(old if new is _ABSENT else new, index), old, new)
+            for index, (old, new) in enumerate(pairs)
+        ]
     else:
         return Difference(path, _shown(recorded), _shown(recomputed))
-    inner = (first_difference(a, b, (*path, key)) for key, a, b in pairs)
-    return next((difference for difference in inner if difference is not None), None)
+    for step, old, new in children:
+        difference = first_difference(old, new, (*path, step))
+        if difference is not None:
+            return difference
+    return None
 
 
-def _name(item: Json, number: int) -> str:
-    """Return how an item of a list is called: by its unit where it has one."""
+def _item_name(item: Json, number: int) -> str:
+    """Return the name of an item of a list: its unit if it has one, else its position counted from 1."""
     return str(item["unit"]) if isinstance(item, dict) and "unit" in item else str(number + 1)
 
 

@@ -2,6 +2,10 @@
 
 A record holds the text of every part that was read, so it is replayed offline by the ordinary loader,
 with the formulas, measures and profiles that it holds. Nothing is written on the way.
+
+A bloc's *texts* are the files that it was loaded from, by name. A program may have changed the bloc since, or kept it
+from an earlier release. The *semantics* is the version of the scoring; each later one has named *corrections*, which
+`undoing` switches off.
 """
 
 from __future__ import annotations
@@ -17,13 +21,13 @@ from covenant_rules.compat.corrections import corrections_since
 from covenant_rules.compat.former_profiles import with_former_profiles
 from covenant_rules.compiled.bloc import Bloc, is_as_loaded
 from covenant_rules.files.loader import GivenSource
+from covenant_rules.files.year_files import COVENANT, REPORTS
 from covenant_rules.output.data.reports_csv import reports_csv
 from covenant_rules.records import signing
 from covenant_rules.records.chain import read_record
 from covenant_rules.records.installed import package_of, versions_of
 from covenant_rules.records.likeness import is_alike
 from covenant_rules.records.record import (
-    INPUTS,
     Json,
     Record,
     RecordError,
@@ -47,7 +51,7 @@ from covenant_rules.text.semantics import SEMANTICS, undoing
 from covenant_rules.version import engine
 
 SECTOR_NOT_GIVEN = "E739"
-REPORTS = INPUTS[2]
+NO_FAITHFUL_TEXTS = "E717"
 Kept: TypeAlias = bytes | memoryview | Mapping[str, Json]  # a record, or what JSON gives of it
 
 
@@ -92,9 +96,9 @@ def record(
         )
     before = None if previous is None else _read(previous, "previous")
     registry = registry or registry_for(*applied_rules(bloc).values())
-    found = make_record(bloc, registry, stage=stage, at=at, previous=before)
-    signature = None if sign is None else signing.sign(found.hash, _bytes(sign, "sign"), "sign")
-    return serialize_record(evolve(found, signature=signature))
+    unsigned = make_record(bloc, registry, stage=stage, at=at, previous=before)
+    signature = None if sign is None else signing.sign(unsigned.hash, _bytes(sign, "sign"), "sign")
+    return serialize_record(evolve(unsigned, signature=signature))
 
 
 def _read(given: Kept, name: str) -> Record:
@@ -123,6 +127,7 @@ def make_record(
         if sector := registry.sector_missing(name):
             raise SpecError(diagnostic(SECTOR_NOT_GIVEN, sector=sector))
     if is_as_loaded(bloc, registry):
+        # Nothing has changed it, so its texts need not be loaded again.
         texts: dict[str, Json] = dict(bloc.texts)
         reloaded = bloc
     else:
@@ -132,7 +137,7 @@ def make_record(
     rules = applied_rules(reloaded)
     plugins = {sector: package_of(registry, sector) for sector in needed.sectors}
     decision = {"stage": standings.stage} | ({} if at is None else {"at": at.isoformat()})
-    found = Record(
+    unsigned = Record(
         {
             **texts,
             "decision": plain(decision),
@@ -145,40 +150,46 @@ def make_record(
             "semantics": str(SEMANTICS),
         }
     )
-    return readable(found)
+    return readable(unsigned)
 
 
 def _faithful_texts(
     bloc: Bloc, registry: Registry, stage: str | None
 ) -> tuple[dict[str, Json], Bloc]:
-    """Return texts that load to *bloc*, and what they load to.
+    """Return texts that load to *bloc*, and the bloc that they load to.
 
-    The file of reports is kept as it was where it says just these reports. Those of any other source, and those
-    that a program put in, are written as a long CSV.
+    The first of three cases that fits is taken. The texts serve as they are. Or the reports came from another source
+    or a program, and are written as a long CSV. Or an earlier release loaded the bloc, and its results are unchanged.
+
+    Raises:
+        RecordError: no text says what the bloc holds.
     """
     texts: dict[str, Json] = dict(bloc.texts)
-    if bloc.links.extracts:
+    if bloc.links.extracts:  # what it took from other years
         texts["sources"] = store_extracts(bloc.links.extracts)
-    if INPUTS[0] not in texts:
-        raise RecordError(diagnostic("E717"))
+    if COVENANT not in texts:
+        raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
     needed = needed_registry(bloc, registry)
     if REPORTS in texts or not bloc.reports:
         reloaded = _load_alike(bloc, texts, needed)
         if reloaded is not None:
             return texts, reloaded
+
     texts[REPORTS] = reports_csv(bloc)
     reloaded = _load_alike(bloc, texts, needed)
     if reloaded is not None:
         return texts, reloaded
+
     reloaded = load_texts(texts, registry)  # today they may name rules that the bloc does not apply
-    # A retitled profile finds its indicators only among the installed criteria, not the bloc's own copies.
-    retitled = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
-    registries = (needed, needed_registry(retitled, registry))
+    # A profile whose titles have changed finds its indicators only among the installed ready criteria,
+    # not among the bloc's own copies. So both are tried.
+    with_installed = evolve(bloc, covenant=evolve(bloc.covenant, ready=reloaded.covenant.ready))
+    registries = (needed, needed_registry(with_installed, registry))
     if any(_is_of_an_earlier_release(bloc, texts, sectors) for sectors in registries):
         kept_results = results_of(score(bloc, stage=stage))
         if kept_results == results_of(score(reloaded, stage=stage)):
             return texts, reloaded
-    raise RecordError(diagnostic("E717"))
+    raise RecordError(diagnostic(NO_FAITHFUL_TEXTS))
 
 
 def _load_alike(bloc: Bloc, texts: dict[str, Json], registry: Registry) -> Bloc | None:
@@ -254,20 +265,23 @@ def verify(
     >>> len(cr.verify(kept, registry=cr.Registry.of()).standings)  # without any plugin
     6
     """
-    found = _read(record, "record")
+    decision = _read(record, "record")
     before = None if previous is None else _read(previous, "previous")
     chain = [] if before is None else [("previous", before)]
-    link = broken_link_error([*chain, ("record", found)], len(chain))
+    link_error = broken_link_error([*chain, ("record", decision)], len(chain))
     signer = None if key is None else signing.public_key(_bytes(key, "key"), "key")
-    forged = None if signer is None else signer.check(found.hash, found.signature, "record")
-    wrong = [*filter(None, (link, forged))]
+    signature_error = None
+    if signer is not None:
+        signature_error = signer.check(decision.hash, decision.signature, "record")
+    errors = [error for error in (link_error, signature_error) if error is not None]
+    # The results are recomputed even after such an error, so that all are reported together.
     try:
-        again = recompute(found, registry or Registry.discover(), "record", sources)
+        verification = recompute(decision, registry or Registry.discover(), "record", sources)
     except RecordError as error:
-        raise RecordError([*wrong, *error.diagnostics]) from None
-    if wrong:
-        raise RecordError(wrong)
-    return again
+        raise RecordError([*errors, *error.diagnostics]) from None
+    if errors:
+        raise RecordError(errors)
+    return verification
 
 
 def replay_source(

@@ -1,5 +1,9 @@
 """Reproducing the results of a record: as the program scores today, or else as its release did.
 
+The *semantics* is the version of the scoring. Each later one has named *corrections*, which `undoing` switches off.
+An *attempt* loads and scores the record's texts with some of them undone, and *matches* if it gives the recorded
+results. A rule's *fingerprint* is the hash of its formula.
+
 A difference counts as explained only if one whole earlier version of the scoring semantics gives exactly the recorded
 results. No mixture of versions is accepted, since no release ever computed so.
 """
@@ -69,7 +73,7 @@ class Reproduction:
 
 @frozen(repr=False)
 class _StandingsAsDecided(Standings):
-    """Standings from before some corrections. Their document concludes awards anew, and must do so as then."""
+    """Standings from before some corrections. Writing them out concludes the awards again, so it undoes these too."""
 
     undone: tuple[str, ...] = field(kw_only=True)
 
@@ -103,16 +107,20 @@ def load_texts(texts: Mapping[str, Json], registry: Registry, prefix: str = "") 
         SpecError: with every error of the texts.
     """
     parts = {name: Given(prefix + name, texts[name].encode()) for name in INPUTS if name in texts}
-    registrations, reports, awards, links = map(parts.get, INPUTS[1:])
+    covenant_name, *optional_names = INPUTS
+    registrations, reports, awards, links = map(parts.get, optional_names)
     sources = restore_extracts(texts["sources"]) if "sources" in texts else {}
-    files = Files(parts[INPUTS[0]], registrations, reports, awards, links=links, sources=sources)
+    files = Files(
+        parts[covenant_name], registrations, reports, awards, links=links, sources=sources
+    )
     return inspect_files(files, registry, doubts=False).require_bloc()
 
 
 def reproduce(
     record: Record, installed: Registry, file: str, sources: Mapping[str, GivenSource] | None = None
 ) -> Reproduction:
-    """Recompute *record*, and hold what it took from other years against *sources*."""
+    """Recompute *record*, and compare what it took from other years with *sources*; messages call it *file*."""
+    # The record's release may have made other formulas of the installed rules than today's does.
     installed, misread = as_released(record, installed)
     reproduction = _reproduce_alone(record, installed, file)
     reproduction = evolve(reproduction, diagnostics=(*misread, *reproduction.diagnostics))
@@ -134,7 +142,7 @@ def _reproduce_alone(record: Record, installed: Registry, file: str) -> Reproduc
     versions = versions_of(record, installed)
     if record.parts.get("sectors") is None:
         rules: dict[str, Rule] = {}
-        missing = tuple(missing_rules(record, installed, rules))
+        missing = tuple(missing_rules(record, installed, rules))  # this also fills `rules`
         if missing:
             return Reproduction(missing)
         registry = installed.holding(sorted(rules.values(), key=lambda rule: rule.edition))
@@ -147,7 +155,7 @@ def _reproduce_alone(record: Record, installed: Registry, file: str) -> Reproduc
         return malformed
     try:
         reproduction = _Replay(record, embedded, record.parts["rules"], file, *versions).run()
-    except MALFORMED:
+    except MALFORMED:  # the engine trusts its rules, so forged ones may fail only now
         return malformed
     differences = compare_sectors(record, embedded, installed)
     return evolve(reproduction, diagnostics=(*differences, *reproduction.diagnostics))
@@ -165,6 +173,7 @@ class _Replay:
     installed: str
 
     def run(self) -> Reproduction:
+        """Try today's scoring, then that of the record's release. If none matches, report the closest attempt."""
         today = self._attempt([])
         if today.matches:
             return self._with_same_results(today)
@@ -177,13 +186,18 @@ class _Replay:
         return Reproduction((*self._check_rules(closest), *self._describe_failure(closest)))
 
     def _earlier_attempts(self) -> Iterator[tuple[_Attempt, list[Correction]]]:
+        """Yield an attempt for each earlier semantics that the record may have, with the corrections undone for it."""
         for semantics in claimed_semantics(self.record):
             corrections = corrections_since(semantics)
             if corrections:
                 yield self._attempt(corrections), corrections
 
     def _with_same_results(self, today: _Attempt) -> Reproduction:
-        """Check the rules. A correction may add or drop a line, and leave all results as they were."""
+        """Return the outcome where *today* gives the recorded results, but must also apply the recorded rules.
+
+        A correction may add or drop a line and change no result. So other rules are no error if an earlier attempt
+        has both the results and the rules.
+        """
         problems = tuple(self._check_rules(today))
         if problems:
             for earlier, _ in self._earlier_attempts():
@@ -192,7 +206,10 @@ class _Replay:
         return Reproduction(problems, today.standings)
 
     def _distance(self, attempt: _Attempt) -> tuple[bool, int]:
-        """Order failed attempts, so that the difference which is named is not one that a correction explains."""
+        """Return a sort key for failed attempts: those that load come first, and then those with fewer differences.
+
+        So the difference that is reported is not one that a correction explains.
+        """
         recorded = comparable(self.record.parts["results"])
         return attempt.standings is None, _count_differences(recorded, attempt.results)
 
@@ -210,6 +227,7 @@ class _Replay:
         return _Attempt(standings, results, difference)
 
     def _check_rules(self, attempt: _Attempt) -> Iterator[Diagnostic]:
+        """Yield an error if *attempt* applied other rules than the record names, or one with another formula."""
         if attempt.standings is None:
             return
         applied = applied_rules(attempt.standings.bloc)
@@ -223,6 +241,10 @@ class _Replay:
     def _explain(
         self, earlier: _Attempt, today: _Attempt, corrections: list[Correction]
     ) -> Reproduction:
+        """Return the outcome where only an *earlier* attempt matches, for which *corrections* were undone.
+
+        It has the standings as they were decided. Warnings name the corrections that matter, and what *today* gives.
+        """
         decisive = decisive_corrections(corrections, lambda undone: self._attempt(undone).matches)
         diagnostics = list(self._check_rules(earlier))
         diagnostics += [
@@ -231,7 +253,7 @@ class _Replay:
         ]
         if today.difference is not None:
             diagnostics.append(self._describe_difference(DIFFERS_TODAY, today.difference))
-        else:
+        else:  # today the texts are refused
             refusal = today.refusals[0]
             reason = Text.each(refusal.message)
             diagnostics.append(diagnostic(REFUSED_TODAY, refusal=refusal.code, reason=reason))
@@ -245,6 +267,7 @@ class _Replay:
         return Reproduction(tuple(diagnostics), standings, names, today.results)
 
     def _describe_failure(self, attempt: _Attempt) -> Iterator[Diagnostic]:
+        """Yield the first difference or why the texts are refused, and a warning if a later release made the record."""
         if attempt.difference is not None:
             yield self._describe_difference(RESULT_DIFFERS, attempt.difference)
         else:

@@ -1,4 +1,8 @@
-"""The part `results` of a record: what was decided."""
+"""The part `results` of a record: what was decided.
+
+It is the JSON document of the standings, cut down to fixed keys: `HEAD` at the top, `UNIT` for each unit, and
+`CRITERION` for each of its criteria. `plain` writes every number as text.
+"""
 
 from __future__ import annotations
 
@@ -28,14 +32,16 @@ def results_of(standings: Standings, *, format_1: bool = False) -> Json:
     document = standings_data(standings)
     keys = UNIT if format_1 else UNIT + UNIT_SINCE_FORMAT_2
     units = [_only(unit, keys) for unit in document["units"]]
+    # Most of a record is criteria, and the same few scores stand there again and again.
+    # So they are taken out here, and put back below with each distinct score converted only once.
     criteria = [unit.pop("criteria") for unit in units]
     results = plain({**_only(document, HEAD), "units": list(_tied_once(units))})
-    # Most of a record is criteria, and the same few scores stand there again and again.
-    recorded = cache(lambda items: plain(_only(dict(items), CRITERION)))
+    recorded_score = cache(lambda items: plain(_only(dict(items), CRITERION)))
     recorded_name = cache(plain)
     for unit, scores in zip(results["units"], criteria, strict=True):
         unit["criteria"] = {
-            recorded_name(name): recorded(tuple(score.items())) for name, score in scores.items()
+            recorded_name(name): recorded_score(tuple(score.items()))
+            for name, score in scores.items()
         }
     if standings.bloc.awards is not None:
         results["awards"] = plain(awards_record_data(conclude(standings)))
@@ -43,9 +49,10 @@ def results_of(standings: Standings, *, format_1: bool = False) -> Json:
 
 
 def comparable(results: Json) -> Json:
-    """Return the decisions of recorded results, as they are written today and without our own sentences.
+    """Return *results* so that those of any release can be compared: in today's shape, and without our own wording.
 
-    The first records held the reasons for awards, and in a tie every unit named all others.
+    The first records held the reasons for awards (`facts`) and a key `engines`, and in a tie every unit named all
+    others. A forged record may have any shape, so each type is checked.
     """
     if isinstance(results.get("units"), list):
         results = {**results, "units": list(map(_without_sentence, _tied_once(results["units"])))}
@@ -69,12 +76,15 @@ def _without(value: Json, unwanted: str) -> Json:
     return {key: inner for key, inner in value.items() if key != unwanted}
 
 
-def _only(found: Mapping[str, Any], keys: tuple[str, ...]) -> dict[str, Any]:
-    return {key: found[key] for key in keys if key in found}
+def _only(mapping: Mapping[str, Any], keys: tuple[str, ...]) -> dict[str, Any]:
+    return {key: mapping[key] for key in keys if key in mapping}
 
 
 def _tied_once(units: list[Json]) -> Iterator[Json]:
-    """Yield recorded units; of those that name the same tie, all but the first name only the first."""
+    """Yield *units* with each tie written out only once, since a large one would be repeated for every unit in it.
+
+    If `a`, `b` and `c` are tied, `a` keeps `b` and `c` under `tied_with`, and these two name only `a`.
+    """
     firsts: dict[frozenset[str], Json] = {}
     for unit in units:
         others = unit.get("tied_with") if isinstance(unit, dict) else None

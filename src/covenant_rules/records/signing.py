@@ -1,4 +1,7 @@
-"""Signatures of decision records: Ed25519 over the hash of a record, by the extra `sign`."""
+"""Signatures of decision records: Ed25519 over the hash of a record.
+
+They need the package `cryptography`, which the extra `sign` installs. *shown* is the name that messages give a key.
+"""
 
 from __future__ import annotations
 
@@ -70,21 +73,22 @@ class PublicKey:
     def check(
         self, record_hash: str, signature: Mapping[str, str] | None, file: str
     ) -> Diagnostic | None:
-        """Return why *signature* of the record in *file* is not that of its hash, or None."""
+        """Return an error if the record in *file* is unsigned, signed by another key, or has a false *signature*."""
         from cryptography.exceptions import InvalidSignature  # noqa: PLC0415  (an extra)
 
         if signature is None:
             return diagnostic("E721", file=file)
-        raw, signed = self.key.public_bytes_raw().hex(), signature["key"]
-        if signed != raw:
-            cut = signed[: len(raw)]
-            return diagnostic("E722", file=file, key=self.shown, given=raw, signed=cut)
+        own_key = self.key.public_bytes_raw().hex()
+        if signature["key"] != own_key:
+            signing_key = signature["key"][: len(own_key)]  # a forged one may be far longer
+            return diagnostic("E722", file=file, key=self.shown, given=own_key, signed=signing_key)
         try:
             self.key.verify(bytes.fromhex(signature["value"]), record_hash.encode())
         except (InvalidSignature, ValueError):
             return diagnostic("E723", file=file, key=self.shown)
-        known = signature["algorithm"] == ALGORITHM
-        return None if known else diagnostic("E723", file=file, key=self.shown)
+        if signature["algorithm"] != ALGORITHM:
+            return diagnostic("E723", file=file, key=self.shown)
+        return None
 
 
 def public_key(pem: bytes, shown: str) -> PublicKey:

@@ -1,4 +1,8 @@
-"""The part `sources` of a record: the hash and the extract of each year that the decision draws on."""
+"""The part `sources` of a record: the hash and the extract of each year that the decision draws on.
+
+Such a year is a *source*, and the year's *links* give it a name. Its *extract* is the results that were taken from it.
+The *semantics* is the version of the scoring; each later one has named *corrections*, which `undoing` switches off.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +53,7 @@ def restore_extracts(stored: Json) -> Mapping[str, Extract]:
     """Return the extracts that `store_extracts` wrote.
 
     Raises:
-        RecordError: it cannot have written this.
+        RecordError: *stored* is malformed, has a range whose ends are reversed, or would be written otherwise.
     """
     try:
         extracts = _converter().structure(stored, dict[str, Extract])
@@ -69,7 +73,7 @@ def restore_extracts(stored: Json) -> Mapping[str, Extract]:
 def compare_sources(
     bloc: Bloc, sources: Mapping[str, GivenSource], registry: Registry, semantics: int
 ) -> Iterator[Diagnostic]:
-    """Hold the extracts of a recomputed year against *sources*, and name those that were not given."""
+    """Yield the differences between a recomputed year's extracts and *sources*, and a warning for each not given."""
     recorded = bloc.links.extracts
     for name in sorted(sources.keys() - recorded.keys()):
         yield unknown_name_diagnostic(UNKNOWN_SOURCE, None, source=name, sources=recorded)
@@ -98,30 +102,34 @@ def compare_source(
 def _differences(
     bloc: Bloc, name: str, source: GivenSource, registry: Registry
 ) -> Iterator[Diagnostic]:
+    """Take the extract *name* from *source* again, by the links of *bloc*, and yield an error if it differs."""
     document = parse_yaml(bloc.texts[LINKS].removeprefix("\ufeff"), LINKS, limit=MAX_UNIT_VALUES)
     problems = Problems(document.places, [])
-    shape = structure(document, Links, problems, register_links_hooks)
-    assert shape is not None  # the year was loaded from it
+    links = structure(document, Links, problems, register_links_hooks)
+    assert links is not None  # the year was loaded from it
     finder = source_finder(Files(None, sources={name: source}), registry)
     expected = bloc.links.extracts[name]
     finder = evolve(finder, recorded_stage=expected.stage)
-    actual, _ = finder.extract(shape, name, problems, with_vetoes=True)
-    if actual is not None and bloc.awards is None:  # it may have been loaded without its awards
-        actual = evolve(actual, barred=expected.barred)
-    if actual is not None and not (expected.idle or expected.unranked):
-        actual = evolve(actual, idle=(), unranked={})  # the first linked records lack these lists
-    if actual is not None and actual.hash != expected.hash:
-        yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
-    elif actual is not None and _results(actual) != _results(expected):
-        yield diagnostic(OTHER_RESULTS, source=name)
+    actual, _ = finder.extract(links, name, problems, with_vetoes=True)
+    if actual is not None:
+        # The year may have been loaded without its awards, so who is barred from them is not compared.
+        if bloc.awards is None:
+            actual = evolve(actual, barred=expected.barred)
+        # The first linked records lack these two lists of units.
+        if not (expected.idle or expected.unranked):
+            actual = evolve(actual, idle=(), unranked={})
+        if actual.hash != expected.hash:  # the source has other inputs
+            yield diagnostic(OTHER_SOURCE, source=name, stated=cut(expected.hash), hash=actual.hash)
+        elif _results(actual) != _results(expected):
+            yield diagnostic(OTHER_RESULTS, source=name)
     yield from (problem for problem in problems.found if problem.severity is Severity.ERROR)
 
 
 def _results(extract: Extract) -> object:
-    """Return an extract without the wording, which a later release may change."""
+    """Return what is compared of an extract: its results without our wording, which a later release may change."""
     values = {key: column.values for key, column in extract.columns.items()}
     units = (extract.units, extract.idle, set(extract.unranked))
-    history = {evolve(held, origin="") for held in extract.history}
+    history = {evolve(award, origin="") for award in extract.history}
     barred = {unit: bar.value for unit, bar in extract.barred.items()}
     titles = (extract.title, extract.awards, extract.people)
     return (titles, extract.edition, extract.year, units, values, history, barred)
@@ -129,11 +137,12 @@ def _results(extract: Extract) -> object:
 
 @cache
 def _converter() -> Converter:
+    """Return the converter between extracts and JSON, in which a fraction is text such as `"5/2"`."""
     converter = Converter()
     converter.register_unstructure_hook(Fraction, str)
     converter.register_structure_hook(Fraction, _read_fraction)
     optional = override(omit_if_default=True)
-    # The records of earlier releases lack these fields.
+    # The records of earlier releases lack these fields, and must be written again just as they were.
     later_fields: dict[type, tuple[str, ...]] = {
         ResultColumn: ("scale",),
         Extract: ("idle", "unranked", "barred", "awards", "people"),

@@ -1,4 +1,9 @@
-"""The three verdicts on a record (intact, signed, recomputed) and what it decided, as lines for an auditor."""
+"""The three verdicts on a record (intact, signed, recomputed) and what it decided, as lines for an auditor.
+
+A record is *intact* if its hashes fit. Its *reproduction* is the outcome of computing it again. That may have needed
+later *corrections* to be undone, and then also has today's results. A *source* is another year that it took results
+from. `say` and `word` look a sentence up in the catalogue.
+"""
 
 from __future__ import annotations
 
@@ -69,34 +74,36 @@ class Verdicts:
             ]
 
     def compare_nearby_sources(self, registry: Registry) -> None:
-        """Compare those sources that were not named, where they are at hand."""
+        """Look on this machine for the sources that the caller did not give, and compare those that are found."""
         reproduction = self.reproduction
-        pending = self._uncompared()
-        if reproduction is None or reproduction.standings is None or not pending:
+        uncompared = self._uncompared()
+        if reproduction is None or reproduction.standings is None or not uncompared:
             return
         bloc = reproduction.standings.bloc
-        notes = list(reproduction.diagnostics)
+        diagnostics = list(reproduction.diagnostics)
         assert self.record is not None  # it was reproduced
         semantics = claimed_semantics(self.record)[0]
         for name, paths in find_sources(bloc, Path(self.name), registry, semantics).items():
-            if name not in pending or not paths:
+            if name not in uncompared or not paths:
                 continue
             errors = {path: compare_source(bloc, name, path, registry, semantics) for path in paths}
-            path = min(paths, key=lambda path: len(errors[path]))
-            if errors[path] and SWAPPED.isdisjoint(error.code for error in errors[path]):
+            best = min(paths, key=lambda path: len(errors[path]))  # of several copies
+            # Errors that show no swapped source only mean that this copy could not be compared.
+            if errors[best] and SWAPPED.isdisjoint(error.code for error in errors[best]):
                 outcome = "unreadable"
             else:
-                outcome = "differs" if errors[path] else "compared"
-                self.problems += errors[path]
-                notes.remove(pending[name])
-            self.source_lines.append(word(f"links.{outcome}").filled(name, path))
-            other_copies = [other for other in errors if other != path and errors[other]]
+                outcome = "differs" if errors[best] else "compared"
+                self.problems += errors[best]
+                diagnostics.remove(uncompared[name])
+            self.source_lines.append(word(f"links.{outcome}").filled(name, best))
+            other_copies = [other for other in errors if other != best and errors[other]]
             self.source_lines += [
                 word("links.other_copy").filled(name, other) for other in other_copies
             ]
-        self.reproduction = evolve(reproduction, diagnostics=tuple(notes))
+        self.reproduction = evolve(reproduction, diagnostics=tuple(diagnostics))
 
     def _uncompared(self) -> dict[str, Diagnostic]:
+        """Return the warnings that a source was not compared, by the name of that source."""
         notes = () if self.reproduction is None else self.reproduction.diagnostics
         return {note.values["source"].vi: note for note in notes if note.code == NOT_COMPARED}
 
@@ -104,21 +111,12 @@ class Verdicts:
         """Yield the report; *previous_name* is the file that stands before this one in a chain."""
         record = self.record
         reproduction = self.reproduction
-        if self.problems or record is None or reproduction is None:
-            key = key_for_count("verify.not", len(self.problems))
-            yield say(key, language, self.name, len(self.problems))
-        else:
-            key = "verify.corrected" if reproduction.corrections else "verify.same"
-            unit_count = len(record.parts["results"]["units"])
-            rule_count = len(record.parts["rules"])
-            units = say(key_for_count("verify.units", unit_count), language, unit_count)
-            rules = say(key_for_count("verify.rules", rule_count), language, rule_count)
-            yield say(key, language, self.name, units, rules)
+        yield self._headline(language)
         if record is None:
             yield say("verify.not_intact", language)
             return
         yield say("verify.intact", language, record.hash)
-        if reproduction is None:
+        if reproduction is None:  # only its hashes were checked
             return
         yield from self._signature_lines(record, language)
         yield from _reproduction_lines(record, reproduction, language)
@@ -127,18 +125,35 @@ class Verdicts:
             yield say("links.not_compared", language, len(uncompared))
         then, now = self.versions
         yield say("verify.version" if then == now else "verify.versions", language, then, now)
-        if record.previous is None:
-            yield say("verify.first", language)
-        elif previous_name is None:
-            yield say("verify.alone", language, record.previous)
-        else:
-            yield say(
-                "verify.continues", language, record.previous if self.problems else previous_name
-            )
+        yield self._chain_line(record, previous_name, language)
         yield from _decision_lines(record, reproduction.results_today, language)
 
+    def _headline(self, language: Language) -> str:
+        """Return the overall verdict: how many problems the record has, or how many units and rules were verified."""
+        record = self.record
+        if self.problems or record is None or self.reproduction is None:
+            key = key_for_count("verify.not", len(self.problems))
+            return say(key, language, self.name, len(self.problems))
+        key = "verify.corrected" if self.reproduction.corrections else "verify.same"
+        unit_count = len(record.parts["results"]["units"])
+        rule_count = len(record.parts["rules"])
+        units = say(key_for_count("verify.units", unit_count), language, unit_count)
+        rules = say(key_for_count("verify.rules", rule_count), language, rule_count)
+        return say(key, language, self.name, units, rules)
+
+    def _chain_line(self, record: Record, previous_name: str | None, language: Language) -> str:
+        """Return which record this one continues, if any."""
+        if record.previous is None:
+            return say("verify.first", language)
+        if previous_name is None:  # it is verified without the record before it
+            return say("verify.alone", language, record.previous)
+        # With problems, the file before it may not be the one that it continues, so only the hash is named.
+        return say(
+            "verify.continues", language, record.previous if self.problems else previous_name
+        )
+
     def _signature_lines(self, record: Record, language: Language) -> Iterator[str]:
-        if self.signer is not None:
+        if self.signer is not None:  # the auditor gave a public key
             key = "verify.signed" if self.signature_fits else "verify.wrongly_signed"
             yield say(key, language, self.signer.shown)
             return
@@ -149,9 +164,10 @@ class Verdicts:
 def _reproduction_lines(
     record: Record, reproduction: Reproduction, language: Language
 ) -> Iterator[str]:
+    """Yield whether the results were recomputed and with whose rules, and then the warnings."""
     if reproduction.standings is None:
         yield say("verify.not_recomputed", language)
-    elif record.parts.get("sectors") is None:
+    elif record.parts.get("sectors") is None:  # it holds no rules of its own
         yield say("verify.recomputed_installed", language)
     else:
         yield say("verify.recomputed", language)
@@ -161,6 +177,10 @@ def _reproduction_lines(
 
 
 def _decision_lines(record: Record, results_today: Json, language: Language) -> Iterator[str]:
+    """Yield what was decided for each unit, and what it would get today if that differs.
+
+    After `MAX_UNITS_SHOWN` units, those that would not change are only counted.
+    """
     results = record.parts["results"]
     heading = [results.get("covenant"), results.get("edition"), *record.parts["decision"].values()]
     yield say("verify.decided", language, ", ".join(map(_text, heading)))
@@ -184,7 +204,7 @@ def _outcomes(results: Json, language: Language) -> dict[str, str]:
     outcomes = defaultdict[str, list[str]](list)
     for unit in _objects(results, "units"):
         total = _points(unit.get("total"), language)
-        if unit.get("total") is None:
+        if unit.get("total") is None:  # it is not decided, so its range is shown
             total = f"{_points(unit.get('low'), language)}..{_points(unit.get('high'), language)}"
         outcome = say("verify.outcome", language, _text(unit.get("rank")), total)
         outcomes[str(unit.get("unit"))].append(outcome)
@@ -197,6 +217,7 @@ def _outcomes(results: Json, language: Language) -> dict[str, str]:
 
 
 def _objects(holder: Json, key: str) -> list[Json]:
+    """Return the JSON objects in the list under *key*; none if *holder* has another shape."""
     if not isinstance(holder, dict) or not isinstance(holder.get(key), list):
         return []
     return [item for item in holder[key] if isinstance(item, dict)]
