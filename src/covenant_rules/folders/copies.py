@@ -1,4 +1,7 @@
-"""Second copies of a bloc among many folders, such as `cum-1 - Copy` or a province unpacked twice."""
+"""Second copies of a bloc among many folders, such as `cum-1 - Copy` or a province unpacked twice.
+
+A folder's *fingerprint* is two hashes: one of its `bloc`, which is the covenant and the units, and one of its `totals`.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ def fingerprint(standings: Standings, rows: Iterable[FolderRow]) -> Fingerprint:
     """Return the hashes by which a copy of these standings is recognised."""
     covenant = standings.covenant
     ordered = sorted(rows, key=lambda row: row.unit)
-    # One bloc may hold the same movement twice in a year.
+    # A themed covenant is for one campaign, which a bloc may hold twice in a year. Its dates tell the two apart.
     dates = covenant.year if covenant.themed else None
     units = [(row.unit, row.title) for row in ordered]
     bloc = _hash(covenant.id, covenant.edition, dates, units)
@@ -36,10 +39,11 @@ def warn_of_copies(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
     Provinces may sign one model covenant for units of the same names. So a folder counts as a copy
     only if it lies beside or in the earlier one, or has the same totals.
     """
+    # The first folder with each key. A key is a bloc's hash, with a path or with the hash of the totals.
     earlier: dict[tuple[bytes, PurePosixPath | bytes], str] = {}
     for scored in folders:
         hashes = scored._fingerprint  # noqa: SLF001  (it is private to this package)
-        if hashes is None:
+        if hashes is None:  # it has no rows
             yield scored
             continue
         path = PurePosixPath(scored.folder)
@@ -47,6 +51,7 @@ def warn_of_copies(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
         if hashes.totals is not None:
             keys.append((hashes.bloc, hashes.totals))
         first = next((earlier[key] for key in keys if key in earlier), None)
+        # Its own path is noted too, so that a later folder inside it finds it as its parent.
         for key in (*keys, (hashes.bloc, path)):
             earlier.setdefault(key, scored.folder)
         if first is None:

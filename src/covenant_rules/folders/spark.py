@@ -40,15 +40,16 @@ def score_folders(
         language: of the errors.
     """
     # An executor has a working directory of its own.
-    found = [evolve(folder, path=folder.path.absolute()) for folder in find_folders(folders)]
+    absolute = [evolve(folder, path=folder.path.absolute()) for folder in find_folders(folders)]
     context = session.sparkContext
-    partitions = min(len(found), PARTITIONS_PER_CORE * context.defaultParallelism)
-    spread = context.parallelize(found, max(partitions, 1))
+    partitions = min(len(absolute), PARTITIONS_PER_CORE * context.defaultParallelism)
+    spread = context.parallelize(absolute, max(partitions, 1))
     rows = spread.flatMap(partial(_rows, stage=stage, language=language))
     return session.createDataFrame(rows, SCHEMA)
 
 
 def _rows(folder: Folder, stage: str | None, language: Language) -> Iterator[dict[str, Any]]:
+    """Score one folder and yield a row for each unit; a faulty or empty folder gets one row without a unit."""
     scored = score_folder(folder, stage)
     codes = {problem.code for problem in scored.diagnostics if problem.affects_results}
     warnings = sorted(codes - {error.code for error in scored.errors})
