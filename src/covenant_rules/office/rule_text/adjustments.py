@@ -1,4 +1,14 @@
-"""The lines that add points to the standard, or take them from it."""
+"""The lines that add points to the standard, or take them from it.
+
+A *clause* is a condition with its points, and its `sign` is the *effect* of its line: "bonus" or "penalty". Its
+`threshold` is a range of a figure. With a `rate` it counts for each case, or for each *step* of a figure; an
+*implied* rate rests only on the number one. Its `lead` is the words that head it. Its `origin` has a `title` if the
+clause is a table's row of its own, and `list_of` is the row above such rows.
+
+A *run* is neighbouring clauses about the same figure, which become one line: “Chậm dưới 3 ngày trừ 1 điểm; chậm từ 3
+ngày trở lên trừ 2 điểm” (under 3 days late: less 1 point; from 3 days: less 2). `writer.declare` and `writer.count`
+add a measure and return its id, and `writer.note` tells a person what was assumed.
+"""
 
 from __future__ import annotations
 
@@ -13,12 +23,13 @@ from attrs import evolve
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text.awards import percent_quantity
 from covenant_rules.office.rule_text.naming import name_of
-from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Origin
+from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Origin, Rate
 from covenant_rules.office.rule_text.steps import step_line
 from covenant_rules.office.rule_text.vocabulary import ORDINAL, RANK, SUM_LEVEL, search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine, case_title, count_title
 
 ONE_CASE = Band(Fraction(1), Fraction(1))
+# The start of a figure with its comparison: “đạt từ 5” (reaches at least 5).
 _BEFORE_FIGURE = r"(?:\b(?:đạt|có|từ|trên|dưới|đến|quá) |[<>≥≤]=? ?)*\d"
 
 
@@ -26,21 +37,23 @@ def adjustment_lines(writer: Writer, clauses: Sequence[Clause]) -> Iterator[Writ
     """Yield a line for each bonus or penalty; those of which only one counts share a line."""
     for choice, grouped in groupby(clauses, lambda clause: clause.choice):
         group = list(grouped)
-        if choice is None:
+        if choice is None:  # they all count
             for run in _runs(group):
                 yield from _run_lines(writer, run)
         elif len({clause.sign for clause in group}) > 1:
+            # No line chooses between a bonus and a penalty, so all count, with a note.
             writer.note(choice, "not_understood")
             yield from adjustment_lines(writer, [evolve(clause, choice=None) for clause in group])
-        elif not _is_one_list(group):
-            members = [line.body for run in _runs(group) for line in _run_lines(writer, run)]
-            yield WrittenLine({"best_of": members}, tuple(group))
-        else:
+        elif _is_one_list(group):  # one question, with a level for each clause
             line = writer.choice(str(group[0].sign), group, choice.name, choice.title)
             yield _written(line, group)
+        else:  # each is asked for, and the largest counts
+            members = [line.body for run in _runs(group) for line in _run_lines(writer, run)]
+            yield WrittenLine({"best_of": members}, tuple(group))
 
 
 def _is_one_list(clauses: Sequence[Clause]) -> bool:
+    """Say whether the clauses are plain amounts under the same row, so that they can be levels of one question."""
     if any(clause.is_entered or clause.at_most or clause.is_veto for clause in clauses):
         return False
     return len({clause.list_of for clause in clauses}) == 1
@@ -64,17 +77,21 @@ def _continues(before: Clause, clause: Clause) -> bool:
         return False
     if _are_ranks(before, clause):
         return True
-    are_sums = _is_sum_level(before) and _is_sum_level(clause)
-    if are_sums and _subject(clause) in ("", _subject(before)):
+    # “Nợ dưới 1 tỷ trừ 1 điểm; trên 1 tỷ trừ 2 điểm” (debts below 1 billion: less 1; above: less 2).
+    are_money_ranges = _is_money_range(before) and _is_money_range(clause)
+    if are_money_ranges and _subject(clause) in ("", _subject(before)):
         return True
-    if before.threshold is None or (before.rate and not before.rate.is_implied):
+    if before.threshold is None or _says_for_each(before):
         return False
+    # “Vượt trên 10% cộng 1 điểm; cứ tăng 5% cộng 0,5 điểm” (over 10 % above adds 1, and every further 5 % adds 0.5).
     if clause.rate and not clause.rate.is_implied:
         band = before.threshold.band
         is_rising = clause.rate.unit == "%" and clause.rate.direction == "above"
-        return (
-            is_rising and before.threshold.unit == "%" and band.high is None and not band.with_low
+        is_above_a_per_cent = (
+            before.threshold.unit == "%" and band.high is None and not band.with_low
         )
+        return is_rising and is_above_a_per_cent
+    # What is left is two different ranges, in the same unit of measure.
     if clause.threshold is None or clause.threshold.band == before.threshold.band:
         return False
     if clause.origin.title:  # rows of their own may count different things
@@ -82,7 +99,11 @@ def _continues(before: Clause, clause: Clause) -> bool:
     return len({before.threshold.unit, clause.threshold.unit} - {""}) <= 1
 
 
-def _is_sum_level(clause: Clause) -> bool:
+def _says_for_each(clause: Clause) -> bool:
+    return clause.rate is not None and not clause.rate.is_implied
+
+
+def _is_money_range(clause: Clause) -> bool:
     """Say whether a clause holds once, for a range of money."""
     return not clause.rate and search_pattern(SUM_LEVEL, clause.condition) is not None
 
@@ -94,55 +115,72 @@ def _subject(clause: Clause) -> str:
 
 
 def _may_add_up(run: Sequence[Clause]) -> bool:
-    """Say whether levels of which one is chosen could also be meant to count together."""
-    if _are_ranks(*run[:2]) or any(
-        search_pattern("trừ (?:thêm|tiếp)", one.text) for one in run[1:]
-    ):
+    """Say whether levels of which one is chosen could also be meant to count together.
+
+    They could if they are ranks, if a later one says “trừ thêm” (subtract more), or if they measure different things.
+    """
+    takes_more = any(search_pattern("trừ (?:thêm|tiếp)", clause.text) for clause in run[1:])
+    if _are_ranks(run[0], run[1]) or takes_more:
         return True
-    subjects = sorted(filter(None, map(_subject, run)), key=len)
-    return any(subjects[0] not in subject for subject in subjects)
+    shortest_first = sorted(filter(None, map(_subject, run)), key=len)
+    return any(shortest_first[0] not in subject for subject in shortest_first)
 
 
 def _are_ranks(before: Clause, clause: Clause) -> bool:
-    """Say whether one sentence names bonuses for several ranks of the same honour."""
+    """Say whether one sentence names bonuses for several ranks of the same honour.
+
+    “Giải nhất cộng 3 điểm, giải nhì cộng 2 điểm” (first prize adds 3, second prize 2) does.
+    """
     if clause.opens or clause.sign != "bonus" or before.rate or clause.rate:
         return False
-    return all(search_pattern(RANK, one.condition) for one in (before, clause))
+    return all(search_pattern(RANK, rank.condition) for rank in (before, clause))
 
 
 def _run_lines(writer: Writer, run: Sequence[Clause]) -> Iterator[WrittenLine]:
+    """Yield the line of a run: a single amount, a threshold with its steps, or levels. An amount of 0 needs none."""
     first = run[0]
-    last = run[-1]
-    effect = str(first.sign)
+    # Only standard points can be a formula, be rounded, or be lost for the whole criterion.
     if first.share or first.round_to or first.is_for_all:
         raise NotUnderstoodError(first.origin, "clause", first.text)
     if len(run) == 1:
         if first.points or first.is_veto:
             yield _written(_single_line(writer, first), run)
-    elif last.rate and not last.rate.is_implied:
-        if len(run) > 2 or first.threshold is None:  # noqa: PLR2004  (a threshold, then its steps)
-            raise NotUnderstoodError(last.origin, "clause", last.text)
-        measure = writer.declare(
-            first.origin.name, first.origin.title or first.text, percent_quantity()
-        )
-        settings = {
-            "over": first.threshold.band.low,
-            "first": first.points,
-            "step": last.rate.step,
-            "each": last.points,
-        }
-        most = {"at_most": last.at_most} if last.at_most else {}
-        line = {effect: "core.stepped", **most, "with": settings, "from": {"value": measure}}
-        yield _written(line, run)
+    elif _says_for_each(run[-1]):
+        yield _written(_stepped_line(writer, run), run)
     else:
-        if _may_add_up(run):
-            writer.note(first.origin, "one_level")
-        label = first.condition.rpartition(":")[0] if _is_sum_level(first) else ""
-        around = first.list_of or Origin(title=first.lead or label)
-        yield _written(writer.choice(effect, run, around.name, around.title), run)
+        yield _written(_levels_line(writer, run), run)
+
+
+def _stepped_line(writer: Writer, run: Sequence[Clause]) -> dict[str, Any]:
+    """Return the line for an amount above a threshold, and more for each further step: the two clauses of *run*."""
+    first, *between, step = run
+    assert step.rate is not None
+    if between or first.threshold is None:
+        raise NotUnderstoodError(step.origin, "clause", step.text)
+    title = first.origin.title or first.text
+    measure = writer.declare(first.origin.name, title, percent_quantity())
+    settings = {
+        "over": first.threshold.band.low,
+        "first": first.points,
+        "step": step.rate.step,
+        "each": step.points,
+    }
+    cap = {"at_most": step.at_most} if step.at_most else {}
+    return {str(first.sign): "core.stepped", **cap, "with": settings, "from": {"value": measure}}
+
+
+def _levels_line(writer: Writer, run: Sequence[Clause]) -> dict[str, Any]:
+    """Return the line in which a person chooses one of the clauses; its question is named by what heads them."""
+    first = run[0]
+    if _may_add_up(run):
+        writer.note(first.origin, "one_level")
+    before_colon = first.condition.rpartition(":")[0] if _is_money_range(first) else ""
+    heading = first.list_of or Origin(title=first.lead or before_colon)
+    return writer.choice(str(first.sign), run, heading.name, heading.title)
 
 
 def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
+    """Return the line of one clause: a veto, entered points, an amount for each case, or one that counts once."""
     effect = str(clause.sign)
     name = clause.origin.name
     title = clause.origin.title or clause.text
@@ -153,10 +191,13 @@ def _single_line(writer: Writer, clause: Clause) -> dict[str, Any]:
         return writer.entered(effect, clause.points, name, title)
     if clause.rate:
         return rate_line(writer, effect, clause)
+    # “Có sáng kiến cộng 1 điểm” (an initiative adds 1 point) asks yes or no. In the criterion's own row, the question
+    # is the condition without its amount.
     if effect == "bonus":
         question = name_of(clause) if clause.origin.is_beside else ""
         source = {"met": writer.declare(name, question or title, {"unit": "yes_no"})}
         return {effect: "core.yes_no", "with": {"yes": clause.points, "no": 0}, "from": source}
+    # “Nộp chậm trừ 1 điểm” (late: less 1 point) asks for the cases, and takes the amount once.
     source = {"count": writer.count(name, case_title(clause))}
     return {effect: "core.if_any", "with": {"lose": clause.points}, "from": source}
 
@@ -165,33 +206,47 @@ def rate_line(writer: Writer, effect: str, clause: Clause) -> dict[str, Any]:
     """Return the line for so many points for each case, or for each step from nothing."""
     rate = clause.rate
     assert rate is not None
-    name = clause.origin.name
-    is_own_words = not clause.origin.title
     if rate.is_step and clause.threshold and not rate.is_implied:
+        # The steps would have to start at the threshold.
         raise NotUnderstoodError(clause.origin, "clause", clause.text)
-    if rate.is_step and not (rate.unit == "%" and rate.direction):
-        writer.note(clause.origin, "whole_steps")
-        title = clause.origin.title or clause.text
-        if rate.unit == "%":
-            measure = writer.declare(name, title, percent_quantity())
-        else:
-            measure = writer.count(name, title, 100 * rate.step)
-        return step_line(effect, "core.exceed_points", clause, 0, measure)
-    if rate.is_step and is_own_words:
+    # “Cứ 10 hộ cộng 1 điểm” (1 point for every 10 households).
+    is_from_target = rate.unit == "%" and rate.direction
+    if rate.is_step and not is_from_target:
+        return _steps_from_zero(writer, effect, clause, rate)
+    # From here on, units report a number of cases. A note says where they must work that out first.
+    is_in_prose = not clause.origin.title
+    has_minimum = clause.threshold and clause.threshold.band != ONE_CASE
+    if rate.is_step and is_in_prose:  # the cases are steps from a target that is not known here
         writer.note(clause.origin, "counted_steps")
-    elif search_pattern(ORDINAL, clause.condition) or (
-        is_own_words and clause.threshold and clause.threshold.band != ONE_CASE
-    ):
+    elif search_pattern(ORDINAL, clause.condition) or (is_in_prose and has_minimum):
+        # “Từ lần thứ hai, mỗi lần trừ 1 điểm” (from the second time, less 1 point each).
         writer.note(clause.origin, "counted_beyond", clause.condition)
     if not clause.points:  # "không gửi: 0 điểm, tối đa 1 điểm" (not sent: 0 points, at most 1)
         raise NotUnderstoodError(clause.origin, "clause", clause.text)
-    needed = (clause.at_most or Fraction()) / clause.points
-    source = {"count": writer.count(name, count_title(clause, writer.title), needed)}
-    most = {"at_most": clause.at_most} if clause.at_most else {}
-    return {effect: "core.per_case", **most, "with": {"each": clause.points}, "from": source}
+    cases_at_cap = (clause.at_most or Fraction()) / clause.points
+    measure = writer.count(clause.origin.name, count_title(clause, writer.title), cases_at_cap)
+    cap = {"at_most": clause.at_most} if clause.at_most else {}
+    return {
+        effect: "core.per_case",
+        **cap,
+        "with": {"each": clause.points},
+        "from": {"count": measure},
+    }
+
+
+def _steps_from_zero(writer: Writer, effect: str, clause: Clause, rate: Rate) -> dict[str, Any]:
+    """Return the line that asks for a per cent or a count, and pays for each whole step of it."""
+    writer.note(clause.origin, "whole_steps")
+    title = clause.origin.title or clause.text
+    if rate.unit == "%":
+        measure = writer.declare(clause.origin.name, title, percent_quantity())
+    else:
+        measure = writer.count(clause.origin.name, title, at_least=100 * rate.step)
+    return step_line(effect, "core.exceed_points", clause, 0, measure)
 
 
 def _written(line: dict[str, Any], clauses: Sequence[Clause]) -> WrittenLine:
+    """Return a line with its clauses. One that needs the full standard points says so, just after its rule."""
     if clauses[0].only_if_full and "veto" not in line:
         effect, *rest = line.items()
         line = dict([effect, ("only_if", "full"), *rest])

@@ -1,11 +1,15 @@
-"""One piece of a sentence as a clause.
+"""One piece of a sentence as a clause: a condition and the points that follow from it.
 
 clause  := condition outcome rider* | outcome rider* ("nếu" | "khi" | …) condition
 outcome := [verb] amount | formula | "theo tỷ lệ" | "không tính điểm"
 amount  := N "điểm" | part of the standard | the standard
 rider   := "/" unit | "cho mỗi" unit | cap | rounding | "toàn tiêu chí"
 
-A condition is any words that say nothing about points. It may hold a threshold, or a rate.
+A condition is any words that say nothing about points. It may hold a *threshold*, “dưới 80%” (below 80 %), or a
+*rate*, “mỗi vụ” (each case). A rate is a *step* if it measures a distance, “mỗi 5%”, and is *implied* if only the
+number one suggests it, “vắng 01 buổi” (absent for 1 session). A *share* is a formula that gives points in
+proportion. A clause's `sign` says whether it is a bonus or a penalty, and is None where it just gives points.
+*standard* is always the criterion's standard points. The readers return None for words that they do not understand.
 """
 
 from __future__ import annotations
@@ -23,27 +27,33 @@ from covenant_rules.office.rule_text.statements import Cap, Clause, Origin, Rate
 from covenant_rules.office.rule_text.thresholds import has_figure, read_threshold
 from covenant_rules.office.rule_text.vocabulary import NUMBER, read_number, search_pattern
 
+# Where a formula may begin: after “tính theo công thức:” (by the formula), “Điểm =”, a colon, or at the start.
 _FORMULA_START = (
     r"(?:\bthì )?(?:\b(?:tính|chấm) )?(?:\bđiểm )?(?:đánh giá )?(?:được )?(?:tính )?"
     r"(?:(?:theo )?công thức(?: tính)?(?: sau)?:? ?(?:điểm[^=:]{0,100}= ?)?|(?<=điểm )bằng )"
     r"|(?:\bthì )?\b(?:số )?điểm[^=:]{0,100}= ?|[:=] ?|\bthì (?:được |tính |lấy )*|^|(?<=%),? (?:được |tính |lấy )*"
 )
 _MOVE = rf"(?:{words.ABOVE}|{words.BELOW})"
+# “cứ vượt 5%” (for every 5 % above) or “mỗi 10 hộ” (every 10 households).
 _STEP = (
     rf"(?:{words.EACH})(?:,? (?:mỗi|{_MOVE}|{words.PLAN}|đi|chậm|trễ|có|được|đủ)){{0,4}}"
     rf" (?P<step>{NUMBER})(?P<percent> ?%| điểm (?:%|phần trăm))?"
 )
+# What is counted, after an amount: “/lần” (each time) or “ cho mỗi hồ sơ” (for each file).
 _UNIT = (
     r"^(?: ?/ ?| (?:cho|đối với|trên|với|của) (?=mỗi |0?1 |một )| (?=mỗi ))"
     r"(?:mỗi )?(?:một |(?P<step>\d[\d.,]*) ?)?(?P<unit>%[^\d()]*|[^\W\d][^\d()]*)"
 )
+# A condition after its amount: “ nếu nộp chậm” (if sent late).
 _CONDITION_AFTER = r"^(?:,? ?(?:nếu|khi|đối với|cho|trong trường hợp)|:) (?P<condition>.+)"
-# A verb that takes or adds points, but was not read with the amount: the sign would be lost.
+# A verb that takes or adds points, but was not read with the amount, so that the sign would be lost: “nộp chậm bị trừ
+# mỗi lần” (if late, subtract each time).
 _STRAY_VERB = (
     r"(?:^|[:,] |\b(?:bị|thì|sẽ|được|thể) )(?:trừ|phạt)\b(?! trường hợp| khi| các| những)(?:(?: \w+){0,3}$| bổ sung)"
     r"|(?:: |\bthì )(?:được )?(?:cộng(?! đồng| tác)|thưởng)(?: \w+){0,3}$"
     r"|\b(?:giảm|tăng) dần$"
 )
+# “ điểm” after a fraction. Not ` điểm tối đa` (of the maximum points).
 _BARE_POINTS = (
     r"^ điểm(?! (?:tối đa|chuẩn|quy định|của|(?:cho |ở )?(?:tiêu|mục|nội dung|chỉ tiêu|phần)))"
 )
@@ -54,6 +64,7 @@ def read_amount(match: re.Match[str], standard: Fraction) -> Fraction | None:
     """Return the points that a match of `AMOUNT` names, or None where they are not certain."""
     if match["points"]:
         return read_number(match["points"])
+    # The other amounts are the standard points, “đủ điểm” (full points), or a part, “50% số điểm” (50 % of them).
     if not standard:
         return None
     if match["full"]:
@@ -68,12 +79,17 @@ def read_amount(match: re.Match[str], standard: Fraction) -> Fraction | None:
     if share is None:
         return None
     points = standard * share / (100 if part.endswith("%") else 1)
-    return points if (points * 10**6).denominator == 1 else None
+    has_at_most_six_decimals = (points * 10**6).denominator == 1
+    return points if has_at_most_six_decimals else None
 
 
 def read_cap(piece: str, origin: Origin, standard: Fraction) -> tuple[Cap | None, str]:
-    """Return the cap in points that *piece* names, and the piece without it."""
+    """Return the cap in points that *piece* names, and the piece without it.
+
+    “Tổng điểm trừ tối đa 5 điểm” (penalties total at most 5 points) is a cap of 5 with the sign of a penalty.
+    """
     for match in re.finditer(words.CAP, piece, re.IGNORECASE):
+        # “tối đa 3 lần” (at most 3 times) caps cases, not points.
         points = None if match["cases"] else read_amount(match, standard)
         if points is None:
             continue
@@ -109,17 +125,23 @@ def read_clause(piece: str, origin: Origin, standard: Fraction) -> Clause | None
         clause = evolve(clause, round_to=Fraction(1, 10 ** int(rounding["decimals"])))
     if cap is None:
         return clause
-    # `Dự họp (tối đa 5 điểm): vắng trừ 1 điểm` names the standard, and limits nothing.
+    # “Dự họp (tối đa 5 điểm): vắng trừ 1 điểm” (meetings, at most 5 points: absence costs 1) names the standard, and
+    # limits nothing.
     if cap.points == standard and not (clause.rate or cap.sign):
         return clause
     return with_cap(clause, cap)
 
 
 def with_cap(clause: Clause, cap: Cap) -> Clause | None:
-    """Return *clause* under its own cap; an amount below its cap can only be one for each case."""
-    if clause.at_most is not None or (cap.sign and cap.sign != (clause.sign or "bonus")):
+    """Return *clause* under its own cap, or None if the cap cannot be its own.
+
+    An amount below its cap can only be one for each case: “Nộp chậm trừ 1 điểm, tối đa 3 điểm” (late: subtract 1
+    point, at most 3).
+    """
+    has_other_sign = cap.sign and cap.sign != (clause.sign or "bonus")
+    if clause.at_most is not None or has_other_sign:
         return None
-    if clause.share:
+    if clause.share:  # a formula's cap may only repeat the most that it gives
         return clause if cap.points == clause.points else None
     if cap.points < clause.points:
         return None
@@ -127,28 +149,34 @@ def with_cap(clause: Clause, cap: Cap) -> Clause | None:
         return clause
     rate = evolve(clause.rate or Rate(), is_implied=False)
     if clause.rate and clause.rate.is_implied and rate.is_step:
-        clause = evolve(clause, threshold=None)  # the figure of `vượt 1%` is the step
+        clause = evolve(clause, threshold=None)  # the figure of “vượt 1%” (1 % above) is the step
     return evolve(clause, rate=rate, at_most=cap.points)
 
 
 def read_rate(condition: str) -> Rate | None:
     """Return how a condition says `for each`, if it does."""
+    # “cứ vượt 5%” (for every 5 % above).
     step = search_pattern(_STEP, condition)
     if step:
         size = read_number(step["step"], may_group=not step["percent"]) or Fraction()
         unit = "%" if step["percent"] else ""
         return Rate(size, unit, _direction(condition))
+    # “mỗi vụ” (each case).
     if search_pattern(words.EACH, condition):
         return Rate()
+    # “vượt 1%” (1 % above), which may mean each per cent.
     if search_pattern(rf"{_MOVE} 0?1 ?%(?! trở)", condition):
         return Rate(unit="%", direction=_direction(condition), is_implied=True)
+    # “vắng 01 buổi” (absent for 1 session). The 1 in a range of money counts no case.
     if search_pattern(words.ONE, re.sub(words.SUM_LEVEL, "", condition, flags=re.IGNORECASE)):
         return Rate(is_implied=True)
     return None
 
 
 def _direction(condition: str) -> Literal["above", "below", ""]:
+    """Return on which side of a target the steps lie; empty if the words name both or neither."""
     is_below = search_pattern(rf"{words.BELOW}|% dưới \d", condition)
+    # In “giảm thêm” (falls further), “thêm” (more) is no rise.
     is_above = search_pattern(words.ABOVE, re.sub(rf"({words.BELOW}) thêm", r"\1", condition))
     if bool(is_above) == bool(is_below):
         return ""
@@ -156,10 +184,13 @@ def _direction(condition: str) -> Literal["above", "below", ""]:
 
 
 def _share_clause(text: str, origin: Origin, standard: Fraction) -> Clause | None:
+    """Return the clause of a text that gives points in proportion, in words or by a formula."""
+    # “Tính theo tỷ lệ hoàn thành” (by the rate of completion), but not by a rate that is “quy định” (prescribed).
     named = search_pattern(words.IN_PROPORTION, text)
     if named and standard and not search_pattern("quy định", named["name"]):
         share = Share(((f"tỷ lệ{named['name']}", standard),))
         return _with_share(text[: named.start()], share, origin)
+    # “Điểm = tỷ lệ giải ngân x 10” (points = rate of disbursement × 10).
     if not search_pattern(words.TIMES, text):
         return None
     starts = list(re.finditer(_FORMULA_START, text, re.IGNORECASE))
@@ -171,13 +202,16 @@ def _share_clause(text: str, origin: Origin, standard: Fraction) -> Clause | Non
 
 
 def _with_share(before: str, share: Share, origin: Origin) -> Clause:
+    """Return the clause of a share. The words *before* it are its condition, but for “Cách tính” (method)."""
     condition = _tidy(re.sub(r"(?i)^cách (?:tính|chấm)(?: điểm)?", "", before))
     points = max(points for _, points in share.parts)
     return Clause("", origin, condition, points, threshold=read_threshold(condition), share=share)
 
 
 def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | None:
+    """Return the clause of a text with exactly one amount, such as “Nộp chậm trừ 1 điểm” (late: less 1 point)."""
     outcomes = outcomes_in(text)
+    # “Đúng hạn được điểm tối đa (5 điểm)” (on time earns full points, 5) states one amount twice.
     if outcomes[1:] and outcomes[0]["full"] and _repeats_standard(outcomes[1], standard):
         text = blank(text, outcomes.pop(1))
     if len(outcomes) != 1:
@@ -197,13 +231,14 @@ def _amount_clause(text: str, origin: Origin, standard: Fraction) -> Clause | No
         is_label=not (outcome["take"] or outcome["add"] or outcome["give"] or outcome["zero"]),
     )
     tail = text[outcome.end() :]
-    if points == standard and tail.startswith(" chuẩn"):  # `(đạt 2 điểm chuẩn)`
+    # “Dự họp (đạt 2 điểm chuẩn)” (meetings, 2 standard points) only names the standard, despite its verb.
+    if points == standard and tail.startswith(" chuẩn"):
         clause = evolve(clause, is_label=True)
         tail = tail.removeprefix(" chuẩn")
-    whole = _with_riders(clause, tail)
-    if whole is None or (whole.rate and not whole.rate.step):
-        return None
-    return evolve(whole, threshold=read_threshold(without_steps(whole.condition)))
+    complete = _with_riders(clause, tail)
+    if complete is None or (complete.rate and not complete.rate.step):
+        return None  # a step is 0 also where its number could not be read
+    return evolve(complete, threshold=read_threshold(without_steps(complete.condition)))
 
 
 def without_steps(condition: str) -> str:
@@ -225,52 +260,76 @@ def _points(outcome: re.Match[str], standard: Fraction) -> Fraction | None:
 
 
 def _sign(outcome: re.Match[str]) -> Sign | None:
+    """Return whether an outcome takes or adds. “Không trừ điểm” (loses no points) is a penalty of 0."""
     if outcome["take"] or outcome["minus"] or outcome["spared"]:
         return "penalty"
     return "bonus" if outcome["add"] or outcome["plus"] else None
 
 
 def _with_riders(clause: Clause, tail: str) -> Clause | None:
-    """Return *clause* with what follows its amount, or None where some of that is no rider."""
-    cases = search_pattern(words.CAP, tail)
-    if cases:
-        tail = blank(tail, cases).rstrip(" ,()")
+    """Return *clause* with the *tail* that follows its amount, or None where some of that is no rider."""
+    case_cap = search_pattern(words.CAP, tail)
+    if case_cap:
+        tail = blank(tail, case_cap).rstrip(" ,()")
+    # “Nộp chậm trừ 1 điểm/lần” (late: subtract 1 point each time).
     if unit := search_pattern(_UNIT, tail):
         name = unit["unit"].strip(_PUNCTUATION)
-        step = read_number(unit["step"] or "1", may_group=True) or Fraction()
-        direction = _direction(f"{clause.condition} {name}")
-        rate = Rate(step, "%" if name.startswith("%") else name, direction)
-        if not (clause.rate and clause.rate.is_step):
-            clause = evolve(clause, rate=rate)
         if search_pattern(words.ABOUT_POINTS, name):
             return None
+        clause = _with_rate_per(clause, name, unit["step"] or "1")
         tail = tail[unit.end() :]
-    if cases:
-        count = read_number(cases["cases"] or "")
-        if not (count and clause.rate) or clause.rate.is_step:
+    # “Mỗi lần vắng trừ 1 điểm, tối đa 3 lần” (1 point for each absence, at most 3 times).
+    if case_cap:
+        capped = _with_case_cap(clause, case_cap)
+        if capped is None:
             return None
-        noun = cases[0][cases.end("cases") - cases.start() :].split()[0].casefold()
-        if noun not in f"lần trường hợp {clause.condition} {clause.rate.unit}".casefold().split():
-            return None  # it limits something else than the cases
-        rate = evolve(clause.rate, is_implied=False)
-        clause = evolve(clause, rate=rate, at_most=count * clause.points)
+        clause = capped
+    # “Không nộp: 0 điểm toàn tiêu chí” (not sent: 0 points for the whole criterion).
     if for_all := search_pattern(rf"^ {words.FOR_ALL}", tail):
         if clause.points:
             return None
         clause = evolve(clause, is_for_all=True)
         tail = tail[for_all.end() :]
     tail = re.sub(rf"(?i)^{words.THIS_ROW}", "", tail)
+    # “Trừ 1 điểm nếu nộp chậm” (subtract 1 point if late).
     if after := search_pattern(_CONDITION_AFTER, tail):
         condition = _tidy(f"{clause.condition} {after['condition']}")
         return evolve(clause, condition=condition, rate=clause.rate or read_rate(condition))
+    # Only harmless remarks in brackets may be left.
     remarks = re.findall(r"\(([^()]*)\)", tail)
-    if any(map(_says_more, remarks)) or search_pattern(r"\w", re.sub(r"\([^()]*\)", "", tail)):
+    has_other_words = search_pattern(r"\w", re.sub(r"\([^()]*\)", "", tail))
+    if has_other_words or any(map(_may_change_amount, remarks)):
         return None
     return clause
 
 
-def _says_more(remark: str) -> bool:
+def _with_rate_per(clause: Clause, unit: str, step: str) -> Clause:
+    """Return *clause* with an amount for each *step* of *unit*, unless its condition already names a step."""
+    if clause.rate and clause.rate.is_step:
+        return clause
+    size = read_number(step, may_group=True) or Fraction()
+    direction = _direction(f"{clause.condition} {unit}")
+    return evolve(clause, rate=Rate(size, "%" if unit.startswith("%") else unit, direction))
+
+
+def _with_case_cap(clause: Clause, cap: re.Match[str]) -> Clause | None:
+    """Turn “tối đa 3 lần” (at most 3 times) into a cap of three times the amount, if the clause counts such cases."""
+    count = read_number(cap["cases"] or "")
+    if not (count and clause.rate) or clause.rate.is_step:
+        return None
+    after_count = cap[0][cap.end("cases") - cap.start() :]
+    noun = after_count.split()[0].casefold()
+    # “lần” (times) and “trường hợp” (cases) fit any clause.
+    counted_nouns = f"lần trường hợp {clause.condition} {clause.rate.unit}".casefold().split()
+    if noun not in counted_nouns:
+        return None
+    rate = evolve(clause.rate, is_implied=False)
+    return evolve(clause, rate=rate, at_most=count * clause.points)
+
+
+def _may_change_amount(remark: str) -> bool:
     """Say whether words in brackets may change the amount before them."""
+    # “không liên quan …” (unrelated to …) and “đồng thời bị trừ điểm tại …” (also loses points at …).
     if search_pattern(r"^không liên quan|^đồng thời bị trừ điểm tại", remark):
         return False  # they point to another row
     return has_figure(remark) or bool(
@@ -280,12 +339,15 @@ def _says_more(remark: str) -> bool:
 
 def _is_condition(text: str) -> bool:
     """Say whether *text* says nothing about the points of the criterion."""
+    # Words that end with “không” (not), “hoặc” (or) or “từ” (from) run on into the amount.
     if search_pattern(r"\b(?:không|chưa|hoặc|từ|đến)$", text) and search_pattern(r"\s", text):
         return False
     if search_pattern(_STRAY_VERB, text):
         return False
+    # In “Chỉ số đạt từ 80 điểm trở lên: 5 điểm” (an index of 80 points or more), a score elsewhere is the figure.
     if read_threshold(text) and not search_pattern(", |: ", text):
-        text = re.sub(rf"(?i)\d{words.POINTS_UNIT}", "", text)  # a score elsewhere is the figure
+        text = re.sub(rf"(?i)\d{words.POINTS_UNIT}", "", text)
+    # “a = 0”, “không xếp loại” (unclassified) and the label “Điểm trừ:” (penalty) may stand in a condition.
     text = re.sub(
         r"(?i)\b[a-z] ?= ?0\b|không (?:được )?xếp loại|^điểm (?:trừ|cộng|thưởng):", "", text
     )
@@ -293,7 +355,7 @@ def _is_condition(text: str) -> bool:
 
 
 def _tidy(condition: str) -> str:
-    """Return a condition without its punctuation, and without a title before an open bracket."""
+    """Return a condition without punctuation, a title before an open bracket, or a last word like “thì” (then)."""
     before, bracket, inside = condition.rpartition("(")
     if bracket and ")" not in inside:
         condition = inside if search_pattern(r"\w", inside) else before

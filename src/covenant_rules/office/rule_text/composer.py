@@ -1,4 +1,14 @@
-"""Statements become the lines of a criterion, but only if all of them fit its standard points."""
+"""Statements become the lines of a criterion, but only if all of them fit its standard points.
+
+A *clause* is a condition with its points. One without a `sign` is an *award*, which gives standard points; the
+others are bonuses and penalties, together the *adjustments*. A clause with a `rate` counts for each case or step, up
+to its `at_most`. One with a `share` is a formula. It is a *label* if its points stand beside the words without a
+verb, and it `opens` its sentence if it is the first there.
+
+Awards of which only one applies are the levels of a *part*, and parts add up. To *prove* them is to find a split
+whose best levels sum to the standard points, which are `writer.points`. `writer.note` tells a person what was
+assumed. `NotUnderstoodError` refuses the whole rule, and its key "clause" quotes the words that could not be used.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +27,7 @@ from covenant_rules.office.rule_text.parts import (
     likely_parts,
     prove_parts,
 )
+from covenant_rules.office.rule_text.share_lines import share_line
 from covenant_rules.office.rule_text.statements import (
     Cap,
     Clause,
@@ -34,7 +45,7 @@ from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine
 
 ZERO = Fraction(0)
-_ONCE = ("core.if_any", "core.levels")
+_RULES_THAT_TAKE_ONCE = ("core.if_any", "core.levels")
 
 
 def compose_lines(
@@ -67,6 +78,7 @@ def compose_lines(
 
 
 def _exempt(writer: Writer, exemption: Exemption) -> None:
+    """Set what an exempt unit gets. If the words do not say it, or there are no standard points, leave a note."""
     if exemption.treatment is None or not writer.points:
         writer.note(exemption.origin, "exempt")
         return
@@ -76,13 +88,15 @@ def _exempt(writer: Writer, exemption: Exemption) -> None:
 
 
 def only_states_standard_points(clause: Clause, points: Fraction) -> bool:
-    """Say whether a title only ends with the points of its criterion."""
+    """Say whether a title only ends with the points of its criterion, as “Dự họp (5 điểm)” (meetings) does."""
     is_plain = clause.is_label and not clause.sign and not (clause.rate and clause.rate.unit)
     return clause.origin.is_title and is_plain and clause.points == points
 
 
 @define
 class _Composer:
+    """Writes one criterion. *printed* are adjustments from cells of their own; *by_hand*, a person picks the level."""
+
     writer: Writer
     statements: Sequence[Statement]
     printed: Sequence[Clause]
@@ -90,43 +104,61 @@ class _Composer:
     clauses: list[Clause] = field(factory=list)
 
     def write(self) -> None:
+        """Sort the clauses into awards and adjustments, prove the awards, and write the lines and limits."""
         writer = self.writer
-        clauses = [self._settled(one) for one in self.statements if isinstance(one, Clause)]
-        self.clauses = self._with_zeros_as_losses(self._without_exemption(clauses))
-        given = [clause for clause in self.clauses if clause.sign is None]
-        added = [clause for clause in self.clauses if clause.sign == "bonus"]
-        taken = [clause for clause in self.clauses if clause.sign == "penalty"]
-        if given and not writer.points:
-            raise NotUnderstoodError(given[0].origin, "clause", given[0].text)
-        titles = [clause for clause in given if only_states_standard_points(clause, writer.points)]
-        given = [clause for clause in given if clause not in titles]
-        if added and writer.points and not self._is_on_top(added, given, taken):
-            given = [clause for clause in self.clauses if clause in given or clause in added]
-            added = []
-        parts, rates = self._prove(given, titles)
-        for clause in added if writer.points else ():
-            if clause.rate and not (clause.at_most or self._cap("bonus")):
-                raise NotUnderstoodError(clause.origin, "bonus_in_words", writer.points)
-            if not self._cap("bonus"):
-                writer.note(clause.origin, "on_top", writer.points)
-        self._write_lines(
-            parts, rates, [one for one in self.clauses if one in added or one in taken]
-        )
-        self._write_limits(taken)
+        clauses = [self._without_false_rate(clause) for clause in _clauses_among(self.statements)]
+        self.clauses = self._with_zeros_as_losses(self._take_exemptions(clauses))
+        awards = [clause for clause in self.clauses if clause.sign is None]
+        bonuses = [clause for clause in self.clauses if clause.sign == "bonus"]
+        penalties = [clause for clause in self.clauses if clause.sign == "penalty"]
+        if awards and not writer.points:
+            raise NotUnderstoodError(awards[0].origin, "clause", awards[0].text)
+        titles = [clause for clause in awards if only_states_standard_points(clause, writer.points)]
+        awards = [clause for clause in awards if clause not in titles]
+        # In “Có kế hoạch cộng 2 điểm; có báo cáo cộng 3 điểm” (add 2 for a plan, 3 for a report) under a standard
+        # of 5, what is added is the standard points themselves.
+        if bonuses and writer.points and not self._are_on_top(bonuses, awards, penalties):
+            awards = [clause for clause in self.clauses if clause in awards or clause in bonuses]
+            bonuses = []
+        parts, rates = self._prove(awards, titles)
+        if writer.points and not self._cap("bonus"):
+            self._check_bonuses_on_top(bonuses)
+        adjustments = [
+            clause for clause in self.clauses if clause in bonuses or clause in penalties
+        ]
+        self._write_lines(parts, rates, adjustments)
+        self._write_caps()
+        self._note_added_up(penalties)
+        if penalties and writer.points and not self.printed:
+            writer.limits["floor"] = ZERO  # words alone never turn 0..N into a loss
 
-    def _settled(self, clause: Clause) -> Clause:
-        """Drop a rate where `mỗi` or `01` only belongs to the condition."""
+    def _check_bonuses_on_top(self, bonuses: Sequence[Clause]) -> None:
+        """Note each bonus that passes the standard points, and refuse one that could grow without end."""
+        for clause in bonuses:
+            if clause.rate and not clause.at_most:
+                raise NotUnderstoodError(clause.origin, "bonus_in_words", self.writer.points)
+            self.writer.note(clause.origin, "on_top", self.writer.points)
+
+    def _without_false_rate(self, clause: Clause) -> Clause:
+        """Drop the rate of an award where “mỗi” (each) or “01” only belongs to the condition."""
         rate = clause.rate
+        # A sign, a unit after the amount or a cap shows that the rate is meant.
         if rate is None or clause.sign or rate.unit or clause.at_most:
             return clause
+        # “Có 01 kế hoạch: 5 điểm” (has 1 plan). Nor can no points, or all, be earned several times.
         if rate.is_implied or not clause.points or clause.points >= self.writer.points:
             return evolve(clause, rate=None)
+        # “Mỗi tổ có ít nhất 2 công trình: 3 điểm” (each team has at least 2 projects) is a minimum.
         if clause.threshold and not rate.is_step and clause.threshold.band.high is None:
-            return evolve(clause, rate=None)  # `mỗi chi đoàn có ít nhất 1 công trình`
+            return evolve(clause, rate=None)
         return clause
 
-    def _without_exemption(self, clauses: list[Clause]) -> list[Clause]:
-        """Take `không phát sinh …: điểm tối đa` for an exemption, unless it is what earns the points."""
+    def _take_exemptions(self, clauses: list[Clause]) -> list[Clause]:
+        """Return the clauses without those that are exemptions, and tell the writer of these.
+
+        “Không phát sinh hồ sơ: điểm tối đa” (no files arose: full points) is one. As the first clause it is rather
+        what earns the points, unless it says that the unit is not concerned.
+        """
         kept = []
         for clause in clauses:
             is_full = clause.points == self.writer.points and not (clause.sign or clause.share)
@@ -140,85 +172,102 @@ class _Composer:
         return kept
 
     def _with_zeros_as_losses(self, clauses: list[Clause]) -> list[Clause]:
-        """Among penalties alone, `không gửi: 0 điểm` is the loss of all points."""
+        """Among penalties alone, read “không gửi: 0 điểm” (not sent: 0 points) as a penalty of all points."""
         points = self.writer.points
-        zeros = [clause for clause in clauses if clause.sign != "penalty"]
-        is_loss = all(not (one.sign or one.points) and one.condition for one in zeros)
-        if not (points and is_loss and len(zeros) < len(clauses)):
+        others = [clause for clause in clauses if clause.sign != "penalty"]
+        has_penalty = len(others) < len(clauses)
+        are_zeros = all(
+            not (clause.sign or clause.points) and clause.condition for clause in others
+        )
+        if not (points and has_penalty and are_zeros):
             return clauses
         return [
-            evolve(one, sign="penalty", points=points, threshold=None, is_for_all=False)
-            if one in zeros
-            else one
-            for one in clauses
+            evolve(clause, sign="penalty", points=points, threshold=None, is_for_all=False)
+            if clause in others
+            else clause
+            for clause in clauses
         ]
 
-    def _is_on_top(
-        self, added: Sequence[Clause], given: Sequence[Clause], taken: Sequence[Clause]
+    def _are_on_top(
+        self, bonuses: Sequence[Clause], awards: Sequence[Clause], penalties: Sequence[Clause]
     ) -> bool:
         """Say whether the standard points are reached without the amounts that are added."""
-        has_only_plus = not given and all(clause.is_label for clause in added)
-        if has_only_plus and prove_parts(added, self.writer.points) is not None:
-            return False  # `chấp hành tốt (+5đ)` under a standard of 5
-        if any(clause.rate for clause in given):
+        points = self.writer.points
+        # “Chấp hành tốt (+5đ)” (good compliance, +5) under a standard of 5 is that standard.
+        has_only_plus_signs = not awards and all(clause.is_label for clause in bonuses)
+        if has_only_plus_signs and prove_parts(bonuses, points) is not None:
             return False
-        if given:
-            return prove_parts(given, self.writer.points) is not None
-        if all(_is_small_surplus(clause, self.writer.points) for clause in added):
+        if any(clause.rate for clause in awards):
+            return False
+        if awards:
+            return prove_parts(awards, points) is not None
+        if all(_is_small_surplus(clause, points) for clause in bonuses):
             return True
-        return bool(self._cap("bonus") not in (None, self.writer.points) or taken or self.printed)
+        # No clause gives the standard points. A cap of the bonuses' own, or other adjustments, set them apart.
+        has_own_cap = self._cap("bonus") not in (None, points)
+        return bool(has_own_cap or penalties or self.printed)
 
     def _cap(self, sign: str) -> Fraction | None:
-        caps = (one for one in self.statements if isinstance(one, Cap) and one.sign == sign)
-        return next((cap.points for cap in caps), None)
+        """Return the first cap on all bonuses, or on all penalties."""
+        return next((cap.points for cap in _caps_among(self.statements) if cap.sign == sign), None)
 
     def _prove(
-        self, given: Sequence[Clause], titles: Sequence[Clause]
+        self, awards: Sequence[Clause], titles: Sequence[Clause]
     ) -> tuple[list[Part], list[Clause]]:
-        """Return the parts and the points for each case that make up the standard points."""
+        """Return the parts, and the clauses with points for each case, that make up the standard points."""
         points = self.writer.points
-        rates = [clause for clause in given if clause.rate and not clause.rate.is_implied]
-        fixed = [clause for clause in given if clause not in rates]
-        is_one_case = len(given) == 1 and search_pattern(words.ONE, given[0].condition)
-        if is_one_case and not rates and 0 < given[0].points < points:
-            self.writer.note(given[0].origin, "one_is_each")  # `có 01 mô hình cộng 2 điểm`
-            return [], [evolve(given[0], rate=Rate())]
-        # In `ghi sổ sau mỗi tiết: 3 điểm`, the word is no rate if the parts add up without it.
+        rates = [clause for clause in awards if clause.rate and not clause.rate.is_implied]
+        fixed = [clause for clause in awards if clause not in rates]
+        # “Có 01 mô hình cộng 2 điểm” (1 model adds 2 points) reaches a higher standard only if it means each.
+        is_one_case = len(awards) == 1 and search_pattern(words.ONE, awards[0].condition)
+        if is_one_case and not rates and 0 < awards[0].points < points:
+            self.writer.note(awards[0].origin, "one_is_each")
+            return [], [evolve(awards[0], rate=Rate())]
+        # In “Có sổ: 2 điểm; ghi sổ sau mỗi tiết: 3 điểm” (a register: 2; filled in after each lesson: 3),
+        # `each` is no rate if the parts add up without it.
         is_in_passing = all(
-            one.is_label and one.rate == Rate() and not one.at_most for one in rates
+            clause.is_label and clause.rate == Rate() and not clause.at_most for clause in rates
         )
-        if rates and fixed and is_in_passing and sum(one.points for one in given) == points:
-            return [[clause] for clause in given], []
+        if rates and fixed and is_in_passing and sum(clause.points for clause in awards) == points:
+            return [[clause] for clause in awards], []
         if rates:
             return self._prove_with_rates(fixed, rates), rates
         if not fixed:
             return [], []
-        parts = prove_parts(fixed, points) or prove_parts([*titles, *fixed], points)
-        if parts is None and _falls_from_title(fixed, points):
-            self.writer.note(fixed[0].origin, "title_is_best", points)
-            parts = [
-                [
-                    evolve(fixed[0], condition=self.writer.title, points=points, threshold=None),
-                    *fixed,
-                ]
-            ]
-        if parts is None:
-            reached = sum(map(highest_clause_points, likely_parts(fixed)), ZERO)
-            raise NotUnderstoodError(fixed[0].origin, "sum_in_words", points, reached)
-        return parts, []
+        return self._prove_fixed(fixed, titles), []
 
-    def _prove_with_rates(self, fixed: Sequence[Clause], rates: Sequence[Clause]) -> list[Part]:
+    def _prove_fixed(self, fixed: Sequence[Clause], titles: Sequence[Clause]) -> list[Part]:
+        """Return the parts of fixed amounts. If they do not add up alone, the title may be their best level."""
         points = self.writer.points
-        # `không tham gia: 0 điểm` beside points for each case says what no case gives.
-        fixed = fixed if any(clause.points for clause in fixed) else []
-        caps = sum((clause.at_most or points for clause in rates), ZERO)
-        parts = prove_parts(fixed, points - caps) if fixed else None
+        parts = prove_parts(fixed, points) or prove_parts([*titles, *fixed], points)
         if parts is not None:
             return parts
+        # “Nộp chậm: 3 điểm; không nộp: 0 điểm” (late: 3; not sent: 0) under a standard of 5.
+        if _falls_from_title(fixed, points):
+            self.writer.note(fixed[0].origin, "title_is_best", points)
+            best_level = evolve(
+                fixed[0], condition=self.writer.title, points=points, threshold=None
+            )
+            return [[best_level, *fixed]]
+        reached = sum(map(highest_clause_points, likely_parts(fixed)), ZERO)
+        raise NotUnderstoodError(fixed[0].origin, "sum_in_words", points, reached)
+
+    def _prove_with_rates(self, fixed: Sequence[Clause], rates: Sequence[Clause]) -> list[Part]:
+        """Return the parts of the *fixed* amounts, which must leave room that the points for each case can fill."""
+        points = self.writer.points
+        # “Không tham gia: 0 điểm” (no participation: 0) beside points for each case only says what no case gives.
+        fixed = fixed if any(clause.points for clause in fixed) else []
+        most_from_rates = sum((clause.at_most or points for clause in rates), ZERO)
+        parts = prove_parts(fixed, points - most_from_rates) if fixed else None
+        if parts is not None:
+            return parts
+        # The sum is not exact, so the rates get whatever the likely parts leave.
         parts = likely_parts(fixed) if fixed else []
         reached = sum(map(highest_clause_points, parts), ZERO)
-        if reached >= points or reached + caps < points:
-            raise NotUnderstoodError(rates[0].origin, "sum_in_words", points, reached + caps)
+        if reached >= points or reached + most_from_rates < points:
+            raise NotUnderstoodError(
+                rates[0].origin, "sum_in_words", points, reached + most_from_rates
+            )
         if fixed and not any(clause.rate and clause.rate.is_step for clause in rates):
             self.writer.note(rates[0].origin, "remainder", points - reached)
         return parts
@@ -226,31 +275,43 @@ class _Composer:
     def _write_lines(
         self, parts: list[Part], rates: Sequence[Clause], adjustments: Sequence[Clause]
     ) -> None:
+        """Give the writer the lines that earn the standard points, and then the bonuses and penalties."""
         writer = self.writer
         adjustments = [self._within_part(clause, parts) for clause in adjustments]
-        steps = [clause for clause in adjustments if compares_with_target(clause)]
-        compared = None
-        if steps and not rates and len(parts) <= 1 and all(len(part) == 1 for part in parts):
-            compared = target_lines(writer, parts[0][0] if parts else None, steps)
-        if compared:
-            adjustments = [clause for clause in adjustments if clause not in steps]
-            self._check_missed_target(parts, steps, [*adjustments, *self.printed])
-        effects = [*(compared or ()), *adjustment_lines(writer, [*adjustments, *self.printed])]
+        effects = self._adjustment_lines(parts, rates, adjustments)
+        # “Đạt 80%: 3 điểm; cứ tăng 5% được 1 điểm” (3 points at 80 %, and 1 for every further 5 %).
         if len(rates) == 1 and len(parts) == 1 and rates[0].rate and rates[0].rate.is_step:
             awards = rising_lines(writer, parts[0], rates[0])
         else:
             awards = [line for part in parts for line in self._part_lines(part, parts, effects)]
-            awards += self._rate_lines(
-                rates, writer.points - sum(map(highest_clause_points, parts))
-            )
+            room = writer.points - sum(map(highest_clause_points, parts))
+            awards += self._rate_lines(rates, room)
         if writer.points and not awards:
             awards = [self._base_line(effects)]
         writer.lines = [*awards, *effects]
 
+    def _adjustment_lines(
+        self, parts: list[Part], rates: Sequence[Clause], adjustments: Sequence[Clause]
+    ) -> list[WrittenLine]:
+        """Return the lines of the bonuses and penalties; those that count steps from a target come first."""
+        steps = [clause for clause in adjustments if compares_with_target(clause)]
+        step_lines = None
+        # “Đạt 90%: 5 điểm; cứ giảm 1% trừ 0,5 điểm” (5 points at 90 %, less 0.5 for each 1 % below).
+        # With several awards, it is not known which of them names the target.
+        has_at_most_one_award = (
+            not rates and len(parts) <= 1 and all(len(part) == 1 for part in parts)
+        )
+        if steps and has_at_most_one_award:
+            step_lines = target_lines(self.writer, parts[0][0] if parts else None, steps)
+        if step_lines:
+            adjustments = [clause for clause in adjustments if clause not in steps]
+            self._check_missed_target(parts, steps, [*adjustments, *self.printed])
+        return [*(step_lines or ()), *adjustment_lines(self.writer, [*adjustments, *self.printed])]
+
     def _check_missed_target(
         self, parts: Sequence[Part], steps: Sequence[Clause], others: Sequence[Clause]
     ) -> None:
-        """Say what a missed target gives, where the steps only add points."""
+        """Where the steps only add points, note what a missed target is taken to give, or refuse if that is unclear."""
         if not self.writer.points or any(step.sign == "penalty" for step in steps):
             return
         if any(clause.sign == "penalty" for clause in others):
@@ -261,31 +322,33 @@ class _Composer:
         else:
             self.writer.note(steps[0].origin, "entered_standard", self.writer.points)
 
-    def _part_of(self, clause: Clause, parts: Sequence[Part]) -> Part | None:
-        """Return the part in whose sentence or line a penalty stands."""
+    def _part_of(self, penalty: Clause, parts: Sequence[Part]) -> Part | None:
+        """Return the part in whose sentence or line a penalty stands; None if it is for the whole criterion."""
         if len(parts) == 1:
             return parts[0]
-        if clause not in self.clauses:
+        if penalty not in self.clauses:  # it is printed in a cell of its own
             return None
-        if clause.opens:
-            return self._part_in_line(clause, parts)
-        earlier = self.clauses[: self.clauses.index(clause)]
-        owners = (part for one in reversed(earlier) for part in parts if one in part)
-        return next(owners, None)
+        if penalty.opens:  # a sentence of its own
+            return self._part_in_line(penalty, parts)
+        earlier = self.clauses[: self.clauses.index(penalty)]
+        nearest_first = (part for clause in reversed(earlier) for part in parts if clause in part)
+        return next(nearest_first, None)
 
-    def _part_in_line(self, clause: Clause, parts: Sequence[Part]) -> Part | None:
-        """Return the only part in the line of a penalty. After the last part alone, it may be for all."""
-        owners = [part for part in parts if _share_a_line(part[-1], clause)]
-        earlier = [part[-1] for part in parts[:-1]]
-        penalties = [one for one in self.clauses if one.sign == "penalty"]
-        is_habit = any(_share_a_line(one, penalty) for one in earlier for penalty in penalties)
-        if len(owners) != 1 or not is_habit:
-            return None
-        return (
-            owners[0]
-            if (clause.at_most or clause.points) <= highest_clause_points(owners[0])
-            else None
+    def _part_in_line(self, penalty: Clause, parts: Sequence[Part]) -> Part | None:
+        """Return the only part that ends in a penalty's line of text, if it is worth as much as the penalty takes.
+
+        A penalty after the last part may be meant for all. So some earlier part must have one in its line too.
+        """
+        owners = [part for part in parts if _share_a_line(part[-1], penalty)]
+        penalties = [clause for clause in self.clauses if clause.sign == "penalty"]
+        earlier_part_has_penalty = any(
+            _share_a_line(part[-1], other) for part in parts[:-1] for other in penalties
         )
+        if len(owners) != 1 or not earlier_part_has_penalty:
+            return None
+        (owner,) = owners
+        most_taken = penalty.at_most or penalty.points
+        return owner if most_taken <= highest_clause_points(owner) else None
 
     def _within_part(self, clause: Clause, parts: Sequence[Part]) -> Clause:
         """Let a penalty that belongs to one of several parts take no more than that part gives."""
@@ -295,44 +358,49 @@ class _Composer:
         if part is None:
             self.writer.note(clause.origin, "from_whole")
         elif clause.rate and clause.at_most is None:
-            self.clauses[self.clauses.index(clause)] = clause = evolve(
-                clause, at_most=highest_clause_points(part)
-            )
+            capped = evolve(clause, at_most=highest_clause_points(part))
+            # `_part_of` must still find it among the clauses.
+            self.clauses[self.clauses.index(clause)] = capped
+            return capped
         return clause
 
     def _part_lines(
         self, part: Part, parts: Sequence[Part], effects: Sequence[WrittenLine]
     ) -> list[WrittenLine]:
+        """Return the lines that earn one part; *effects* are the lines of the bonuses and penalties."""
         writer = self.writer
         penalties = [
-            clause
-            for line in effects
-            for clause in line.clauses
-            if clause.sign == "penalty" and self._part_of(clause, parts) is part
+            clause for clause in _penalties_in(effects) if self._part_of(clause, parts) is part
         ]
-        if len(part) == 1 and not part[0].share and _starts_from_full(part[0], penalties):
-            if search_pattern(
-                "^trường hợp", part[0].condition
-            ):  # a special case, and not the usual one
-                writer.note(part[0].origin, "requirement", part[0].text)
-            own = (
-                {"points": highest_clause_points(part)}
-                if highest_clause_points(part) != writer.points
-                else {}
-            )
-            return [WrittenLine({"award": "core.full", **own}, tuple(part))]
-        definitions = {one.name: one.text for one in self.statements if isinstance(one, Definition)}
-        return part_lines(writer, part, definitions, by_hand=self.by_hand)
+        first = part[0]
+        # “Đúng hạn: 5 điểm; mỗi lần chậm trừ 1 điểm” (on time: 5; less 1 for each delay) starts from full points.
+        if len(part) == 1 and not first.share and _starts_from_full(first, penalties):
+            # “Trường hợp …” (in the case of …) is a special case and not the usual one, so a person should see it.
+            if search_pattern("^trường hợp", first.condition):
+                writer.note(first.origin, "requirement", first.text)
+            own_points = {"points": first.points} if first.points != writer.points else {}
+            return [WrittenLine({"award": "core.full", **own_points}, tuple(part))]
+        if not any(clause.share for clause in part):
+            return part_lines(writer, part, by_hand=self.by_hand)
+        definitions = {
+            statement.name: statement.text
+            for statement in self.statements
+            if isinstance(statement, Definition)
+        }
+        return [WrittenLine(share_line(writer, part, definitions), tuple(part))]
 
     def _rate_lines(self, rates: Sequence[Clause], room: Fraction) -> list[WrittenLine]:
+        """Return the line for awards like “Mỗi mô hình được 2 điểm” (2 for each model), capped at the *room* left."""
         if not rates:
             return []
+        # Steps above or below something would need a threshold to count from.
         if any(clause.rate and clause.rate.is_step and clause.rate.direction for clause in rates):
             raise NotUnderstoodError(rates[0].origin, "clause", rates[0].text)
         if any((clause.at_most or clause.points) > room for clause in rates):
             raise NotUnderstoodError(rates[0].origin, "bonus_in_words", self.writer.points)
         if len(rates) == 1:
             origin = rates[0].origin
+            # Where it earns all the standard points, its measure gets the criterion's id.
             if room == self.writer.points:
                 origin = evolve(origin, name=self.writer.id)
             clause = evolve(rates[0], at_most=room, origin=origin)
@@ -341,41 +409,70 @@ class _Composer:
         return [WrittenLine({"sum": members, "at_most": room}, tuple(rates))]
 
     def _base_line(self, effects: Sequence[WrittenLine]) -> WrittenLine:
-        """Return the line for standard points of which the words say nothing."""
+        """Return the line for standard points of which the words say nothing.
+
+        A unit starts with all of them if some penalty has a fixed amount, as in “Mỗi lỗi trừ 1 điểm” (less 1 for each
+        error). Without one, or where the words leave the points to people, a person enters them.
+        """
         writer = self.writer
-        is_judged = self.by_hand or any(isinstance(one, Judgement) for one in self.statements)
-        penalties = [one for line in effects for one in line.clauses if one.sign == "penalty"]
+        is_judged = self.by_hand or any(
+            isinstance(statement, Judgement) for statement in self.statements
+        )
+        penalties = _penalties_in(effects)
         if is_judged or all(clause.is_entered or clause.is_veto for clause in penalties):
             return WrittenLine(writer.entered("award", writer.points, writer.id, writer.title))
-        is_mild = not any(clause.rate for clause in penalties) and not self.printed
-        if is_mild and sum(clause.points for clause in penalties) < writer.points:
+        # If even the worst unit keeps some points, a person should know.
+        each_counts_once = not any(clause.rate for clause in penalties) and not self.printed
+        if each_counts_once and sum(clause.points for clause in penalties) < writer.points:
             writer.note(penalties[0].origin, "from_full", writer.points)
         return WrittenLine({"award": "core.full"})
 
-    def _write_limits(self, taken: Sequence[Clause]) -> None:
+    def _write_caps(self) -> None:
+        """Turn each cap on several clauses into a limit of the criterion's bonuses or penalties."""
         writer = self.writer
-        signs = {
-            one.sign for line in writer.lines for one in line.clauses if one.sign in line.members[0]
+        # A clause that says `add` may have become an award, so its line must have that sign too.
+        written_signs = {
+            clause.sign
+            for line in writer.lines
+            for clause in line.clauses
+            if clause.sign in line.members[0]
         }
-        for cap in (one for one in self.statements if isinstance(one, Cap)):
-            limited = signs & {cap.sign} if cap.sign else signs
+        for cap in _caps_among(self.statements):
+            limited = written_signs & {cap.sign} if cap.sign else written_signs
+            # A cap without a sign limits both kinds only if it says “tổng” (total).
             if len(limited) == 1 or (limited and cap.is_total):
                 writer.limits |= dict.fromkeys(sorted(map(str, limited)), cap.points)
                 if not (cap.is_total or cap.section or cap.origin.is_title):
                     writer.note(cap.origin, "shared_cap", cap.points)
-            elif cap.points != writer.points:
+            elif cap.points != writer.points:  # one that repeats the standard needs no limit
                 raise NotUnderstoodError(cap.origin, "clause", cap.text)
-        once = [line for line in writer.lines if line.body.get("penalty") in _ONCE]
-        if sum(line.clauses[0] in taken for line in once) > 1:
-            writer.note(taken[0].origin, "added_up")
+
+    def _note_added_up(self, penalties: Sequence[Clause]) -> None:
+        """Note one-off penalties, or bonuses of one sentence, that add up although they might be levels."""
+        writer = self.writer
+        once = [line for line in writer.lines if line.body.get("penalty") in _RULES_THAT_TAKE_ONCE]
+        if sum(line.clauses[0] in penalties for line in once) > 1:
+            writer.note(penalties[0].origin, "added_up")
         bonuses = [
             line.clauses[0] for line in writer.lines if line.body.get("bonus") == "core.yes_no"
         ]
-        rivals = [one for one in bonuses if one in self.clauses and not one.opens]
-        if rivals and len(bonuses) > 1:
-            writer.note(rivals[0].origin, "bonuses_added_up")
-        if taken and writer.points and not self.printed:
-            writer.limits["floor"] = ZERO  # words alone never turn 0..N into a loss
+        later_in_sentence = [
+            bonus for bonus in bonuses if bonus in self.clauses and not bonus.opens
+        ]
+        if later_in_sentence and len(bonuses) > 1:
+            writer.note(later_in_sentence[0].origin, "bonuses_added_up")
+
+
+def _clauses_among(statements: Sequence[Statement]) -> list[Clause]:
+    return [statement for statement in statements if isinstance(statement, Clause)]
+
+
+def _caps_among(statements: Sequence[Statement]) -> list[Cap]:
+    return [statement for statement in statements if isinstance(statement, Cap)]
+
+
+def _penalties_in(lines: Sequence[WrittenLine]) -> list[Clause]:
+    return [clause for line in lines for clause in line.clauses if clause.sign == "penalty"]
 
 
 def _share_a_line(first: Clause, second: Clause) -> bool:
@@ -389,19 +486,17 @@ def _is_small_surplus(clause: Clause, points: Fraction) -> bool:
 
 def _falls_from_title(levels: Sequence[Clause], points: Fraction) -> bool:
     """Say whether only the lesser levels are named, so that the title is the best one."""
-    if not highest_clause_points(
-        levels
-    ):  # `không thực hiện: 0` leaves open what part of the work is worth
+    highest = highest_clause_points(levels)
+    # Zeros alone must name an incident: “Có vi phạm: 0 điểm” (a violation: 0 points).
+    # “Không thực hiện: 0” (not done: 0) leaves open what a part of the work is worth.
+    if not highest:
         return all(
             search_pattern(r"để xảy ra|vi phạm|\bbị\b", clause.condition) for clause in levels
         )
-    is_lesser = all(search_pattern(words.LESSER, clause.condition) for clause in levels)
-    is_plain = not any(clause.share or clause.sign for clause in levels)
+    are_lesser = all(search_pattern(words.LESSER, clause.condition) for clause in levels)
+    are_fixed_awards = not any(clause.share or clause.sign for clause in levels)
     return (
-        is_lesser
-        and is_plain
-        and len(likely_parts(levels)) == 1
-        and 0 < highest_clause_points(levels) < points
+        are_lesser and are_fixed_awards and len(likely_parts(levels)) == 1 and 0 < highest < points
     )
 
 
@@ -409,5 +504,7 @@ def _starts_from_full(clause: Clause, penalties: Sequence[Clause]) -> bool:
     """Say whether *penalties* are all that a unit loses by missing the condition of *clause*."""
     if not penalties:
         return False
-    counts_cases = all(one.rate and not one.rate.is_step for one in penalties)
-    return not (counts_cases and search_pattern(r"^có (?!\d|từ|đủ)", clause.condition))
+    # In “Có sổ: 5 điểm; mỗi lỗi trừ 1 điểm” (has a register: 5; less 1 for each error), a unit may have none at all.
+    counts_cases = all(penalty.rate and not penalty.rate.is_step for penalty in penalties)
+    must_have_something = search_pattern(r"^có (?!\d|từ|đủ)", clause.condition)
+    return not (counts_cases and must_have_something)

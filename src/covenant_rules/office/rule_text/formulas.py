@@ -1,4 +1,7 @@
-"""Formulas that give points in proportion to a share.
+"""Formulas that give points in proportion to a share, such as “(số hồ sơ đúng hạn/tổng số hồ sơ) x 10”.
+
+That is files on time, divided by all files, times 10 points. A *symbol* is an operator, a bracket, or the words
+between them.
 
 formula := term ("+" term)*
 term    := factor (("×" | "/") factor)*
@@ -25,8 +28,11 @@ from covenant_rules.office.rule_text.vocabulary import (
 )
 
 HUNDRED = Fraction(100)
+# “/” or “chia cho” (divided by).
 _DIVIDED = r"/|÷|\bchia(?: cho)?\b"
+# “x”, “/”, “+” or a bracket.
 _OPERATOR = rf"({TIMES}|{_DIVIDED}|[+()\[\]])"
+# Signs that words are more than the name of a figure: a number, or a word such as “nếu” (if) or “trừ” (minus).
 _NOT_A_NAME = rf"[:=<>≤≥]|{NUMBER}|{POINT_WORD}|\b(?:nếu|thì|trừ|cộng|hệ số)\b|(?:^| )[-–](?: |$)"
 
 
@@ -36,17 +42,25 @@ class _NoFormulaError(Exception):
 
 @define
 class _Term:
-    """The factors of a product, as they are found."""
+    """The factors of a product, as they are found.
+
+    Attributes:
+        factor: the product of its numbers, which is the points for a whole share.
+        target: the per cent by which it divides, if any.
+        of_level: whether it names “điểm tương ứng”, the points of the band that the share is in.
+        has_points: whether some factor is a number of points.
+    """
 
     standard: Fraction
     factor: Fraction = Fraction(1)
     target: Fraction | None = None
-    above: list[str] = field(factory=list)
-    below: list[str] = field(factory=list)
+    numerators: list[str] = field(factory=list)
+    denominators: list[str] = field(factory=list)
     of_level: bool = False
     has_points: bool = False
 
     def take(self, words: str, *, divides: bool) -> None:
+        """Add one factor: a number, “điểm tối đa” (the standard points), or the name of a figure."""
         number = re.fullmatch(rf"({NUMBER}) ?(%|điểm|đ)?", words, re.IGNORECASE)
         standard = rf"(?:{STANDARD}|(?:số )?điểm){THIS_ROW}( tương ứng)?"
         if number:
@@ -60,17 +74,19 @@ class _Term:
         elif search_pattern(_NOT_A_NAME, words):
             raise _NoFormulaError
         else:
-            (self.below if divides else self.above).append(words)
+            (self.denominators if divides else self.numerators).append(words)
 
     def _take_number(self, number: re.Match[str], *, divides: bool) -> None:
-        value = read_number(number[1])
+        """Add a number. Only a per cent or 100 may divide, and only once: it is the target, as in “tỷ lệ/85%”."""
+        digits, unit = number.groups()
+        value = read_number(digits)
         if not value:
             raise _NoFormulaError
         if divides:
-            if self.target is not None or (number[2] != "%" and value != HUNDRED):
+            if self.target is not None or (unit != "%" and value != HUNDRED):
                 raise _NoFormulaError
             self.target = value
-        elif number[2] == "%":
+        elif unit == "%":
             self.factor *= value / HUNDRED
         else:
             self.factor *= value
@@ -88,21 +104,25 @@ def read_formula(text: str, standard: Fraction) -> Share | None:
     text = text.replace(" : ", " / ")
     symbols = [symbol.strip(" .,") for symbol in re.split(_OPERATOR, text, flags=re.IGNORECASE)]
     try:
-        terms = [_term(part, standard) for part in _summands([*filter(None, symbols)])]
+        terms = [_read_term(part, standard) for part in _summands([*filter(None, symbols)])]
     except _NoFormulaError:
         return None
     first = terms[0]
-    if any(term.below != first.below or term.target != first.target for term in terms):
+    # Several terms must be different numerators over one denominator: `(b/a) × 1 + (c/a) × 0,5`.
+    if any(
+        term.denominators != first.denominators or term.target != first.target for term in terms
+    ):
         return None
-    if len(terms) > 1 and (not first.below or first.target):
+    if len(terms) > 1 and (not first.denominators or first.target):
         return None
-    parts = tuple((term.above[0], term.factor) for term in terms)
+    parts = tuple((term.numerators[0], term.factor) for term in terms)
     if len(dict(parts)) < len(parts):
         return None
-    return Share(parts, "".join(first.below), first.target or HUNDRED, first.of_level)
+    return Share(parts, "".join(first.denominators), first.target or HUNDRED, first.of_level)
 
 
 def _summands(symbols: list[str]) -> list[list[str]]:
+    """Split the symbols at each `+`. A sum inside brackets is refused."""
     summands: list[list[str]] = [[]]
     depth = 0
     for symbol in symbols:
@@ -116,14 +136,15 @@ def _summands(symbols: list[str]) -> list[list[str]]:
     return summands
 
 
-def _term(symbols: list[str], standard: Fraction) -> _Term:
+def _read_term(symbols: list[str], standard: Fraction) -> _Term:
+    """Read a product that is one share times points: one name over another, or a rate or letter alone."""
     term = _Term(standard)
     divides = False
     expects_factor = True
     for symbol in symbols:
         if symbol in "()[]":
             if divides and expects_factor:
-                raise _NoFormulaError  # a bracket under the line may hold a product
+                raise _NoFormulaError  # a bracket after `/` may hold a product
         elif re.fullmatch(_OPERATOR, symbol, re.IGNORECASE):
             if expects_factor:
                 raise _NoFormulaError
@@ -134,9 +155,9 @@ def _term(symbols: list[str], standard: Fraction) -> _Term:
             expects_factor = False
         else:
             raise _NoFormulaError
-    is_share = len(term.above) == 1 and (
-        len(term.below) == 1
-        or (not term.below and search_pattern(rf"{SHARE_WORD}|^[a-z]$", term.above[0]))
+    is_share = len(term.numerators) == 1 and (
+        len(term.denominators) == 1
+        or (not term.denominators and search_pattern(rf"{SHARE_WORD}|^[a-z]$", term.numerators[0]))
     )
     if expects_factor or not is_share or not term.has_points:
         raise _NoFormulaError

@@ -1,4 +1,8 @@
-"""A bonus or penalty with a printed maximum is read like standard points that are added or taken."""
+"""The rule of a bonus or penalty for which the table prints a maximum, as under “Điểm thưởng (tối đa 5 điểm)”.
+
+That means bonus, at most 5 points. Its words are composed as if the maximum were standard points, so that they must
+add up to it. Then each line becomes a bonus or a penalty, which is its *sign*.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,8 @@ from covenant_rules.office.rule_text.statements import (
 )
 from covenant_rules.office.rule_text.writer import Body, Writer, WrittenLine
 
-_TAKE_POINTS = ("core.full", "core.graded", "core.percentage", "core.proportional")
+# These rules pay out the points of their criterion. It has none here, so the line must state them.
+_RULES_NEEDING_POINTS = ("core.full", "core.graded", "core.percentage", "core.proportional")
 
 
 def compose_limited(
@@ -30,46 +35,63 @@ def compose_limited(
     Raises:
         NotUnderstoodError: a statement was not read, or says something else than the heading.
     """
-    kept: list[Statement] = []
-    for one in statements:
-        if isinstance(one, Clause | Cap) and one.sign not in (None, sign) and one.points:
-            raise NotUnderstoodError(one.origin, "clause", one.text)
-        if isinstance(one, Cap) and one.points != most:
-            raise NotUnderstoodError(one.origin, "clause", one.text)
-        if isinstance(one, Exemption):
-            writer.note(one.origin, "exempt")
-        elif not (
-            isinstance(one, Cap)
-            or (isinstance(one, Clause) and only_states_standard_points(one, most))
-        ):
-            kept.append(one)
-    clauses = [one for one in kept if isinstance(one, Clause)]
+    kept = _beyond_heading(writer, statements, sign, most)
+    clauses = [statement for statement in kept if isinstance(statement, Clause)]
+    # One clause that is worth the whole maximum is an ordinary bonus or penalty.
     if len(clauses) == 1 and clauses[0].points == most and not clauses[0].share:
-        compose_lines(
-            writer, [evolve(one, sign=sign) if isinstance(one, Clause) else one for one in kept]
-        )
-        if clauses[0].rate:
+        compose_lines(writer, _with_sign(kept, sign))
+        if clauses[0].rate:  # it is for each case, and the first one reaches the maximum
             writer.limits[sign] = most
             writer.note(clauses[0].origin, "rate", most)
         return
-    earned = Writer(writer.id, writer.title, most, writer.taken)
-    compose_lines(
-        earned, [evolve(one, sign="bonus") if isinstance(one, Clause) else one for one in kept]
-    )
-    writer.lines = [WrittenLine(_as(sign, line.body, most), line.clauses) for line in earned.lines]
-    writer.measures = earned.measures
-    writer.notes += earned.notes
+    # Otherwise the clauses are amounts that are added until they make up standard points of *most*.
+    as_standard = Writer(writer.id, writer.title, most, writer.taken)
+    compose_lines(as_standard, _with_sign(kept, "bonus"))
+    writer.lines = [
+        WrittenLine(_as_adjustment(line.body, sign, most), line.clauses)
+        for line in as_standard.lines
+    ]
+    writer.measures = as_standard.measures
+    writer.notes += as_standard.notes
 
 
-def _as(sign: Sign, line: Body, most: Fraction) -> dict[str, Any]:
-    """Return an award as a bonus or penalty."""
+def _beyond_heading(
+    writer: Writer, statements: Sequence[Statement], sign: Sign, most: Fraction
+) -> list[Statement]:
+    """Return the statements that do not just repeat the maximum. Refuse another sign or cap, and note exemptions."""
+    kept: list[Statement] = []
+    for statement in statements:
+        match statement:
+            case Clause() | Cap() if statement.sign not in (None, sign) and statement.points:
+                raise NotUnderstoodError(statement.origin, "clause", statement.text)
+            case Cap():
+                if statement.points != most:
+                    raise NotUnderstoodError(statement.origin, "clause", statement.text)
+            case Exemption():
+                writer.note(statement.origin, "exempt")
+            case Clause() if only_states_standard_points(statement, most):
+                pass
+            case _:
+                kept.append(statement)
+    return kept
+
+
+def _with_sign(statements: Sequence[Statement], sign: Sign) -> list[Statement]:
+    return [
+        evolve(statement, sign=sign) if isinstance(statement, Clause) else statement
+        for statement in statements
+    ]
+
+
+def _as_adjustment(line: Body, sign: Sign, most: Fraction) -> dict[str, Any]:
+    """Return a line, or a group of lines, with each key `award` replaced by `bonus` or `penalty`."""
     written: dict[str, Any] = {}
     for key, value in line.items():
         if key in ("best_of", "sum"):
-            written[key] = [_as(sign, member, most) for member in value]
+            written[key] = [_as_adjustment(member, sign, most) for member in value]
         elif key != "award":
             written[key] = value
-        elif value in _TAKE_POINTS:
+        elif value in _RULES_NEEDING_POINTS:
             written |= {sign: value, "points": most}
         else:
             written[sign] = value

@@ -1,4 +1,8 @@
-"""The whole words by which a clause is offered or asked for."""
+"""The name under which a clause is offered as a level, or asked for as a question.
+
+That is mostly its condition. But the parser may have taken the condition's last words for the verb of the amount: in
+“Được công nhận: 5 điểm” (is recognised: 5 points), `nhận` also means receive.
+"""
 
 from __future__ import annotations
 
@@ -19,19 +23,20 @@ def name_of(clause: Clause) -> str:
     ['Được công nhận', 'không đạt']
     """
     condition = clause.condition
-    end = condition.rpartition("; ")[2]
-    if not end:
+    # Only the last piece of a joined condition stands in the clause's own text.
+    _, _, last_piece = condition.rpartition("; ")
+    if not last_piece:
         rest = f" {clause.text}"
-    elif end in clause.text:
-        rest = clause.text.partition(end)[2]
+    elif last_piece in clause.text:
+        _, _, rest = clause.text.partition(last_piece)
     else:
         return condition
     before_colon = re.match(r"(?: [^\W\d]+)+(?= ?:)", rest)
-    is_verb = search_pattern(
-        r"^ (?:thì|sẽ|điểm|được (?:tính|chấm|cho))\b", rest
-    )  # `… thì được tính: 3 điểm`
+    # In “… thì được tính: 3 điểm” (then counts: 3 points), the words before the colon really are a verb.
+    is_verb = search_pattern(r"^ (?:thì|sẽ|điểm|được (?:tính|chấm|cho))\b", rest)
     if before_colon and not (is_verb or clause.sign or clause.share):
         return f"{condition}{before_colon[0]}".strip()
+    # Without a colon, only the second half of a compound word is given back.
     following = re.match(r" [^\W\d]+", rest)
     if following and search_pattern(rf"{COMPOUND}$", condition + following[0]):
         return condition + following[0]

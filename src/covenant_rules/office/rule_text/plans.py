@@ -9,27 +9,36 @@ from collections.abc import Sequence
 
 from covenant_rules.office.rule_text.vocabulary import NUMBER, search_pattern
 
+# “được giao” (assigned) or “đăng ký” (registered).
 _ASSIGNED = r"(?:(?:đã |được )?(?:giao|đăng k[ýí]|phân bổ))"
+# “chỉ tiêu” (target), “dự toán” (budget) or “mức được giao” (the assigned level). Not `kế hoạch hóa` (planning).
 TARGET = (
     r"\b(?:chỉ tiêu|kế hoạch(?! h[óo][aá])|KH|dự toán|định mức|mục tiêu"
     rf"|(?:mức|số|ngưỡng) {_ASSIGNED})\b"
 )
-# In `đạt chỉ tiêu 95%`, the words state the target themselves.
+# In `đạt chỉ tiêu 95%` (meets the target of 95 %), the words state the target themselves.
 _UNSTATED = rf"(?! \(?{NUMBER} ?%(?! (?:số )?điểm))"
+# Words between a per cent and its plan, such as “hoàn thành” (completed).
 _OF_A_RESULT = r"%|hoàn thành|thực hiện|đạt|được|kết quả|vượt|mức|giải ngân|của|theo|trên"
+# “90%” or “tỷ lệ” (rate).
 _A_PER_CENT = rf"(?:{NUMBER} ?)?%|\bt[ỷỉ] lệ|\bphần trăm|\bmức độ"
+# “tỷ lệ hoàn thành kế hoạch” (rate of completing the plan) or “so với dự toán” (against the budget).
 PERCENT_OF_PLAN = (
     rf"(?:(?:{_A_PER_CENT})(?: ?(?:{_OF_A_RESULT})){{0,5}}|\bso(?: với)?|/|\bchia(?: cho)?)"
     rf" ?(?:(?:tổng )?số |mức )?{TARGET}{_UNSTATED}|{TARGET}(?: {_ASSIGNED})? ?/"
 )
+# “đạt được” (reaches) or “vượt mức” (exceeds).
 _COMPARED = (
     r"\b(?:đạt|hoàn thành|vượt|quá|hơn|dưới|bằng|thiếu|hụt|bảo đảm|đảm bảo|giới hạn|giữ vững|duy trì)"
     r"(?: (?:được|đủ|mức)){0,2}"
 )
+# The same, or any comparison with a target: “đạt chỉ tiêu” (meets the target).
 AGAINST_PLAN = rf"{PERCENT_OF_PLAN}|{_COMPARED} {TARGET}{_UNSTATED}|\btheo chỉ tiêu {_ASSIGNED}"
 # These rules pay for the size of their figure, which is wrong for any figure but a per cent of the plan.
 PAYING_BY_SIZE = ("core.percentage", "core.banded_share")
+# “không đạt” (misses), and the words after it as long as they name no bonus.
 _MISS = r"\b(?:không|chưa) (?:đạt|hoàn thành)(?:(?!vượt|cộng)[^.;\n]){0,60}?"
+# What a miss earns: `không đạt thì tính theo tỷ lệ` (in proportion), or `không đạt: 0 điểm` (nothing).
 _MISSES = {
     "proportion": rf"{_MISS}(?:theo t[ỷỉ] lệ|chia (?:cho )?{TARGET})",
     "nothing": rf"{_MISS}(?:không (?:được |tính |có |chấm )+điểm|(?<![\d,])0 điểm)",
@@ -37,7 +46,11 @@ _MISSES = {
 
 
 def below_choices_in(words: str) -> list[str]:
-    """Return the choices of `below` that an office's *words* name for a missed target."""
+    """Return the choices of the setting `below` that an office's *words* name for a missed target.
+
+    >>> below_choices_in("Không đạt thì tính theo tỷ lệ"), below_choices_in("Không đạt: 0 điểm")
+    (['proportion', 'ratio'], ['nothing'])
+    """
     misses = [way for way, pattern in _MISSES.items() if search_pattern(pattern, words)]
     if "proportion" in misses:
         misses.append("ratio")  # Offices call both formulas `theo tỷ lệ`.
@@ -59,9 +72,10 @@ def unused_plan_phrase(words: str, rates: Sequence[str], others: Sequence[str]) 
     phrase = search_pattern(AGAINST_PLAN, words)
     if phrase is None:
         return None
-    # `Tỷ lệ hộ nghèo (chỉ tiêu 5)` names a target, and still asks for the bare rate.
-    is_any_mention = not rates or search_pattern(PERCENT_OF_PLAN, words)
-    naming = TARGET if is_any_mention else PERCENT_OF_PLAN
-    if any(search_pattern(naming, title) for title in rates or others):
+    # “Tỷ lệ hộ nghèo (chỉ tiêu 5)” (poverty rate, target 5) names a target, and still asks for the bare rate.
+    # So a rate's title must say `per cent of the plan`, unless the words themselves say so.
+    is_mention_enough = not rates or search_pattern(PERCENT_OF_PLAN, words)
+    uses_plan = TARGET if is_mention_enough else PERCENT_OF_PLAN
+    if any(search_pattern(uses_plan, title) for title in rates or others):
         return None
     return phrase[0]

@@ -1,4 +1,7 @@
-"""The questions of a criterion as units see them: their titles, and the answers that they accept."""
+"""The questions of a criterion as units see them: their titles, and the answers that they accept.
+
+A *question* is a measure. A *line* is here a dict as a covenant writes it: `{"award": RULE, "with": SETTINGS, …}`.
+"""
 
 from __future__ import annotations
 
@@ -16,14 +19,17 @@ _UNIT_WORD = (
     r"(?:t[ỷỉ]|triệu|nghìn|ngàn|tr\.?đ?|đồng|đ|vn[đd]|usd|ha|km[2²]?|m[23²³]?|tấn|tạ|kg|lít"
     r"|người|hộ|lượt|vụ|hồ sơ|giờ|ngày|năm|tháng)"
 )
+# “triệu đồng” (million đồng) or “tấn/ha” (tonnes per hectare).
 _UNIT_WORDS = rf"{_UNIT_WORD}(?:[ /]{_UNIT_WORD}){{0,4}}"
+# “đơn vị tính:” (unit of measure), or its abbreviation “ĐVT:”.
 _INTRODUCTION = r"(?:đvt|đơn vị tính|đơn vị(?= ?:)|tính bằng|tính theo) ?:? ?"
+# “Thu ngân sách (triệu đồng)” (revenue, million đồng) or “Trồng rừng, đơn vị tính: ha” (planting, unit: ha).
 _STATED_UNIT = (
     rf" ?[(\[](?:{_INTRODUCTION})?{_UNIT_WORDS}[)\]]"
     rf"|(?:[,;.:]| [-–]) (?:{_INTRODUCTION})?{_UNIT_WORDS}(?=\.?$|, )"
 )
-_STEPS = ("core.exceed_points", "core.exceed_relative", "core.stepped")
-_ALL = 100
+_STEP_RULES = ("core.exceed_points", "core.exceed_relative", "core.stepped")
+_FULL_PERCENT = 100
 # Every measure has a range; the worksheet of measures can give another.
 UPPER_LIMITS = {"money": 10**15, "percent": 1000}
 USUAL_HIGHEST = 10**9
@@ -73,17 +79,19 @@ def _rule_of(line: Mapping[str, Any]) -> str:
 
 
 def _measures_from_target(line: Mapping[str, Any]) -> bool:
-    if _rule_of(line) in _STEPS:  # steps from nothing count a share
+    """Say whether a line treats its per cent as one of a target: it has steps from one, or full points from 100 %."""
+    if _rule_of(line) in _STEP_RULES:  # steps from nothing count a share
         return bool(line["with"].get("target"))
     if _rule_of(line) == "core.proportional":
-        return bool(line["with"]["target"] == _ALL)
-    return any(band.high is None and band.low == _ALL for band in bands_of(line))
+        return bool(line["with"]["target"] == _FULL_PERCENT)
+    return any(band.high is None and band.low == _FULL_PERCENT for band in bands_of(line))
 
 
 def _scores_any_excess(line: Mapping[str, Any]) -> bool:
-    """Say whether a line states its points above 100 %, and stays within those of its criterion."""
+    """Say whether a line can score any value above 100 %, and still stays within its criterion's points."""
     settings = line.get("with") or {}
-    if _rule_of(line) in _STEPS:
+    if _rule_of(line) in _STEP_RULES:
+        # Rising steps of an award would pass the standard points.
         return "award" not in line or settings.get("better") == "lower"
     if _rule_of(line) == "core.proportional":
         return bool(settings["exceed"] == "stop")

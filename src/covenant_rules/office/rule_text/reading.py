@@ -1,4 +1,12 @@
-"""The reading of a criterion: its rule and its questions in fixed sentences, which `retyping` reads back."""
+"""The *reading* of a criterion: its rule and its questions in fixed sentences, which `retyping` reads back.
+
+One sentence is “Hỏi “Số báo cáo chậm”: mỗi trường hợp trừ 0,5 điểm” (ask for late reports: for each case take 0.5
+points). A *question* is a measure that units report. A `Form` is the sentence of one rule, with *gaps* for its
+settings, and a *rider* is an ending such as a cap. Criteria and lines are dicts as a covenant writes them, where a
+line's *effect* is the key that names its rule: `award`, `bonus`, `penalty` or `veto`.
+
+Whatever the sentences cannot state in full raises `NoSentenceError`, and the criterion then has no reading.
+"""
 
 from __future__ import annotations
 
@@ -54,10 +62,10 @@ def reading_of(criterion: Body, measures: Body, language: Language = "vi") -> st
 
 
 def written_lines(criterion: Body) -> list[Body]:
-    """Return the lines of a criterion, also where it writes its only line flat."""
+    """Return the lines of a criterion, also where the short keys `graded` or `rule` stand for its only line."""
     if criterion.get("graded") is not None:
-        given = {"given": str(criterion.get("id"))}
-        return [{"award": "core.graded", "with": {"step": criterion["graded"]}, "from": given}]
+        source = {"given": str(criterion.get("id"))}
+        return [{"award": "core.graded", "with": {"step": criterion["graded"]}, "from": source}]
     if criterion.get("rule") is not None:
         flat = {key: criterion[key] for key in ("with", "from", "round_to") if criterion.get(key)}
         return [{"award": criterion["rule"], **flat}]
@@ -72,7 +80,11 @@ def single_lines(criterion: Body) -> Iterator[Body]:
 
 
 def question_of(line: Body) -> str | None:
-    """Return the measure that a line asks for; of shares, their denominator."""
+    """Return the measure that a line asks for; of shares, their denominator.
+
+    >>> question_of({"penalty": "core.per_case", "from": {"count": "late"}})
+    'late'
+    """
     sources = line.get("from")
     source = next(iter(sources.values()), None) if isinstance(sources, Mapping) else None
     if isinstance(source, Mapping) and isinstance(source.get("ratio"), Mapping):
@@ -90,6 +102,8 @@ def questions_of(criterion: Body) -> list[str]:
 
 @frozen
 class _Printer:
+    """Prints the reading of one criterion; *questions* are the ids of its measures, in the order of their numbers."""
+
     criterion: Body
     measures: Body
     language: Language
@@ -97,6 +111,7 @@ class _Printer:
 
     @classmethod
     def of(cls, criterion: Body, measures: Body, language: Language) -> _Printer:
+        """Return the printer of a criterion. One with the key `graded` is its own question."""
         if criterion.get("graded") is not None:
             measures = {str(criterion.get("id")): {"title": criterion.get("title")}}
         return cls(criterion, measures, language, questions_of(criterion))
@@ -108,10 +123,12 @@ class _Printer:
         return show_points(number_of(value), self.language)
 
     def text(self) -> str:
+        """Return the whole reading: a target's sentence if there is one, the lines, and then limits and exemption."""
         criterion = self.criterion
         limits = criterion.get("limits") or {}
         lines = written_lines(criterion)
-        if any(criterion.get(key) for key in ("like", "use", "registered")):
+        has_rule_elsewhere = any(criterion.get(key) for key in ("like", "use", "registered"))
+        if has_rule_elsewhere:
             raise NoSentenceError
         if criterion.get("combine") not in (None, "sum") or limits.keys() - set(LIMITS):
             raise NoSentenceError
@@ -121,18 +138,19 @@ class _Printer:
             rows.insert(0, f"{number}{sentence_of(criterion, self.measures, self.language)}.")
         if not rows:
             raise NoSentenceError
-        terms = [
+        closing = [
             self.say(f"limit_{key}", points=self.points(limits[key]))
             for key in LIMITS
             if limits.get(key) is not None
         ]
         if criterion.get("not_applicable"):
-            terms.append(self.say(f"exempt_{criterion['not_applicable']}"))
-        if terms:
-            rows.append(" ".join(f"{term}." for term in terms))
+            closing.append(self.say(f"exempt_{criterion['not_applicable']}"))
+        if closing:
+            rows.append(" ".join(f"{sentence}." for sentence in closing))
         return "\n".join(rows)
 
     def rows(self, line: Body) -> Iterator[str]:
+        """Yield the sentence of a line, or for a group a heading and then each member after a dash."""
         group = next((key for key in GROUPS if key in line), None)
         if group is None:
             yield f"{self.line(line)}."
@@ -143,6 +161,7 @@ class _Printer:
         yield from (f"- {self.line(member)}." for member in line[group])
 
     def line(self, line: Body) -> str:
+        """Return the sentence of a single line: its question, numbered if there are several, and then its rule."""
         effect = next((key for key in (*EFFECTS, "veto") if key in line), None)
         if effect is None or line.keys() - _LINE_KEYS - set(CARRIED_KEYS):
             raise NoSentenceError
@@ -150,6 +169,7 @@ class _Printer:
             "points": line.get("points", self.criterion.get("points")),
             **line.get("with", {}),
         }
+        # Points that every unit starts with need no question.
         if (effect, line[effect]) == ("award", "core.full"):
             return self.with_riders(self.say("full", points=self.points(settings["points"])), line)
         name = question_of(line)
@@ -158,6 +178,7 @@ class _Printer:
         rule = self.with_riders(self.rule(line, effect, settings, self.measures[name]), line)
         title = quotable_title(self.measures[name].get("title"))
         is_title = title == quotable_title(self.criterion.get("title"))
+        # The criterion's own title is not repeated for entered points, nor if it is long.
         if is_title and line[effect] == "core.graded":
             text = rule[0].upper() + rule[1:]
         elif is_title and len(title) > MAX_REPEATED_TITLE:
@@ -167,6 +188,7 @@ class _Printer:
         return f"({self.questions.index(name) + 1}) {text}" if len(self.questions) > 1 else text
 
     def with_riders(self, text: str, line: Body) -> str:
+        """Return *text* followed by the line's cap, its rounding, and its need of the full standard points."""
         if line.get("at_most") is not None:
             text = self.say("with_at_most", rest=text, points=self.points(line["at_most"]))
         if line.get("round_to") is not None:
@@ -177,9 +199,10 @@ class _Printer:
         return self.say("with_only_if", rest=text) if line.get("only_if") else text
 
     def rule(self, line: Body, effect: str, settings: dict[str, Any], measure: Body) -> str:
+        """Return the words for a line's rule and settings, without its question."""
         rule = line[effect]
         (source,) = line["from"].values()
-        if isinstance(source, Mapping):
+        if isinstance(source, Mapping):  # a computed figure, and not a measure
             return self.shares(line, effect, settings, source)
         if effect == "veto":
             if rule != "core.if_any" or not number_of(settings.get("lose")):
@@ -187,6 +210,7 @@ class _Printer:
             return self.say("veto")
         if rule == "core.graded":
             return self.entered(effect, settings)
+        # The forms are for whole steps. That parts of a step count too is said in a rider.
         counts_parts = settings.get("steps_of") == "part"
         if counts_parts:
             settings["steps_of"] = "whole"
@@ -197,6 +221,7 @@ class _Printer:
         raise NoSentenceError
 
     def entered(self, effect: str, settings: Body) -> str:
+        """Return the words for points that a person enters, with their maximum and an unusual step."""
         text = self.say(f"entered_{effect}")
         if effect == "award" or number_of(settings["points"]) != NO_MAXIMUM:
             text = self.say("with_most", rest=text, points=self.points(settings["points"]))
@@ -206,43 +231,45 @@ class _Printer:
         return text
 
     def shares(self, line: Body, effect: str, settings: Body, source: Body) -> str:
-        """Return the sentence of `(b/a) × 1 + (c/a) × 0,5`, which `import` writes as one ratio in per cent."""
+        """Return the sentence of `(b/a) × 1 + (c/a) × 0,5`, which `import` writes as one ratio in per cent.
+
+        That is 100 × (1·b + 0.5·c) / a, scored in proportion up to 100 times the largest weight. Any other ratio
+        has no sentence.
+        """
         ratio = source["ratio"]
         weights = ratio["of"].get("sum") if isinstance(ratio.get("of"), Mapping) else None
         if line[effect] != "core.proportional" or not isinstance(weights, Mapping):
             raise NoSentenceError
         most = max(map(number_of, weights.values()))
-        numbers = (
-            settings["points"],
-            settings.get("target"),
-            source.get("low"),
-            source.get("high"),
+        is_as_imported = (
+            number_of(settings["points"]) == most
+            and number_of(settings.get("target")) == _PERCENT * most
+            and number_of(source.get("low")) == 0
+            and number_of(source.get("high")) == _PERCENT * most
+            and settings.get("exceed") == "stop"
         )
-        is_plain = [*map(number_of, numbers)] == [most, _PERCENT * most, 0, _PERCENT * most]
-        if (
-            not is_plain
-            or settings.get("exceed") != "stop"
-            or weights.keys() - self.measures.keys()
-        ):
+        if not is_as_imported or weights.keys() - self.measures.keys():
             raise NoSentenceError
         parts = (
             self.say(
                 "share",
                 name=f"“{quotable_title(self.measures[name]['title'])}”",
-                points=self.points(n),
+                points=self.points(weight),
             )
-            for name, n in weights.items()
+            for name, weight in weights.items()
         )
         if_zero = self.amount(effect, number_of(ratio.get("if_zero")) / _PERCENT)
         return self.say("shares", shares="; ".join(parts), worth=if_zero)
 
     def amount(self, effect: str, value: object) -> str:
+        """Return points with the verb of their effect: “trừ 2 điểm” (take 2 points)."""
         return self.say(effect, points=self.points(value))
 
     def filled(self, form: Form, effect: str, settings: Body, measure: Body) -> str:
+        """Return the sentence of *form* with a setting in each gap: an amount, bare points, a table or a figure."""
         if form.unit and measure.get("unit") not in (None, form.unit):
             raise NoSentenceError
-        sign = "%" if measure.get("unit") == "percent" else ""
+        percent_sign = "%" if measure.get("unit") == "percent" else ""
         gaps = {}
         for gap in gaps_of(form.key):
             value = settings.get(SETTING_OF_GAP.get(gap, gap))
@@ -251,19 +278,27 @@ class _Printer:
             elif gap in POINTS_GAPS:
                 gaps[gap] = self.points(value)
             elif gap in ("levels", "table"):
-                gaps[gap] = self.table(effect, value, measure, sign)
+                gaps[gap] = self.table(effect, value, measure, percent_sign)
             elif value == REGISTERED:
                 gaps[gap] = self.say("registered")
             else:
                 number = show_number(number_of(value), self.language)
-                gaps[gap] = number + ("%" if gap == "share" else sign)
+                # The gap `share` is a per cent of the target, whatever the measure's unit.
+                gaps[gap] = number + ("%" if gap == "share" else percent_sign)
         return self.say(form.key, **gaps)
 
-    def table(self, effect: str, table: object, measure: Body, sign: str) -> str:
+    def table(self, effect: str, table: object, measure: Body, percent_sign: str) -> str:
+        """Return the bands of a figure, or the named levels of a measure, each with its amount.
+
+        A measure lists its levels from the lowest. Those of an award are printed from the best.
+        """
         if not isinstance(table, Mapping):
             raise NoSentenceError
         if measure.get("unit") != "level":
-            rows = (self.band(str(key), self.amount(effect, n), sign) for key, n in table.items())
+            rows = (
+                self.band(str(key), self.amount(effect, points), percent_sign)
+                for key, points in table.items()
+            )
             return "; ".join(rows)
         names = measure.get("names") or ()
         if table.keys() != set(names):
@@ -275,19 +310,20 @@ class _Printer:
             for name in (reversed(names) if effect == "award" else names)
         )
 
-    def band(self, written: str, amount: str, sign: str) -> str:
+    def band(self, written: str, amount: str, percent_sign: str) -> str:
+        """Return a band with its amount: `80 ..< 90` is “từ 80% đến dưới 90% …” (from 80 % to below 90 %)."""
         if written == "otherwise":
             return self.say("band_otherwise", amount=amount)
         band = Band.parse(written, lambda limit: number_of(limit.strip()))
+        # Whether each limit belongs to the band; None where it has no such limit.
         ends = (
             None if band.low is None else band.with_low,
             None if band.high is None else band.with_high,
         )
-        key = next(key for key, has_ends in BAND_ENDS.items() if has_ends == ends)
-        low, high = (
-            show_number(limit or Fraction(0), self.language) + sign
-            for limit in (band.low, band.high)
-        )
+        key = next(key for key, its_ends in BAND_ENDS.items() if its_ends == ends)
         if band.low == band.high:
             key = "band_exactly"
+        # The sentence has no gap for a missing limit, so the 0 in its place is not printed.
+        low = show_number(band.low or Fraction(0), self.language) + percent_sign
+        high = show_number(band.high or Fraction(0), self.language) + percent_sign
         return self.say(key, low=low, high=high, amount=amount)

@@ -1,5 +1,9 @@
 """The fixed sentences of a reading: which rule each one states, and how its gaps are written and read.
 
+A *reading* is a rule as the worksheet Review shows it. Its sentences stand in the catalogue `reading`, each under a
+*key*, with *gaps* for the values: `per_case` is “mỗi trường hợp {each}” (for each case …). An *effect* is an award,
+a bonus or a penalty, and an *amount* is points with the verb of their effect: “trừ 2 điểm” (take 2 points).
+
 These are no wordings of offices. One catalogue entry both prints a line and matches it again, so nothing is guessed.
 """
 
@@ -32,6 +36,7 @@ class Form:
     """A sentence that states a rule of `core` over one question.
 
     Attributes:
+        evidence: the name under `from` by which the rule takes its measure.
         unit: that of the answer; empty for any figure.
         fixed: the settings that the words of the sentence imply.
     """
@@ -83,6 +88,7 @@ BAND_ENDS: Mapping[str, tuple[bool | None, bool | None]] = FrozenDict(
 )
 
 _NUMBER = r"-?\d[\d.,/]{0,30}(?<=\d)"
+# “0,5 điểm”, or the number alone.
 _POINTS = rf"{_NUMBER}(?: ?(?:điểm|đ|points?))?"
 
 
@@ -107,6 +113,7 @@ def match(key: str, text: str, language: Language) -> dict[str, str] | None:
 
 @cache
 def _pattern(key: str, language: Language) -> re.Pattern[str]:
+    """Return the pattern of a fixed sentence, with a named group for each gap."""
     parts = []
     for words, gap, _, _ in Formatter().parse(word(f"reading.{key}").in_(language)):
         # Who edits a sentence may drop or add a comma or a colon.
@@ -117,12 +124,19 @@ def _pattern(key: str, language: Language) -> re.Pattern[str]:
 
 
 def _gap_pattern(gap: str, language: Language) -> str:
-    if gap in AMOUNT_GAPS:
+    """Return the pattern of what may stand in a gap."""
+    if gap in AMOUNT_GAPS:  # “trừ 2 điểm” (take 2 points); the verb may be missing
         verbs = "|".join(_verb(effect, language) for effect in EFFECTS)
         return rf"(?:(?:{verbs}) )?{_POINTS}"
-    if gap in FIGURE_GAPS:
+    if gap in FIGURE_GAPS:  # “90%”, or the words for a registered target
         return rf"{_NUMBER}(?: ?%)?|{say('reading.registered', language)}"
-    return {"number": _NUMBER, "name": r"“\d+”"}.get(gap, _POINTS if gap in POINTS_GAPS else ".+")
+    if gap in POINTS_GAPS:
+        return _POINTS
+    if gap == "number":
+        return _NUMBER
+    if gap == "name":  # a quotation, which has been replaced by its number
+        return r"“\d+”"
+    return ".+"
 
 
 def _verb(effect: str, language: Language) -> str:

@@ -1,4 +1,13 @@
-"""One fixed sentence of a reading as the line that it states."""
+"""One fixed sentence of a reading as the line that it states.
+
+A *reading* is a rule as the worksheet Review shows it. “mỗi trường hợp trừ 2 điểm” (for each case take 2 points)
+states `{"penalty": "core.per_case", "with": {"each": 2}, …}`. Matching a sentence gives its *gaps*, the texts of its
+values by name. A *rider* is an ending such as “, tối đa 5 điểm” (at most 5 points). A line's *effect* is award,
+bonus or penalty, and an *amount* is points with the verb of their effect.
+
+Each quotation has been replaced by its position in *quotations*, as in `“0”`. Until the measure of a line is known,
+its `from` is only a list of the names that the rule takes.
+"""
 
 from __future__ import annotations
 
@@ -42,12 +51,13 @@ _CHOICES = ("level", "yes_no")
 
 
 @frozen
-class Asked:
-    """The answers that a sentence needs.
+class Question:
+    """What a sentence needs of the measure that it asks for.
 
     Attributes:
         unit: empty where any figure will do.
         reach: a value that must be possible.
+        names: those of its levels.
         title: its own title, where the sentence asks more than one question.
     """
 
@@ -67,16 +77,18 @@ class Asked:
         unit = measure.get("unit")
         if self.unit == "level":
             return sorted(map(quotable_title, measure.get("names") or ())) == sorted(self.names)
+        # Without a unit of its own, it takes any figure, but no level and no yes or no.
         if unit is not None and unit != self.unit and (self.unit or unit in _CHOICES):
             return False
         try:
             high = number_of(measure.get("high", self.reach))
         except NoSentenceError:
             return False
+        # The upper limit of entered points is their maximum, so it must be the same.
         return self.reach == high if self.unit == "points" else self.reach <= high
 
     def new_quantity(self) -> Body:
-        """Return the keys of a new measure for it."""
+        """Return the unit and limits of a new measure for it; a figure gets ample room above its reach."""
         if self.unit in _CHOICES:
             return {"unit": self.unit, "names": list(self.names) or None}
         if self.unit in ("count", "day"):
@@ -95,7 +107,11 @@ class Asked:
 
 
 def split_riders(text: str, language: Language) -> tuple[str, dict[str, str]]:
-    """Return a sentence without what follows its rule, such as a cap, and the number of each such rider."""
+    """Return a sentence without its riders, and the text of each rider's number; that is empty if it has none.
+
+    >>> split_riders("mỗi trường hợp trừ 1 điểm, tối đa 3 điểm", "vi")
+    ('mỗi trường hợp trừ 1 điểm', {'at_most': '3 điểm'})
+    """
     riders: dict[str, str] = {}
     for _ in _RIDERS:  # in whatever order they were typed
         for key in _RIDERS:
@@ -110,36 +126,48 @@ def read_line(
     standard: Fraction,
     quotations: Sequence[str],
     language: Language,
-    measure_for: Callable[[Asked], str],
+    measure_for: Callable[[Question], str],
 ) -> dict[str, Any]:
     """Return the line that *text* states in a criterion of so many *standard* points.
+
+    *measure_for* gives the id of a measure, old or new, that answers a question.
 
     Raises:
         NoSentenceError: it is none of the fixed sentences.
     """
     rule, riders = split_riders(text, language)
     reader = _LineReader(standard, quotations, language, riders)
-    line, asked = reader.read(rule)
+    line, question = reader.read(rule)
     for key in ("at_most", "round_to"):
         if key in riders:
             line[key] = typed_number(riders.pop(key), language)
     if riders.pop("only_if", None) is not None:
         line["only_if"] = "full"
-    if riders:
+    if riders:  # the reader has taken out those that its rule can have
         raise NoSentenceError
     if line.get("points") == standard:
         del line["points"]
-    if reader.shares:
-        weights = {measure_for(Asked("", title=title)): n for title, n in reader.shares.items()}
-        line["from"]["actual"]["ratio"] |= {"of": {"sum": weights}, "to": measure_for(Asked(""))}
-    elif asked is not None:
-        line["from"] = dict.fromkeys(line["from"], measure_for(asked))
+    if reader.shares:  # each numerator is a question, and the sentence's own is the denominator
+        weights = {
+            measure_for(Question("", title=title)): points
+            for title, points in reader.shares.items()
+        }
+        line["from"]["actual"]["ratio"] |= {"of": {"sum": weights}, "to": measure_for(Question(""))}
+    elif question is not None:
+        line["from"] = dict.fromkeys(line["from"], measure_for(question))
     return line
 
 
 @define
 class _LineReader:
-    """Reads the gaps of one sentence, and notes what they say about its effect and its question."""
+    """Reads the gaps of one sentence, and notes what they say about its effect and its question.
+
+    Attributes:
+        riders: those that are not used yet; it removes each that it uses.
+        effects: those of the amounts read so far.
+        figures: the values that the question must be able to reach.
+        shares: the points of each numerator by its title, in a sentence of shares.
+    """
 
     standard: Fraction
     quotations: Sequence[str]
@@ -150,11 +178,14 @@ class _LineReader:
     is_percent: bool = False
     shares: dict[str, Fraction] = field(factory=dict)
 
-    def read(self, text: str) -> tuple[dict[str, Any], Asked | None]:
+    def read(self, text: str) -> tuple[dict[str, Any], Question | None]:
+        """Return the line of a sentence without riders, and its question; None if it has none, or several."""
         if gaps := self._match("full", text):
             return {"award": "core.full", "points": self._number(gaps["points"])}, None
         if self._match("veto", text) is not None:
-            return {"veto": "core.if_any", "with": {"lose": 1}, "from": ["count"]}, Asked("count")
+            return {"veto": "core.if_any", "with": {"lose": 1}, "from": ["count"]}, Question(
+                "count"
+            )
         for effect in EFFECTS:
             if self._match(f"entered_{effect}", text) is not None:
                 return self._entered(effect)
@@ -172,11 +203,11 @@ class _LineReader:
         return typed_number(text, self.language)
 
     def _amount(self, text: str) -> Fraction:
+        """Return the points of an amount, and note its effect. Without a verb, it is an award."""
         effect, points = typed_amount(text, self.language)
-        if points and effect is None:
-            effect = "award"
-        if effect is not None and (points or effect != "award"):
-            self.effects.add(effect)
+        # “0 điểm” and “được 0 điểm” (get 0 points) also fit among bonuses or penalties.
+        if points or effect not in (None, "award"):
+            self.effects.add(effect or "award")
         return points
 
     def _effect(self) -> str:
@@ -186,6 +217,7 @@ class _LineReader:
         return next(iter(self.effects), "award")
 
     def _figure(self, text: str) -> Fraction:
+        """Return a target or a limit, and note it and its per cent sign for the question."""
         self.is_percent |= text.endswith("%")
         self.figures.append(typed_number(text, self.language, may_group=not text.endswith("%")))
         return self.figures[-1]
@@ -193,7 +225,8 @@ class _LineReader:
     def _quoted(self, name: str) -> str:
         return self.quotations[int(name.strip("“”"))]
 
-    def _entered(self, effect: str) -> tuple[dict[str, Any], Asked]:
+    def _entered(self, effect: str) -> tuple[dict[str, Any], Question]:
+        """Return the line and question for points that a person enters; riders may give their maximum and step."""
         most = self.riders.pop("most", None) or self.riders.pop("at_most", None)
         points = self.standard if effect == "award" else NO_MAXIMUM
         if most is not None:
@@ -201,9 +234,10 @@ class _LineReader:
         step = self._number(self.riders.pop("step")) if "step" in self.riders else USUAL_STEP
         line = {effect: "core.graded", "points": points, "with": {"step": step}, "from": ["given"]}
         decimals = max(ENTERED_DECIMALS, decimal_places(step) or 0)
-        return line, Asked("points", points, decimals=decimals)
+        return line, Question("points", points, decimals=decimals)
 
     def _shares(self, gaps: dict[str, str]) -> dict[str, Any]:
+        """Return the line for `(b/a) × 1 + (c/a) × 0,5`, as one ratio in per cent. `read_line` adds its measures."""
         for part in gaps["shares"].split(";"):
             share = self._match("share", part)
             if share is None:
@@ -218,25 +252,30 @@ class _LineReader:
             "from": {"actual": {"ratio": ratio, "low": 0, "high": FULL_PERCENT * most}},
         }
 
-    def _of_form(self, form: Form, gaps: dict[str, str]) -> tuple[dict[str, Any], Asked]:
+    def _of_form(self, form: Form, gaps: dict[str, str]) -> tuple[dict[str, Any], Question]:
+        """Return the line and question of a sentence whose gaps are the settings of one rule."""
         settings = {SETTING_OF_GAP.get(gap, gap): self._setting(gap, gaps[gap]) for gap in gaps}
         settings |= form.fixed
         if "steps_of" in settings and self.riders.pop("parts", None) is not None:
             settings["steps_of"] = "part"
-        own = {"points": settings.pop("points")} if "points" in settings else {}
-        line = {self._effect(): form.rule, **own, "with": settings or None, "from": [form.evidence]}
-        if form.unit:
-            return line, Asked(form.unit, names=tuple(settings.get("levels", ())))
+        own_points = {"points": settings.pop("points")} if "points" in settings else {}
+        line = {
+            self._effect(): form.rule,
+            **own_points,
+            "with": settings or None,
+            "from": [form.evidence],
+        }
+        if form.unit:  # the rule fixes what is asked, such as a count or a level
+            return line, Question(form.unit, names=tuple(settings.get("levels", ())))
         reach = max(self.figures, default=Fraction(0))
-        if form.key in (
-            "stepped",
-            "higher",
-        ):  # such a rule gives nothing unless its start is passed
+        # These rules give nothing unless their start is passed.
+        if form.key in ("stepped", "higher"):
             reach += Fraction(1, 100)
         decimals = max([DECIMALS, *(decimal_places(figure) or 0 for figure in self.figures)])
-        return line, Asked("percent" if self.is_percent else "", reach, decimals=decimals)
+        return line, Question("percent" if self.is_percent else "", reach, decimals=decimals)
 
     def _setting(self, gap: str, text: str) -> Any:
+        """Return the value in a gap: points, a table of levels or bands, a registered target, or a figure."""
         if gap in AMOUNT_GAPS:
             return self._amount(text)
         if gap in (*POINTS_GAPS, "share"):
@@ -245,12 +284,13 @@ class _LineReader:
             return self._levels(text.split(";"))
         if gap == "table":
             rows = [self._band(part) for part in text.split(";")]
-            if len(dict(rows)) < len(rows):
+            if len(dict(rows)) < len(rows):  # a band stands twice
                 raise NoSentenceError
             return dict(rows)
         return REGISTERED if self._match("registered", text) is not None else self._figure(text)
 
     def _levels(self, parts: Sequence[str]) -> dict[str, Fraction]:
+        """Return the points of each named level, from the lowest. A name may stand only once."""
         levels = {}
         for part in parts:
             level = self._match("level", part)
@@ -260,6 +300,7 @@ class _LineReader:
         return dict(sorted(levels.items(), key=lambda level: level[1]))
 
     def _band(self, text: str) -> tuple[str, Fraction]:
+        """Return a band as a covenant writes it, and its points: `< 80` and 2 for “dưới 80% được 2 điểm”."""
         if gaps := self._match("band_otherwise", text):
             return "otherwise", self._amount(gaps["amount"])
         if gaps := self._match("band_exactly", text):
@@ -269,6 +310,7 @@ class _LineReader:
                 low, high = (
                     self._figure(gaps[end]) if end in gaps else None for end in ("low", "high")
                 )
+                # A band `above 100` needs answers that pass 100.
                 if low is not None and with_low is False:
                     self.figures.append(low + Fraction(1, 100))
                 band = Band(low, high, with_low is not False, with_high is not False)

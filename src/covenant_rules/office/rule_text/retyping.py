@@ -1,7 +1,11 @@
 """A reading that is typed back, edited or not, becomes the lines of its criterion.
 
-A question that is asked as before keeps its measure, and so the figures that units have reported for it.
-A sentence that is none of the fixed ones goes to the grammar.
+A *reading* is a rule in the fixed sentences of the worksheet Review: `(1) Hỏi “Số vụ”: mỗi trường hợp trừ 1 điểm`
+(question 1, ask for the cases: for each take 1 point). Before matching, each quotation is replaced by its position
+in *quotations*.
+
+A question that is asked as before keeps its measure, and so the figures that units have reported for it. A sentence
+that is none of the fixed ones goes to the *grammar*, which reads an office's own words.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from covenant_rules.office.rule_text.reading_forms import (
     quotable_title,
     typed_number,
 )
-from covenant_rules.office.rule_text.retyped_lines import Asked, read_line, split_riders
+from covenant_rules.office.rule_text.retyped_lines import Question, read_line, split_riders
 from covenant_rules.office.rule_text.statements import NotUnderstoodError, Origin
 from covenant_rules.office.rule_text.target_sentence import (
     StatedTarget,
@@ -43,7 +47,12 @@ _MAX_SENTENCE = 4_000  # this bounds the time of the patterns
 
 @frozen
 class _Sentence:
-    """A sentence in which each quotation is replaced by its number, as in `Hỏi “0”: …`."""
+    """A sentence in which each quotation is replaced by its number, as in `Hỏi “0”: …`.
+
+    Attributes:
+        number: that of its question, from the `(1)` before it.
+        is_member: whether a dash puts it into the group above it.
+    """
 
     text: str
     number: int | None
@@ -75,6 +84,8 @@ def read_back(
 
 
 def _sentences(text: str, quotations: list[str]) -> Iterator[_Sentence]:
+    """Yield the sentences of *text*, and append each quotation that they hold to *quotations*."""
+
     def set_aside(quotation: re.Match[str]) -> str:
         quotations.append(quotable_title(quotation[0][1:-1]))
         return f"“{len(quotations) - 1}”"
@@ -85,10 +96,12 @@ def _sentences(text: str, quotations: list[str]) -> Iterator[_Sentence]:
             opening = re.match(r"(- ?)?(?:\((\d{1,3})\) ?)?", part)
             assert opening is not None
             if words := part[opening.end() :].strip(" .:"):
-                yield _Sentence(words, int(opening[2]) if opening[2] else None, bool(opening[1]))
+                dash, number = opening.groups()
+                yield _Sentence(words, int(number) if number else None, is_member=bool(dash))
 
 
 def _is_of_reading(sentence: str, language: Language) -> bool:
+    """Say whether a sentence begins as only a reading does: with a question, starting points or entered points."""
     if len(sentence) > _MAX_SENTENCE:
         return False
     bare, _ = split_riders(sentence, language)
@@ -98,45 +111,61 @@ def _is_of_reading(sentence: str, language: Language) -> bool:
 
 @define
 class _Retyper:
+    """Reads the sentences of one reading into *writer*.
+
+    Attributes:
+        criterion: the old one, whose questions may be asked again.
+        measure_ids: the measure of each question so far, by its number, title and kind.
+        old_lines: the old criterion's lines that no new line has taken over yet.
+    """
+
     writer: Writer
     criterion: Body
     measures: Body
     read_words: Callable[[str], Writer]
     quotations: list[str]
     language: Language
-    asked: dict[tuple[int | None, str, str], str] = field(factory=dict)
+    measure_ids: dict[tuple[int | None, str, str], str] = field(factory=dict)
     old_lines: list[Body] = field(factory=list)
 
     def read(self, sentences: list[_Sentence]) -> None:
+        """Write the lines, limits and measures that the sentences state."""
         self.old_lines = list(single_lines(self.criterion))
         lines: list[dict[str, Any]] = []
-        members: list[Body] | None = None
-        others = []
+        open_group: list[Body] | None = None  # the members of the last group, which is in *lines*
+        for_grammar = []
         for sentence in sentences:
             try:
                 if len(sentence.text) > _MAX_SENTENCE:
                     raise NoSentenceError  # noqa: TRY301  (the same message as for any other)
                 if group := self._group(sentence.text):
                     lines.append(group)
-                    members = next(iter(group.values()))
+                    open_group = next(iter(group.values()))
                 elif not _is_of_reading(sentence.text, self.language):
                     # A short form in English is completed from the Vietnamese reading.
                     languages: tuple[Language, ...] = (self.language, "en")
-                    if not any(self._take_term(sentence.text, one) for one in languages):
-                        others.append(self._unquoted(sentence.text))
+                    if not any(
+                        self._take_limit_or_exemption(sentence.text, language)
+                        for language in languages
+                    ):
+                        for_grammar.append(self._unquoted(sentence.text))
                 elif target := read_target(sentence.text, self.quotations, self.language):
                     self._take_target(target, sentence.number)
-                elif sentence.is_member and members is not None:
-                    members += self._lines(sentence)
+                elif sentence.is_member and open_group is not None:
+                    open_group += self._lines(sentence)
                 else:
                     lines += self._lines(sentence)
-                    members = None
+                    open_group = None
             except NoSentenceError:
                 raise NotUnderstoodError(
                     Origin(), "clause", self._unquoted(sentence.text)
                 ) from None
-        if others:
-            lines += self._worded("\n".join(others))
+        if for_grammar:
+            lines += self._worded("\n".join(for_grammar))
+        self._write(lines)
+
+    def _write(self, lines: list[dict[str, Any]]) -> None:
+        """Give the writer its lines. If nothing earns the standard points, a unit starts with them."""
         writer = self.writer
         writer.lines = [WrittenLine(line) for line in lines]
         has_award = any("award" in member for line in writer.lines for member in line.members)
@@ -145,9 +174,11 @@ class _Retyper:
         writer.settle_questions()
 
     def _unquoted(self, text: str) -> str:
+        """Return *text* with its quotations back in place of their numbers."""
         return re.sub(r"“(\d+)”", lambda number: f"“{self.quotations[int(number[1])]}”", text)
 
     def _group(self, text: str) -> dict[str, Any] | None:
+        """Return an empty group with its cap, if *text* is a heading such as “Cộng điểm các ý sau” (these add up)."""
         bare, riders = split_riders(text, self.language)
         for key in GROUPS:
             if match(key, bare, self.language) is not None and riders.keys() <= {"at_most"}:
@@ -155,7 +186,7 @@ class _Retyper:
                 return {key: [], **caps}
         return None
 
-    def _take_term(self, text: str, language: Language) -> bool:
+    def _take_limit_or_exemption(self, text: str, language: Language) -> bool:
         """Take a limit or an exemption of the whole criterion; say whether *text* is one."""
         for key in LIMITS:
             if gaps := match(f"limit_{key}", text, language):
@@ -172,6 +203,7 @@ class _Retyper:
         writer = self.writer
         if writer.indicator:
             raise NoSentenceError  # a criterion has only one
+        # An old measure with the same title and unit is kept; else a new one is added.
         for name in self._old_measures(number):
             measure = self.measures.get(name)
             if isinstance(measure, Mapping) and question_name(measure) == target.name:
@@ -182,11 +214,12 @@ class _Retyper:
             name = writer.declare("", measure["title"], measure)
         if target.merge:
             writer.measures[name] = {**writer.measures[name], "merge": target.merge}
-        self.asked[number, quotable_title(measure["title"]), "figure"] = name
+        self.measure_ids[number, quotable_title(measure["title"]), "figure"] = name
         indicator = {"figure": name, "better": target.better}
         writer.indicator = {"indicator": indicator, "with": target.settings}
 
     def _lines(self, sentence: _Sentence) -> list[dict[str, Any]]:
+        """Return the line of a sentence. If its rule is no fixed one, the grammar reads that, and may give several."""
         title = quotable_title(self.writer.title)
         rule = sentence.text
         if gaps := match("ask", rule, self.language):
@@ -195,8 +228,8 @@ class _Retyper:
         elif gaps := match("ask_title", rule, self.language):
             rule = gaps["rest"]
 
-        def measure_for(asked: Asked) -> str:
-            return self._measure(asked, asked.title or title, sentence.number)
+        def measure_for(question: Question) -> str:
+            return self._measure(question, question.title or title, sentence.number)
 
         try:
             line = read_line(rule, self.writer.points, self.quotations, self.language, measure_for)
@@ -205,14 +238,17 @@ class _Retyper:
         return [self._with_carried_keys(line)]
 
     def _worded(self, text: str, title: str | None = None) -> list[dict[str, Any]]:
-        """Return the lines that the grammar reads in *text*; a single question of theirs gets *title*."""
+        """Return the lines that the grammar reads in *text*, and take over their measures, notes and limits.
+
+        If they ask a single question, that gets *title*.
+        """
         worded = self.read_words(text)
-        lines = [dict(line.body) for line in worded.lines if line.clauses] or [
-            dict(line.body) for line in worded.lines
-        ]
-        asked = questions_of({"lines": lines})
+        # A line without clauses is one that the grammar added for the standard points.
+        stated = [line for line in worded.lines if line.clauses]
+        lines = [dict(line.body) for line in stated or worded.lines]
+        questions = questions_of({"lines": lines})
         for name, measure in worded.measures.items():
-            is_named = title is not None and asked == [name]
+            is_named = title is not None and questions == [name]
             self.writer.measures[name] = {**measure, "title": title} if is_named else measure
         self.writer.notes += worded.notes
         # The grammar adds a floor by itself; a reading has a sentence for it.
@@ -220,36 +256,37 @@ class _Retyper:
         self.writer.not_applicable = worded.not_applicable or self.writer.not_applicable
         return lines
 
-    def _measure(self, asked: Asked, title: str, number: int | None) -> str:
+    def _measure(self, question: Question, title: str, number: int | None) -> str:
         """Return the measure of a question: that of an earlier sentence, of the old rule, or a new one."""
-        key = (number, title, asked.kind)
+        key = (number, title, question.kind)
         known = {**self.measures, **self.writer.measures}
-        if key in self.asked and asked.fits(known[self.asked[key]]):
-            return self.asked[key]
+        if key in self.measure_ids and question.fits(known[self.measure_ids[key]]):
+            return self.measure_ids[key]
         for name in self._old_measures(number):
             measure = self.measures.get(name)
-            if name in self.asked.values() or not isinstance(measure, Mapping):
+            is_taken = name in self.measure_ids.values()
+            if is_taken or not isinstance(measure, Mapping):
                 continue
-            if quotable_title(measure.get("title")) == title and asked.fits(measure):
-                self.asked[key] = name
+            if quotable_title(measure.get("title")) == title and question.fits(measure):
+                self.measure_ids[key] = name
                 return name
-        repeated = self._repeated(asked, title)
-        self.asked[key] = repeated or self.writer.declare("", title, asked.new_quantity())
-        return self.asked[key]
+        repeated = self._repeated(question, title)
+        self.measure_ids[key] = repeated or self.writer.declare("", title, question.new_quantity())
+        return self.measure_ids[key]
 
-    def _repeated(self, asked: Asked, title: str) -> str | None:
+    def _repeated(self, question: Question, title: str) -> str | None:
         """Return the measure of an earlier sentence with the same question, whatever its number."""
-        if asked.kind == "points":
+        if question.kind == "points":
             return None  # each line of entered points has its own mark, under the same title
-        for (_, earlier_title, kind), name in self.asked.items():
-            if (earlier_title, kind) != (title, asked.kind):
+        for (_, earlier_title, kind), name in self.measure_ids.items():
+            if (earlier_title, kind) != (title, question.kind):
                 continue
-            if asked.fits(self.writer.measures.get(name) or self.measures[name]):
+            if question.fits(self.writer.measures.get(name) or self.measures[name]):
                 return name
             if kind == "figure" and name in self.writer.measures:
-                # A new measure reaches only as far as its first sentence needed.
-                wider = {**self.writer.measures[name], "high": asked.new_quantity()["high"]}
-                if asked.fits(wider):
+                # A new measure reaches only as far as its first sentence needed, so it may be widened.
+                wider = {**self.writer.measures[name], "high": question.new_quantity()["high"]}
+                if question.fits(wider):
                     self.writer.measures[name] = wider
                     return name
         return None
@@ -258,11 +295,15 @@ class _Retyper:
         """Return the measures of the old rule; of two with one title, that of the same number comes first."""
         names = questions_of(self.criterion)
         numbered = names[number - 1 : number] if number else []
-        parts = [name for line in self.old_lines for name in _numerators(line)]
-        return [*numbered, *names, *parts]
+        numerators = [name for line in self.old_lines for name in _numerators(line)]
+        return [*numbered, *names, *numerators]
 
     def _with_carried_keys(self, line: dict[str, Any]) -> dict[str, Any]:
-        effect = next(iter(line))
+        """Return *line* with what no sentence states, such as its id, from the old line of that effect and question.
+
+        Each old line serves only once. Levels get back the names that their measure stores.
+        """
+        effect = next(iter(line))  # the first key
         for old in self.old_lines:
             if effect in old and question_of(old) == question_of(line):
                 self.old_lines.remove(old)
@@ -279,6 +320,7 @@ class _Retyper:
 
 
 def _numerators(line: Body) -> list[str]:
+    """Return the measures that a line of shares divides; none for any other line."""
     try:
         return list(line["from"]["actual"]["ratio"]["of"]["sum"])
     except (KeyError, TypeError):

@@ -1,4 +1,10 @@
-"""The thresholds of the levels of one part, as bands of one figure."""
+"""The thresholds of the levels of one part, as bands of one figure.
+
+A *part* is clauses of which only one applies: “Từ 90%: 5 điểm; dưới 90%: 3 điểm” (from 90 %: 5 points; below: 3). A
+clause's `threshold` has the *band* of values for which it holds, their unit, and the other `words` of its condition.
+A clause with a `share` is a formula that gives points in proportion, and its `lead` is the words that head it. The
+*rest* is the clause for all other values.
+"""
 
 from __future__ import annotations
 
@@ -22,12 +28,16 @@ FULL_PERCENT = Fraction(100)
 MAX_PERCENT_OF_PLAN = Fraction(1000)  # per cent, where a plan may be passed
 LARGEST = Fraction(10**9)
 DECIMALS = 2
+# Units that may have decimals: “triệu” (million), “ha” or “giờ” (hours).
 _MEASURED = r"^(?:tỷ|tỉ|triệu|nghìn|ngàn|đồng|ha|km2?|m2?|km²|m²|tấn|tạ|kg|giờ|phút|điểm|lít|usd)$"
+# Words that do not say what is measured, such as `nếu` (if) and `đạt` (reaches).
 _FILLERS = (
     "nếu đạt có được từ thì hoàn thành tỷ tỉ lệ số mức trường hợp chỉ so với kế hoạch tiêu giao "
     "thực hiện theo của các trong năm tổng là còn"
 )
+# “vượt” (exceeds) or “giảm” (falls).
 _MOVES = r"\b(?:vượt|tăng|giảm|thiếu|hụt)\b"
+# Words that join or deny conditions: “nhưng” (but) or “không” (not).
 _JOINTS = r"\b(?:nhưng|hoặc|đồng thời|và|không|chưa|trừ)\b"
 
 
@@ -47,19 +57,21 @@ class Scale:
 
 
 def quantity_of(thresholds: Sequence[Threshold]) -> Quantity:
-    """Return what is reported so that it can be compared with *thresholds*."""
+    """Return what units report so that it can be compared with *thresholds*: a per cent, a count or a number."""
     limits = [limit for threshold in thresholds for limit in threshold.band.limits]
     decimals = max([DECIMALS, *(_decimals(limit) for limit in limits)])
     if any(threshold.unit == "%" for threshold in thresholds):
-        is_passed = max(limits) > FULL_PERCENT or any(
+        # “Trên 110%” (above 110 %) and “từ 100% trở lên” (100 % or more) show that it can pass 100.
+        may_pass_100 = max(limits) > FULL_PERCENT or any(
             threshold.band.low == FULL_PERCENT and threshold.band.high is None
             for threshold in thresholds
         )
-        high = max(MAX_PERCENT_OF_PLAN, 2 * max(limits)) if is_passed else FULL_PERCENT
+        high = max(MAX_PERCENT_OF_PLAN, 2 * max(limits)) if may_pass_100 else FULL_PERCENT
         return Quantity(Unit.PERCENT, ZERO, high, decimals)
     high = max(LARGEST, 1000 * max(limits))
     nouns = [threshold.unit for threshold in thresholds if threshold.unit]
     is_whole = all(limit.denominator == 1 for limit in limits)
+    # “3 vụ” (3 cases) is counted, but “3 ha” is measured.
     if is_whole and nouns and not any(search_pattern(_MEASURED, noun) for noun in nouns):
         return Quantity(Unit.COUNT, ZERO, high, 0)
     return Quantity(Unit.NUMBER, ZERO, high, decimals)
@@ -80,7 +92,9 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
         part = [_in_percent(clause) for clause in part]
     banded = [(clause.threshold, clause) for clause in part if clause.threshold]
     thresholds = [threshold for threshold, _ in banded]
-    if len(banded) < (1 if has_share or any(map(_is_rest, part)) else 2):
+    # One band makes a scale only beside a formula, or beside a clause for all other values.
+    fewest_bands = 1 if has_share or any(map(_is_rest, part)) else 2
+    if len(banded) < fewest_bands:
         return None
     if len({clause.lead for clause in part}) > 1 and not has_share:
         return None
@@ -98,7 +112,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
             rest = clause
         elif not _add_nothing_done(bands, clause, quantity):
             return None
-    return Scale(quantity, tuple(bands), rest, _prove(bands, quantity, rest))
+    return Scale(quantity, tuple(bands), rest, is_complete=_prove(bands, quantity, rest))
 
 
 def rises_and_falls(part: Sequence[Clause], title: str) -> bool:
@@ -112,16 +126,20 @@ def rises_and_falls(part: Sequence[Clause], title: str) -> bool:
 
 
 def _is_in_order(bands: Sequence[tuple[Band, Clause]]) -> bool:
+    """Say whether the points only rise, or only fall, from the lowest band to the highest."""
     points = [clause.points for _, clause in sorted(bands, key=_position)]
     return sorted(points) in (points, points[::-1])
 
 
 def _position(pair: tuple[Band, Clause]) -> tuple[Fraction, bool]:
+    """Return the key that sorts bands by their lower limit. No limit is negative, so one without any is first."""
     band, _ = pair
-    return -FULL_PERCENT if band.low is None else band.low, not band.with_low
+    low = -FULL_PERCENT if band.low is None else band.low
+    return low, not band.with_low
 
 
 def _is_rest(clause: Clause) -> bool:
+    """Say whether a clause is for all other values: it says “còn lại” (the rest), or is a formula without a band."""
     return bool(search_pattern(REST, clause.condition) or (clause.share and not clause.threshold))
 
 
@@ -130,6 +148,7 @@ def _in_percent(clause: Clause) -> Clause:
     threshold = clause.threshold
     if threshold is None or threshold.unit == "%" or max(threshold.band.limits) > 1:
         return clause
+    # Only a “tỷ lệ” (rate) or a quotient is a share of 1.
     if not search_pattern(r"t[ỷỉ] lệ|\w/\w", threshold.words):
         return clause
     band = threshold.band
@@ -137,21 +156,24 @@ def _in_percent(clause: Clause) -> Clause:
     return evolve(clause, threshold=Threshold(evolve(band, low=low, high=high), "%", ""))
 
 
-def _are_alike(thresholds: Sequence[Threshold], around: str, *, is_strict: bool) -> bool:
-    """Say whether the conditions differ in nothing but their bands."""
+def _are_alike(thresholds: Sequence[Threshold], context: str, *, is_strict: bool) -> bool:
+    """Say whether the conditions differ in nothing but their bands.
+
+    If *is_strict*, none may have a word that neither the first of them nor the *context* has, fillers aside.
+    """
     if len({threshold.unit for threshold in thresholds} - {""}) > 1:
         return False
-    joints = {frozenset(re.findall(_JOINTS, one.words.casefold())) for one in thresholds}
-    if len(joints) > 1:
+    conditions = [threshold.words for threshold in thresholds]
+    joining_words = {frozenset(re.findall(_JOINTS, words.casefold())) for words in conditions}
+    if len(joining_words) > 1:
         return False
-    moves = [bool(search_pattern(_MOVES, one.words)) for one in thresholds]
-    if any(moves) and any(
-        search_pattern(r"\b(?:đạt|hoàn thành)\b", one.words) and not is_move
-        for one, is_move in zip(thresholds, moves, strict=True)
-    ):
-        return False  # `vượt 10%` and `đạt 100%` count from different places
-    known = _words(f"{thresholds[0].words} {around} {_FILLERS}")
-    return not is_strict or all(_words(threshold.words) <= known for threshold in thresholds)
+    # “Vượt 10%” (10 % above) and “đạt 100%” (reaches 100 %) count from different places.
+    changes = [words for words in conditions if search_pattern(_MOVES, words)]
+    levels = [words for words in conditions if words not in changes]
+    if changes and any(search_pattern(r"\b(?:đạt|hoàn thành)\b", words) for words in levels):
+        return False
+    known = _words(f"{conditions[0]} {context} {_FILLERS}")
+    return not is_strict or all(_words(words) <= known for words in conditions)
 
 
 def _words(text: str) -> set[str]:
@@ -160,61 +182,73 @@ def _words(text: str) -> set[str]:
 
 def _unnested(bands: Sequence[tuple[Band, Clause]]) -> list[tuple[Band, Clause]]:
     """End each open band where the next begins: after `≥ 90`, `≥ 80` means `80 ..< 90`."""
-    result = []
-    for band, clause in bands:
-        others = [other for other, _ in bands if other != band and band.covers(other)]
-        if band.high is None and others:
-            first = min(others, key=lambda other: (other.low, not other.with_low))
-            if first.low != band.low or first.with_low != band.with_low:
-                band = evolve(band, high=first.low, with_high=not first.with_low)  # noqa: PLW2901
-        elif band.low is None and others and all(other.low is None for other in others):
-            last = max(others, key=lambda other: (other.high, other.with_high))
-            band = evolve(band, low=last.high, with_low=not last.with_high)  # noqa: PLW2901
-        result.append((band, clause))
-    return result
+    all_bands = [band for band, _ in bands]
+    return [(_without_inner(band, all_bands), clause) for band, clause in bands]
+
+
+def _without_inner(band: Band, bands: Sequence[Band]) -> Band:
+    """Return *band* cut off, at its open end, before those of *bands* that lie inside it."""
+    inner = [other for other in bands if other != band and band.covers(other)]
+    if band.high is None and inner:  # `≥ 80` around `≥ 90`
+        lowest = min(inner, key=lambda other: (other.low, not other.with_low))
+        if lowest.low != band.low or lowest.with_low != band.with_low:
+            return evolve(band, high=lowest.low, with_high=not lowest.with_low)
+    elif (
+        band.low is None and inner and all(other.low is None for other in inner)
+    ):  # `< 5` around `< 3`
+        highest = max(inner, key=lambda other: (other.high, other.with_high))
+        return evolve(band, low=highest.high, with_low=not highest.with_high)
+    return band
 
 
 def _add_nothing_done(bands: list[tuple[Band, Clause]], clause: Clause, quantity: Quantity) -> bool:
-    """Take `không có …` for the figure 0, unless a band gives that figure other points."""
-    if not search_pattern(NEGATION, clause.condition) or search_pattern(
-        r"\bhoặc không\b|\bnhưng\b", clause.condition
-    ):
+    """Take a clause such as “không có mô hình” (no model) for the figure 0, and say whether that fits.
+
+    For a count that no band holds, this appends a band of 0 to *bands*.
+    """
+    is_negation = search_pattern(NEGATION, clause.condition)
+    has_second_condition = search_pattern(r"\bhoặc không\b|\bnhưng\b", clause.condition)
+    if not is_negation or has_second_condition:
         return False
-    holder = next((other for band, other in bands if band.holds(ZERO)), None)
-    if holder is not None:
-        return not clause.points and bool(holder.share or not holder.points)
-    if not clause.points and quantity.unit is not Unit.COUNT:
-        return True  # what lies below all bands gets nothing anyway
+    at_zero = next((other for band, other in bands if band.holds(ZERO)), None)
+    if at_zero is not None:  # both must give nothing, as a formula does at 0
+        return not clause.points and bool(at_zero.share or not at_zero.points)
     if quantity.unit is not Unit.COUNT:
-        return False
+        return not clause.points  # what lies below all bands gets nothing anyway
     bands.append((Band(ZERO, ZERO), clause))
     return True
 
 
 def _prove(bands: Sequence[tuple[Band, Clause]], quantity: Quantity, rest: Clause | None) -> bool:
-    """Say whether the bands are complete; a gap is allowed only beyond the worst of them."""
+    """Say whether the bands hold every value.
+
+    Raises:
+        NotUnderstoodError: they overlap, or, without a *rest*, leave a gap that is not beyond the worst of them.
+    """
     columns = {"value": quantity}
     rows = tuple(Row((band,), clause.points) for band, clause in bands)
     proof = coverage(Table(("value",), rows, None), columns)
-    wrong = [(values, values) for values in proof.doubled]
+    # A range is its first and last row of values, and this table has one column.
+    faulty_ranges = [(values, values) for values in proof.doubled]
     if rest is None:
         ordered = sorted(bands, key=_position)
         least = min(clause.points for _, clause in bands)
         for gap in proof.gaps:
             (first,), (last,) = gap
-            is_below = first == quantity.low and ordered[0][1].points == least
-            is_above = last == quantity.high and ordered[-1][1].points == least
-            if not (is_below or is_above):
-                wrong.append(gap)
-    if wrong:
-        raise NotUnderstoodError(bands[0][1].origin, "gap", _in_words(wrong, quantity))
+            is_below_worst = first == quantity.low and ordered[0][1].points == least
+            is_above_worst = last == quantity.high and ordered[-1][1].points == least
+            if not (is_below_worst or is_above_worst):
+                faulty_ranges.append(gap)
+    if faulty_ranges:
+        raise NotUnderstoodError(bands[0][1].origin, "gap", _in_words(faulty_ranges, quantity))
     return not proof.gaps
 
 
 def values_around(part: Sequence[Clause]) -> Text | None:
     """Return the values on both sides of the only band of *part* that has points, if no clause speaks of them.
 
-    One of the two sides is better than the band, and would get nothing.
+    “Từ 80% đến 90%: 5 điểm” (80 to 90 %: 5 points) is such a band. One of its sides is better, and would get
+    nothing.
     """
     scored = [clause for clause in part if clause.points]
     thresholds = [clause.threshold for clause in part if clause.threshold]
@@ -222,18 +256,18 @@ def values_around(part: Sequence[Clause]) -> Text | None:
         return None
     band = thresholds[0].band
     if band.low == band.high:
-        return None  # who passes `đạt 90%` has reached it
+        return None  # a unit above “đạt 90%” (reaches 90 %) has reached it too
     columns = {"value": quantity_of(thresholds)}
     gaps = coverage(Table(("value",), (Row((band,), scored[0].points),), None), columns).gaps
     return _in_words(gaps, columns["value"]) if len(gaps) > 1 else None
 
 
-def _in_words(runs: Sequence[tuple[Values, Values]], quantity: Quantity) -> Text:
-    """Return runs of values as offices write bands. The highest value of *quantity* is ours, so it is not named."""
+def _in_words(ranges: Sequence[tuple[Values, Values]], quantity: Quantity) -> Text:
+    """Return ranges of values as offices write bands. The top of *quantity* is our own limit, so it is not named."""
     if quantity.unit is Unit.COUNT:
         quantity = evolve(quantity, unit=Unit.NUMBER)  # the row says what is counted
     texts = []
-    for (first,), (last,) in dict.fromkeys(runs):
+    for (first,), (last,) in dict.fromkeys(ranges):
         band = Band(first) if last == quantity.high else Band(first, last)
         texts.append(Text.each(partial(format_band, band, quantity)))
     if len(texts) > MAX_NAMED:

@@ -1,5 +1,9 @@
 """Which targets have the same rule, and their readings in parts, so that one part can be replaced.
 
+A target's *reading* is its fixed sentence on the worksheet Review. It ends with the *rule*: what a miss earns, and
+the bonus. A criterion *waits* while its rule is only “theo quy tắc chung” (by the shared rule). Its *paragraph* is
+its `wording`, the office's own text.
+
 A covenant does not store that criteria share a rule: they do while their stated settings are equal.
 """
 
@@ -67,7 +71,9 @@ def split_reading(text: str) -> TargetReading | None:
     """
     for language in _LANGUAGES:
         opening = say("reading.target_rule", language, miss="").partition(",")[0]
+        # The rule runs from its fixed opening to the full stop.
         rule = rf"(?:{opening}|{say('reading.target_shared', language)})(?:[^.\n]|\.\d)*"
+        # The verb, the quoted name, and perhaps a unit in brackets after it.
         question = r'[^“"\n]{1,20}(?:“[^”]*”|"[^"]*")(?: \([^()]*\))?'
         pattern = rf"({question})[ ,:]++([^“\n]{{1,200}}?)[ ,:]++({rule})(.*)"
         if parts := re.fullmatch(pattern, text, re.IGNORECASE | re.DOTALL):
@@ -105,6 +111,7 @@ def fixed_rule(rule: str, language: Language, points: Fraction | None = None) ->
 
 
 def _one_sentence(rule: str) -> str:
+    """Return a typed rule as one sentence, without quotation marks around it; its bonus may have been a second one."""
     return " ".join(rule.split()).strip(' .…“”"').replace(". ", "; ")
 
 
@@ -127,31 +134,35 @@ def find_shared_rules(
     *headings* says under which heading or content each criterion stands.
     """
     wordings = [str(criterion.get("wording") or "") for criterion in criteria]
-    waiting: dict[str, list[int]] = {}
-    targets = {}
+    waiting_by_paragraph: dict[str, list[int]] = {}
+    targets = {}  # by position: each criterion with the settings that its reading states
     for position, reading in enumerate(readings):
         if reading is None or not standard_points(criteria[position]):
             continue
         if refers_to_shared(reading.rule):
-            waiting.setdefault(wordings[position], []).append(position)
+            waiting_by_paragraph.setdefault(wordings[position], []).append(position)
             continue
         with suppress(NoSentenceError):
             settings = read_rule(reading.rule, reading.language)
             targets[position] = {**criteria[position], "with": settings}
 
-    members: dict[str, list[int]] = {}
+    # Bonuses of 1 point in 50 and 0.6 in 30 are one rule, if both were stated as 2 %.
+    members_by_text: dict[str, list[int]] = {}
     for position, amounts in zip(targets, stated_bonuses(targets.values()), strict=True):
         text = rule_text(targets[position]["with"] | amounts, language)
-        members.setdefault(text, []).append(position)
+        members_by_text.setdefault(text, []).append(position)
     rules = [
-        SharedRule(text, rows, _commonest([wordings[row] for row in rows]))
-        for text, rows in members.items()
+        SharedRule(text, members, _commonest([wordings[member] for member in members]))
+        for text, members in members_by_text.items()
     ]
-    unstated = [SharedRule("", rows, paragraph) for paragraph, rows in waiting.items()]
+    unstated = [
+        SharedRule("", members, paragraph) for paragraph, members in waiting_by_paragraph.items()
+    ]
     return [*_with_exceptions(rules, headings, language), *unstated]
 
 
 def _commonest(wordings: Sequence[str]) -> str:
+    """Return the most frequent wording that is not empty; of equally frequent ones, the shortest."""
     counts = Counter(filter(None, wordings))
     return max(counts, key=lambda wording: (counts[wording], -len(wording)), default="")
 
@@ -159,9 +170,9 @@ def _commonest(wordings: Sequence[str]) -> str:
 def _with_exceptions(
     rules: Sequence[SharedRule], headings: Sequence[Hashable], language: Language
 ) -> Iterator[SharedRule]:
-    """Yield the rules that need a shared row.
+    """Yield the rules that need a shared row: those of several criteria, and those that have exceptions.
 
-    An exception is one whose paragraph belongs to another rule, or that stands only beside a commoner one.
+    An exception is a rule whose paragraph belongs to another, or whose headings all have a commoner rule too.
     """
 
     def fits_words(rule: SharedRule) -> bool:
@@ -170,14 +181,17 @@ def _with_exceptions(
     def headings_of(rule: SharedRule) -> set[Hashable]:
         return {headings[member] for member in rule.members}
 
+    # A paragraph belongs to a rule that scores a miss as it says, and among those to the commonest.
     owners: dict[str, SharedRule] = {}
     for rule in sorted(rules, key=lambda rule: (not fits_words(rule), -len(rule.members))):
         owners.setdefault(rule.paragraph, rule)
     usual = [rule for rule in rules if not rule.paragraph or owners[rule.paragraph] is rule]
-    with_exceptions = {rule.paragraph for rule in rules if rule not in usual}
+    paragraphs_with_exceptions = {rule.paragraph for rule in rules if rule not in usual}
     for rule in rules:
         commoner = [other for other in usual if len(other.members) > len(rule.members)]
         is_outnumbered = any(headings_of(rule) <= headings_of(other) for other in commoner)
         is_exception = rule not in usual or is_outnumbered
-        if len(rule.members) > 1 or (rule.paragraph in with_exceptions and not is_exception):
+        if len(rule.members) > 1 or (
+            rule.paragraph in paragraphs_with_exceptions and not is_exception
+        ):
             yield evolve(rule, is_exception=is_exception)

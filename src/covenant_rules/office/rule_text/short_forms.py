@@ -1,4 +1,9 @@
-"""The short forms of a target's sentence: only its rule, or the words that stand for the shared rule."""
+"""The short forms that a person may type in place of a target's whole sentence.
+
+A target's *reading* is that sentence: its question, its direction, and then its *rule*, which says what a miss earns
+and the bonus. A short form is only the rule, or the *reference* “theo quy tắc chung” (by the shared rule). Further
+sentences may follow either.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,9 @@ from covenant_rules.office.rule_text.shared_rule import (
 from covenant_rules.text.language import say, word
 from covenant_rules.text.semantics import undone
 
+# The start of a sentence, perhaps with a verb such as “tính điểm ” (score).
 _BEFORE_REFERENCE = r'(?:^|(?<=[.;] )|(?<=\n))[“"]?(?:(?:tính|chấm|áp dụng)(?: điểm)? )?'
+# Its group is what ends the reference: punctuation, a bullet, “và ” (and), or an opening bracket.
 _AFTER_REFERENCE = r' *([.;,:”"\n]+|[-–+]|(?:và|and) |(?=\())?\s*'
 # After a semicolon, words about the target are a mistyped bonus, and no further question.
 _END_OF_RULE = r"(?i)\.\s|\n|;(?![^.;]*(?:%|chỉ tiêu|vượt|target))"
@@ -32,6 +39,7 @@ def whole_reading(
     With *points*, its per cents are worked out.
     """
     whole = split_reading(text)
+    # The cell has the whole sentence. Words that follow a reference in it become a sentence of their own.
     if whole is not None:
         added = text_around_shared_reference(whole.rule)
         if not added:
@@ -44,8 +52,10 @@ def whole_reading(
         return evolve(present, rule=reference)
     if rule := fixed_rule(text, present.language, points):
         return evolve(present, rule=rule)
+    # Earlier releases took nothing but these two for a short form.
     if undone("short-form-keeps-target"):
         return None
+    # “Theo quy tắc chung. Mỗi vụ trừ 2 điểm.” (By the shared rule. Less 2 points for each case.)
     if (added := text_around_shared_reference(text)) is not None:
         return _with_rule(present, reference, added)
     # The bonus may be a sentence of its own, so the longest rule is tried first.
@@ -66,15 +76,16 @@ def text_around_shared_reference(text: str) -> str | None:
     words = word("reading.target_shared")
     text = re.sub(r"[^\S\n]+", " ", text)
     pattern = f"{_BEFORE_REFERENCE}(?:{words.vi}|{words.en}){_AFTER_REFERENCE}"
-    found = re.search(pattern, text, re.IGNORECASE)
-    if found is None:
+    reference = re.search(pattern, text, re.IGNORECASE)
+    if reference is None:
         return None
-    after = text[found.end() :]
+    after = text[reference.end() :]
     # Review shows the words without a full stop, so a capital letter ends them too.
-    if after and found[1] is None and not after[0].isupper():
+    has_end_mark = reference[1] is not None
+    if after and not has_end_mark and not after[0].isupper():
         return None
-    after = re.sub(r"^\(([^()]*)\)\.?$", r"\1", after)
-    return f"{text[: found.start()]}{after}".strip("; \n")
+    after = re.sub(r"^\(([^()]*)\)\.?$", r"\1", after)  # without brackets around all of it
+    return f"{text[: reference.start()]}{after}".strip("; \n")
 
 
 def _with_rule(reading: TargetReading, rule: str, added: str) -> TargetReading:

@@ -1,6 +1,8 @@
 """The one guess whether a bonus that is stored in points was stated as a per cent.
 
-Covenants of 0.11.0, proposals and `apply_wording` hold only points.
+Covenants of 0.11.0, proposals and `apply_wording` hold only points. A bonus has the amounts `each`, for a step, and
+`most`, its cap. A *rule* is here one way to state a criterion's settings: of 50 standard points, `each: 1` may have
+been “1” or “2%”. A *row* is a criterion with all such rules.
 """
 
 from __future__ import annotations
@@ -20,7 +22,9 @@ from covenant_rules.rules.percent_bonus import AMOUNT_SETTINGS, MOST, percent_of
 from covenant_rules.text.arguments import require_type
 from covenant_rules.text.language import decimal_places, exact_text
 
+# “tối đa” (at most). Not `điểm tối đa`, which is the standard points.
 _CAP = r"(?<!điểm )tối đa|không (?:được )?(?:vượt )?quá|(?:nhiều|cao) nhất|at most"
+# “cộng 2% số điểm” (add 2 % of the points), or with the group `cap` “tối đa 3 điểm” (at most 3 points).
 _AMOUNT = (
     rf"(?:(?P<cap>{_CAP})[^\d.;,]{{0,30}}|(?P<verb>cộng|thưởng|add)(?: thêm)?:? )?"
     r"(?<![\d.,])(?P<number>\d{1,9}(?:[.,]\d{1,9})?) ?"
@@ -68,23 +72,25 @@ def stated_bonuses(criteria: Iterable[Mapping[str, Any]]) -> list[dict[str, str]
 
 
 def _row_of(criterion: Mapping[str, Any]) -> _Row:
+    """Return a criterion with every way to state its settings: each amount in points, or as an exact per cent."""
     require_type(criterion, Mapping, "criteria")
     wording = " ".join(str(criterion.get("wording") or "").split()).rstrip(".")
     settings = with_default_settings(criterion.get("with") or {})
     settings.pop(TARGET, None)
     has_percent = any(percent_of(settings.get(name)) is not None for name in AMOUNT_SETTINGS)
     points = _number(criterion.get("points")) or Fraction()
-    options = []
+    alternatives = []
     for name, value in settings.items():
         texts = [str(value)]
         if (percent := percent_of(value)) is not None:
             texts = [f"{exact_text(percent)}%"]
         elif name in AMOUNT_SETTINGS and (amount := _number(value)) is not None:
             texts = [unambiguous_text(amount)]
+            # A third of the points, say, cannot have been typed as a per cent.
             if points and not has_percent and decimal_places(amount / points) is not None:
                 texts.append(f"{exact_text(100 * amount / points)}%")
-        options.append([(name, text) for text in texts])
-    return _Row(points, wording, frozenset(map(frozenset, product(*options))), has_percent)
+        alternatives.append([(name, text) for text in texts])
+    return _Row(points, wording, frozenset(map(frozenset, product(*alternatives))), has_percent)
 
 
 def _number(value: object) -> Fraction | None:
@@ -95,7 +101,11 @@ def _number(value: object) -> Fraction | None:
 
 
 def _likeliest(row: _Row, likely: Mapping[_Row, frozenset[Rule]]) -> frozenset[Rule]:
-    """Return those rules of *row* that have the best evidence."""
+    """Return those rules of *row* that have the best evidence; *likely* has the rules still possible for each row.
+
+    The evidence, strongest first: a row with other points but the same wording can have the rule too; the wording
+    names its amounts; rows that can have it share a paragraph with this one. All rules that tie are kept.
+    """
     if len(row.rules) == 1:
         return row.rules
     others = [other for other in likely if other.points != row.points and not other.has_percent]
@@ -113,14 +123,15 @@ def _likeliest(row: _Row, likely: Mapping[_Row, frozenset[Rule]]) -> frozenset[R
 def _amounts_in(wording: str) -> set[tuple[str, str]]:
     """Return what an office's words may state as `each` and as `most`."""
     amounts = set()
-    for found in re.finditer(_AMOUNT, wording, re.IGNORECASE):
-        if found["cap"] or found["verb"] or found["points"]:
-            number = Fraction(found["number"].replace(",", "."))
-            text = f"{exact_text(number)}%" if found["sign"] else unambiguous_text(number)
-            amounts.add((MOST if found["cap"] else EACH, text))
+    for amount in re.finditer(_AMOUNT, wording, re.IGNORECASE):
+        if amount["cap"] or amount["verb"] or amount["points"]:
+            number = Fraction(amount["number"].replace(",", "."))
+            text = f"{exact_text(number)}%" if amount["sign"] else unambiguous_text(number)
+            amounts.add((MOST if amount["cap"] else EACH, text))
     return amounts
 
 
 def _common_amounts(rules: Sequence[Rule]) -> dict[str, str]:
+    """Return the amounts on which all *rules* agree."""
     common = dict(frozenset.intersection(*rules))
     return {name: common[name] for name in AMOUNT_SETTINGS if name in common}

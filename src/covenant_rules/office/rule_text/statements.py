@@ -95,6 +95,7 @@ class Clause:
         is_label: whether the points only stand beside the words, without a verb.
         is_for_all: whether its zero is that of the whole criterion.
         is_entered: whether a person enters an amount, up to *points*.
+        only_if_full: whether it counts only for a unit that has the full standard points.
         choice: what it shares with the clauses of which only one counts.
         list_of: the row directly above its own, in a table.
     """
@@ -190,7 +191,7 @@ class Note:
     @property
     def reason(self) -> Text:
         """The note in words."""
-        return word(f"drafting.{self.key}").filled(*map(_shown, self.values))
+        return word(f"drafting.{self.key}").filled(*map(_quotable, self.values))
 
 
 class NotUnderstoodError(Exception):
@@ -202,7 +203,8 @@ class NotUnderstoodError(Exception):
         self.note = Note(origin, key, values)
 
 
-def _shown(value: object) -> object:
+def _quotable(value: object) -> object:
+    """Return a value as a note prints it: a number in both languages, and a long text without its middle."""
     if isinstance(value, Fraction):
         return Text(vi=number_text(value, "vi"), en=number_text(value, "en"))
     if isinstance(value, str) and len(value) > MAX_QUOTED:

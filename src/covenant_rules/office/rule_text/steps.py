@@ -1,4 +1,10 @@
-"""Points for each step by which a result passes or misses a threshold."""
+"""Points for each step by which a result passes or misses a threshold.
+
+A *step* is a clause such as “cứ giảm 1% trừ 0,5 điểm” (less 0.5 points for every 1 % below). Its `rate` has the size
+of the step, its unit, and its `direction`, above or below. Its `sign` makes it a bonus or a penalty. A *registered*
+target is one that each unit states for itself. `writer.declare` adds a measure, and `writer.note` tells a person
+what was assumed.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +13,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from covenant_rules.formula.table import Band
 from covenant_rules.office.rule_text import vocabulary as words
@@ -25,6 +31,7 @@ from covenant_rules.office.rule_text.vocabulary import search_pattern
 from covenant_rules.office.rule_text.writer import Writer, WrittenLine
 from covenant_rules.text.language import say
 
+# The target inside a step: “dưới 90%” (below 90 %) or “so với mức 90%” (against 90 %).
 _NAMED_TARGET = rf"\b(?:dưới|so với(?: mức)?) ({words.NUMBER}) ?%"
 
 
@@ -33,13 +40,28 @@ def compares_with_target(clause: Clause) -> bool:
     rate = clause.rate
     if rate is None or rate.unit != "%" or not rate.direction or not clause.sign:
         return False
+    # “Cứ tăng 1% so với năm trước cộng 1 điểm” counts from last year, and not from a plan or a stated level.
     compared = search_pattern(r"\bso với (.*)", clause.condition)
     if compared and not search_pattern(rf"^(?:{words.PLAN}|mức|quy định|yêu cầu|\d)", compared[1]):
         return False
+    # A later “nếu” (if), “khi” (when) or “nhưng” (but) adds a condition, unless it begins a cap: “nhưng tối đa …”.
     without_cap = re.sub(words.CAP, "", clause.text, flags=re.IGNORECASE)
-    return not search_pattern(
-        r"\b(?:nếu|khi|nhưng)\b", without_cap.partition(" ")[2].partition("nhưng t")[0]
-    )
+    _, _, after_first_word = without_cap.partition(" ")
+    before_cap, _, _ = after_first_word.partition("nhưng t")
+    return not search_pattern(r"\b(?:nếu|khi|nhưng)\b", before_cap)
+
+
+@frozen
+class _Target:
+    """What steps count from.
+
+    Attributes:
+        per_cent: its value; None where each unit registers its own.
+        is_rate: whether the figure is a rate of its own, and not a result in per cent of a plan.
+    """
+
+    per_cent: Fraction | None
+    is_rate: bool
 
 
 def target_lines(
@@ -49,57 +71,74 @@ def target_lines(
 
     *met* is the clause that gives the points at the target; without it, the title names the target.
     """
-    wording = met.condition if met else writer.title
-    threshold = read_threshold(wording)
-    spoken = " ".join([wording, *(step.condition for step in steps)])
-    is_of_plan = search_pattern(words.PLAN, spoken) is not None
-    if search_pattern(words.EARLIER_PERIOD, wording) and threshold is None:
-        is_of_plan = all(search_pattern(words.PLAN, step.condition) for step in steps)
-    is_rate = search_pattern(words.SHARE_WORD, writer.title) is not None
-    named = {words.read_number(limit) for limit in re.findall(_NAMED_TARGET, spoken, re.IGNORECASE)}
-    target: Fraction | None
-    if threshold and threshold.unit == "%" and len(set(threshold.band.limits)) == 1:
-        target = threshold.band.limits[0]
-        is_rate = not is_of_plan
-    elif len(named) == 1 and not re.search(r"\d", wording):
-        target = named.pop()
-        is_rate = not is_of_plan
-    elif is_of_plan and not re.search(r"\d", wording):
-        # The target of a rate is seldom 100 %, and the table does not print it.
-        target = None if is_rate or search_pattern("đăng k", spoken) else FULL_PERCENT
-    else:
+    target = _find_target(writer.title, met.condition if met else writer.title, steps)
+    if target is None:
         return None
     _check_sides(steps)
-    origin = steps[0].origin
-    is_relative = target is None and not is_rate
+    # Units then report their result itself, and the steps are per cents of their own target.
+    is_relative = target.per_cent is None and not target.is_rate
     title = writer.title if met is None or met.points == writer.points else met.condition
-    if target is not None and not is_rate:
+    if target.per_cent is not None and not target.is_rate:
         title = say("drafting.against_plan", "vi", title)
-    measure = writer.declare(
-        writer.id, title, RESULT if is_relative else percent_quantity(MAX_PERCENT_OF_PLAN)
-    )
-    if target is None:
-        writer.note(origin, "registered")
-    writer.note(origin, "whole_steps")
-    if target is None and is_rate:
-        writer.note(origin, "percentage_points")
-    is_share = (
-        is_rate and target is not None and search_pattern(words.SHARE_WORD, title) is not None
-    )
-    if is_share and target == FULL_PERCENT and all(step.sign == "penalty" for step in steps):
-        writer.note(origin, "may_pass_all")
+    quantity = RESULT if is_relative else percent_quantity(MAX_PERCENT_OF_PLAN)
+    measure = writer.declare(writer.id, title, quantity)
+    _note_assumptions(writer, target, title, steps)
+
     rule = "core.exceed_relative" if is_relative else "core.exceed_points"
     lines = []
     for step in steps:
+        # A threshold in a step must repeat the target. That of “vượt 1%” (1 % above) is only the step.
         is_implied = step.rate is not None and step.rate.is_implied
-        if step.threshold and not is_implied and step.threshold.band.limits[0] != target:
+        if step.threshold and not is_implied and step.threshold.band.limits[0] != target.per_cent:
             raise NotUnderstoodError(step.origin, "clause", step.text)
-        body = step_line(step.sign or "award", rule, step, target or "registered", measure)
+        body = step_line(step.sign or "award", rule, step, target.per_cent or "registered", measure)
         lines.append(WrittenLine(body, (step,)))
     return lines
 
 
+def _find_target(title: str, goal: str, steps: Sequence[Clause]) -> _Target | None:
+    """Return the target that the words of the *goal* or the steps name, or None if they name none."""
+    threshold = read_threshold(goal)
+    all_words = " ".join([goal, *(step.condition for step in steps)])
+    is_of_plan = search_pattern(words.PLAN, all_words) is not None
+    # A goal “so với năm trước” (against last year) has a plan only if each step says so.
+    if search_pattern(words.EARLIER_PERIOD, goal) and threshold is None:
+        is_of_plan = all(search_pattern(words.PLAN, step.condition) for step in steps)
+    # “Đạt 90%: 5 điểm; cứ giảm 1% trừ 0,5 điểm” (5 points at 90 %, less 0.5 for each 1 % below).
+    if threshold and threshold.unit == "%" and len(set(threshold.band.limits)) == 1:
+        return _Target(threshold.band.limits[0], is_rate=not is_of_plan)
+    if re.search(r"\d", goal):
+        return None
+    # “Cứ giảm 1% so với mức 90% trừ 0,5 điểm” (less 0.5 for each 1 % below 90 %).
+    named = {
+        words.read_number(limit) for limit in re.findall(_NAMED_TARGET, all_words, re.IGNORECASE)
+    }
+    if len(named) == 1:
+        return _Target(named.pop(), is_rate=not is_of_plan)
+    # “Cứ giảm 1% so với kế hoạch trừ 0,5 điểm” (less 0.5 for each 1 % below the plan).
+    if is_of_plan:
+        is_rate = search_pattern(words.SHARE_WORD, title) is not None
+        # The target of a rate is seldom 100 %, and the table does not print it. “Đăng ký” means registered.
+        is_registered = is_rate or search_pattern("đăng k", all_words)
+        return _Target(None if is_registered else FULL_PERCENT, is_rate)
+    return None
+
+
+def _note_assumptions(writer: Writer, target: _Target, title: str, steps: Sequence[Clause]) -> None:
+    origin = steps[0].origin
+    if target.per_cent is None:
+        writer.note(origin, "registered")
+    writer.note(origin, "whole_steps")
+    if target.per_cent is None and target.is_rate:
+        writer.note(origin, "percentage_points")
+    is_share = target.is_rate and search_pattern(words.SHARE_WORD, title) is not None
+    only_takes = all(step.sign == "penalty" for step in steps)
+    if is_share and target.per_cent == FULL_PERCENT and only_takes:
+        writer.note(origin, "may_pass_all")
+
+
 def _check_sides(steps: Sequence[Clause]) -> None:
+    """Refuse steps of which two have the same sign, or lie on the same side of the target."""
     signs = {step.sign for step in steps}
     sides = {step.rate.direction for step in steps if step.rate}
     if not len(steps) == len(signs) == len(sides):
@@ -107,7 +146,7 @@ def _check_sides(steps: Sequence[Clause]) -> None:
 
 
 def step_line(effect: str, rule: str, step: Clause, target: object, measure: str) -> dict[str, Any]:
-    """Return the line for the whole steps of *measure* from *target*."""
+    """Return the line for the whole steps of *measure* from *target*. From a target of 0, they always count upwards."""
     assert step.rate is not None
     settings = {
         "target": target,
@@ -121,26 +160,38 @@ def step_line(effect: str, rule: str, step: Clause, target: object, measure: str
 
 
 def rising_lines(writer: Writer, base: Part, step: Clause) -> list[WrittenLine]:
-    """Return the lines for points at a threshold, and more for each step above it up to the standard."""
+    """Return the lines for points at a threshold, and more for each step above it up to the standard.
+
+    In “Đạt 80%: 3 điểm; cứ tăng 5% được 1 điểm” (3 points at 80 %, 1 for every further 5 %), *base* is the first
+    clause, and *step* the second.
+    """
     first = base[0]
     room = writer.points - highest_clause_points(base)
-    unread = NotUnderstoodError(step.origin, "clause", step.text)
+    not_understood = NotUnderstoodError(step.origin, "clause", step.text)
     if len(base) > 1 or first.threshold is None or first.share or step.rate is None:
-        raise unread
+        raise not_understood
     band = first.threshold.band
     start = band.limits[-1]
-    is_above = step.rate.direction == "above" and step.at_most in (None, writer.points, room)
-    if not is_above or (step.threshold and step.threshold.band.limits != [start]):
-        raise unread
-    if (first.threshold.unit == "%") != (step.rate.unit == "%"):
-        raise unread
+    rises_to_standard = step.rate.direction == "above" and step.at_most in (
+        None,
+        writer.points,
+        room,
+    )
+    starts_elsewhere = step.threshold and step.threshold.band.limits != [start]
+    has_same_unit = (first.threshold.unit == "%") == (step.rate.unit == "%")
+    if not rises_to_standard or starts_elsewhere or not has_same_unit:
+        raise not_understood
+
     quantity = quantity_of([first.threshold])
     onwards = Band(low=band.low, with_low=band.with_low)
-    scale = Scale(quantity, ((onwards, first),), None, is_complete=False)
+    scale = Scale(quantity, bands=((onwards, first),), rest=None, is_complete=False)
     measure = writer.declare(writer.id, with_unit(writer.title, scale), quantity)
-    line = (
+    # Without a lower limit above 0, every unit has the first amount.
+    base_line = (
         banded_line(scale, measure) if band.low else {"award": "core.full", "points": first.points}
     )
     writer.note(step.origin, "whole_steps")
-    more = step_line("award", "core.exceed_points", evolve(step, at_most=room), start, measure)
-    return [WrittenLine(line, (first,)), WrittenLine(more, (step,))]
+    steps_line = step_line(
+        "award", "core.exceed_points", evolve(step, at_most=room), start, measure
+    )
+    return [WrittenLine(base_line, (first,)), WrittenLine(steps_line, (step,))]

@@ -1,5 +1,10 @@
 """The end of a target's sentence: what a miss earns, and the bonus.
 
+Its words are fixed: “đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm; cứ tốt hơn chỉ tiêu đủ 5% thì cộng 1 điểm, tối
+đa 3 điểm” (the target earns full points, a miss 0; for each whole 5 % better add 1, at most 3). That states an
+indicator's settings `below`, `per`, `each` and `most`. `match` gives a sentence's *gaps*, the texts of its values,
+and a *rider* is an ending such as the cap.
+
 It names no direction and may give amounts in per cent of the standard points, so many criteria can share it.
 """
 
@@ -38,6 +43,8 @@ def rule_text(settings: Body, language: Language) -> str:
 
 
 def _bonus(settings: Body, language: Language) -> str:
+    """Return the words for the bonus: its step and amount, whether parts of a step count, and its cap."""
+
     def amount(name: str) -> str:
         percent = percent_of(settings[name])
         if percent is None:
@@ -47,7 +54,7 @@ def _bonus(settings: Body, language: Language) -> str:
     per = str(settings["per"])
     step = show_number(number_of(per.rstrip("% ")), language)
     each = say("reading.bonus", language, points=amount(EACH))
-    if settings.get("counted") == "relative":
+    if settings.get("counted") == "relative":  # the step is a per cent of the target
         text = say("reading.target_relative", language, share=f"{step}%", each=each)
     else:
         sign = "%" if per.endswith("%") else ""
@@ -70,6 +77,7 @@ def read_rule(text: str, language: Language) -> dict[str, Any]:
     >>> read_rule(f"{miss}; {bonus}", "vi")["each"]
     '2%'
     """
+    # Both spellings of the word for a rate are in use.
     rule, _, bonus = re.sub("(?i)tỉ lệ", "tỷ lệ", text).partition(";")
     gaps = match("target_rule", rule.strip(), language)
     if gaps is None:
@@ -82,12 +90,16 @@ def read_rule(text: str, language: Language) -> dict[str, Any]:
 
 
 def _split_percents(text: str, language: Language) -> tuple[str, dict[str, str]]:
-    """Return a bonus worded in points, as the fixed sentences are, and its amounts that are per cents."""
+    """Return a bonus worded in points, as the fixed sentences are, and its amounts that are per cents.
+
+    “cộng 2% điểm chuẩn” (add 2 % of the standard points) becomes “cộng 2 điểm”, and `{"each": "2%"}`.
+    """
     percents = {}
 
     def set_aside(percent: re.Match[str]) -> str:
         number = typed_number(percent[0], language)
         points = show_points(number, language)
+        # It is the cap if the text up to here ends with “tối đa …” (at most).
         is_cap = match("with_at_most", text[: percent.start()] + points, language) is not None
         percents[MOST if is_cap else EACH] = f"{show_number(number, 'en')}%"
         return points
@@ -97,6 +109,7 @@ def _split_percents(text: str, language: Language) -> tuple[str, dict[str, str]]
 
 
 def _read_bonus(text: str, language: Language) -> dict[str, Any]:
+    """Return the settings of a bonus whose amounts are in points; none for an empty text."""
     if not text:
         return {}
     rule, riders = split_riders(text, language)
@@ -107,11 +120,11 @@ def _read_bonus(text: str, language: Language) -> dict[str, Any]:
     if effect != "bonus":
         raise NoSentenceError
     settings: dict[str, Any] = {EACH: each}
-    if "share" in gaps:
+    if "share" in gaps:  # “đủ 5% của chỉ tiêu” (a whole 5 % of the target)
         settings |= {"per": typed_number(gaps["share"], language), "counted": "relative"}
-    elif gaps["per"].endswith("%"):
+    elif gaps["per"].endswith("%"):  # “đủ 5%”
         settings["per"] = f"{show_number(typed_number(gaps['per'], language), 'en')}%"
-    else:
+    else:  # “đủ 1.000”, in the figure's own unit
         settings["per"] = typed_number(gaps["per"], language, may_group=True)
     settings["steps_of"] = "part" if "parts" in riders else "whole"
     if "at_most" in riders:

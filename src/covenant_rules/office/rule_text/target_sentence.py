@@ -1,7 +1,11 @@
 """The sentence of a reading that states one indicator for all units, with a target that each registers.
 
-It says what is measured and in which unit, whether more or less is better, whether the figures add up,
-what a miss earns, and the bonus. It stands for the key `indicator` with `target: registered`.
+A *reading* is a rule in the fixed sentences of the worksheet Review. This one is “Hỏi “Trồng rừng (ha)”, càng cao
+càng tốt, cộng lại: đạt chỉ tiêu thì đủ điểm, không đạt thì 0 điểm” (ask for forest planted in ha, more is better,
+summed: the target earns full points, a miss 0). It stands for the key `indicator` with `target: registered`.
+
+Its *name* is the question with its unit. Its *traits* are the direction, and how the figures are merged. Its *rule*
+says what a miss earns, and the bonus. A *proposal* is such a sentence with *blanks*, which a person must fill in.
 """
 
 from __future__ import annotations
@@ -72,8 +76,11 @@ def sentence_of(criterion: Body, measures: Body, language: Language) -> str:
         raise NoSentenceError
     measure = measures.get(figure) or {}
     name = question_name(measure)
-    is_known = settings.keys() <= {"below", *BONUS_SETTINGS} and REGISTERED not in settings.values()
-    if name is None or not is_known or indicator.get("better") not in _DIRECTIONS:
+    # Only the target may be registered, and no other setting.
+    can_be_stated = (
+        settings.keys() <= {"below", *BONUS_SETTINGS} and REGISTERED not in settings.values()
+    )
+    if name is None or not can_be_stated or indicator.get("better") not in _DIRECTIONS:
         raise NoSentenceError
     traits = [indicator["better"]]
     if measure.get("merge") in _MERGES:
@@ -90,6 +97,7 @@ def proposal_of(title: str, unit: str, terms: TargetTerms | None) -> str:
     unit = quotable_title(unit) or in_title
     if in_title and in_title.casefold() != unit.casefold():
         unit = ""  # the table names two
+    # Nobody is asked whether per cents are summed.
     traits = ["blank_better"] if unit in _PERCENT else ["blank_better", "blank_merge"]
     name = with_unit(title, unit or say("reading.target_blank_unit", "vi"))
     if terms is None:
@@ -103,11 +111,14 @@ def has_blanks(proposal: str) -> bool:
 
 
 def reading_of_terms(
-    terms: TargetTerms, name: str, traits: Sequence[str], unsaid: Mapping[str, str]
+    terms: TargetTerms, name: str, traits: Sequence[str], defaults: Mapping[str, str]
 ) -> str:
-    """Return *terms* as a Vietnamese reading. *unsaid* has settings for what their words leave open."""
-    settings: dict[str, Any] = {"below": "nothing", "steps_of": "whole", **unsaid}
-    # Offices call both formulas `theo tỷ lệ`.
+    """Return the *terms* of an office's words as a Vietnamese reading, with *defaults* for what they leave open.
+
+    Other bonuses and penalties follow in the office's own words; a penalty among them gets a floor of 0.
+    """
+    settings: dict[str, Any] = {"below": "nothing", "steps_of": "whole", **defaults}
+    # Offices call both formulas “theo tỷ lệ” (in proportion), so those words do not overrule a default of `ratio`.
     if terms.below and (terms.below, settings["below"]) != ("proportion", "ratio"):
         settings["below"] = terms.below
     if bonus := terms.bonus:
@@ -142,23 +153,24 @@ def read_target(text: str, quotations: Sequence[str], language: Language) -> Sta
         return None
     name = quotations[int(gaps["name"].strip("“”"))]
     traits = [trait.strip(" :") for trait in gaps["traits"].split(",")]
+    # The unit was typed after the closing quotation mark.
     if traits[0].startswith("(") and traits[0].endswith(")"):
         name = f"{name} {traits.pop(0)}"
-    if "?" in last_brackets(name):
+    if "?" in last_brackets(name):  # still the blank “đơn vị tính?” (unit?)
         raise NotUnderstoodError(Origin(), "target_unit", name)
-    better = _chosen(traits, _DIRECTIONS, language)
+    better = _pop_trait(traits, _DIRECTIONS, language)
     if better is None:
         raise NotUnderstoodError(Origin(), "target_better")
-    merge = _chosen(traits, _MERGES, language)
-    if traits:
+    merge = _pop_trait(traits, _MERGES, language)
+    if traits:  # something is left that is neither a direction nor a way to merge
         raise NotUnderstoodError(Origin(), "target_merge", traits[0])
     rule = text.partition(gaps["traits"])[2].lstrip(" ,:")
     settings = {TARGET: REGISTERED, **read_rule(rule, language)}
     return StatedTarget(name, better, merge, settings)
 
 
-def _chosen(phrases: list[str], keys: Sequence[str], language: Language) -> str | None:
-    """Take the first of *phrases* that is the words of one of *keys* out of them, and return that key."""
+def _pop_trait(phrases: list[str], keys: Sequence[str], language: Language) -> str | None:
+    """Remove the first of *phrases* that is the words for one of *keys*, and return that key."""
     for phrase in phrases:
         for key in keys:
             if match(f"target_{key}", phrase, language) is not None:
@@ -181,13 +193,14 @@ def new_measure(name: str) -> dict[str, Any]:
     if not unit:
         raise NotUnderstoodError(Origin(), "target_unit", name)
     title = name
-    amount, per_head, _ = unit.partition("/")
+    amount, slash, _ = unit.partition("/")
     kind = money_or_count_kind(amount.strip()) or Unit.NUMBER
     if unit.casefold() in _PERCENT:
         title = name.rpartition("(")[0].strip() or name
         kind = Unit.PERCENT
-    elif per_head and kind is Unit.COUNT:
-        kind = Unit.NUMBER  # such as 2,5 `lần/người`
+    elif slash and kind is Unit.COUNT:
+        kind = Unit.NUMBER  # a mean such as 2,5 “lần/người” (times per person) has decimals
+    # Đồng are whole, but millions of đồng are not.
     is_whole = kind in (Unit.COUNT, Unit.MONEY) and multiplier_of(amount) == 1
     measure = {
         "title": title,

@@ -1,4 +1,10 @@
-"""A rule that somebody types takes the place of the lines of a criterion."""
+"""A rule that somebody types takes the place of the lines of a criterion.
+
+The text is either a *reading*, in the fixed sentences of the worksheet Review, or an office's own words, which the
+*grammar* reads. Either way a `Writer` collects the new lines, measures and notes. A `Document` is a covenant,
+criterion or line as a plain dict, and is changed in place. A *ready* criterion takes its rule from a sector by the
+key `use`. An *award* is a line that earns the standard points.
+"""
 
 from __future__ import annotations
 
@@ -8,12 +14,18 @@ from copy import deepcopy
 from fractions import Fraction
 from typing import Any
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from covenant_rules.formula.quantity import unambiguous_text
 from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.rule_text.composer import compose_lines
 from covenant_rules.office.rule_text.limited import compose_limited
+from covenant_rules.office.rule_text.measure_uses import (
+    SCORING_KEYS,
+    drop_unused_measures,
+    measures_used_by,
+    possible_measure_ids,
+)
 from covenant_rules.office.rule_text.parser import parse_rule_text
 from covenant_rules.office.rule_text.reading_forms import quotable_title
 from covenant_rules.office.rule_text.retyping import read_back
@@ -35,25 +47,24 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnos
 from covenant_rules.text.language import say
 from covenant_rules.text.names import UnitKey, key_text
 
+__all__ = [
+    "SCORING_KEYS",
+    "apply_wording",
+    "is_only_guessed",
+    "is_untitled_ready",
+    "measures_used_by",
+    "remove_rule",
+    "replace_rule",
+    "scored_criteria",
+]
+
 RULE_NOT_READ = "E963"
 NO_SUCH_CRITERION = "E964"
 RULE_ASSUMES = "W965"
 PLAN_LEFT_OUT = "W980"
 MAX_TEXT = 30_000
-SCORING_KEYS = (
-    "rule",
-    "with",
-    "from",
-    "round_to",
-    "lines",
-    "combine",
-    "graded",
-    "like",
-    "registered",
-    "indicator",
-)
-_REFUSED_NOTES = ("requirement", "gap", "exempt")  # who types a rule can say these better
-_BASE = {"award": "core.full"}
+_REFUSED_NOTES = ("requirement", "gap", "exempt")  # a person who types a rule can reword these
+_STARTING_POINTS = {"award": "core.full"}
 _SIGNS: tuple[Sign, ...] = ("bonus", "penalty")
 
 Document = dict[str, Any]
@@ -95,10 +106,10 @@ def apply_wording(
     changed = deepcopy(dict(covenant))
     for body in scored_criteria(changed.get("contents")):
         if key_text(body.get("id")) == criterion:
-            assumed = replace_rule(changed, body, text)
+            assumptions = replace_rule(changed, body, text)
             body.pop("review", None)  # it was about other words and another rule
             if warnings is not None:
-                warnings += assumed
+                warnings += assumptions
             return changed
     raise SpecError(diagnostic(NO_SUCH_CRITERION, criterion=criterion))
 
@@ -143,39 +154,61 @@ def replace_rule(
         settings = writer.indicator["with"]
         settings.update(percents_in_points(settings, writer.points))
 
+    change = _replace_lines(criterion, line, writer, is_reading=is_reading)
+    if not keeps_words:
+        criterion["wording"] = _amended(criterion.get("wording"), text, change.kept)
+
+    used = set(possible_measure_ids([change.new, writer.indicator]))
+    added = {name: measure for name, measure in writer.measures.items() if name in used}
+    covenant["measures"] = {**measures, **_as_text(added)}
+    drop_unused_measures(covenant, set(possible_measure_ids(change.removed)))
+    return _warnings(writer, text, measures_used_by(criterion, covenant["measures"]), span)
+
+
+@frozen
+class _Change:
+    """The lines that a criterion *kept*, its *new* ones, and the line or the keys that were *removed*."""
+
+    kept: list[Document]
+    new: list[Document]
+    removed: Document
+
+
+def _replace_lines(
+    criterion: Document, line: Document | None, writer: Writer, *, is_reading: bool
+) -> _Change:
+    """Put the lines and limits of *writer* into *criterion*, in place of one *line* or of its whole rule."""
     before, after = _lines_around(criterion, line)
     kept = [*before, *after]
-    is_beside_ready = line is not None and bool(criterion.get("use"))
-    has_award = is_beside_ready or any("award" in other for other in kept)
-    new = _new_lines(writer, has_award=has_award, is_reading=is_reading)
-    replaced = {key: criterion.get(key) for key in SCORING_KEYS}
-    if line is not None and (kept or is_beside_ready):
-        replaced = line
+    # Replacing one line of a ready criterion leaves its sector's rule in place.
+    stays_ready = line is not None and bool(criterion.get("use"))
+    keeps_award = stays_ready or any("award" in other for other in kept)
+    new = _new_lines(writer, has_award=keeps_award, is_reading=is_reading)
+    removed = {key: criterion.get(key) for key in SCORING_KEYS}
+    if line is not None and (kept or stays_ready):
+        removed = line
 
-    if not is_beside_ready:
+    if not stays_ready:
         _remove_scoring(criterion, keeps_combine=bool(kept))
     if is_reading and line is None:  # a reading states these too
         criterion.pop("limits", None)
         criterion.pop("not_applicable", None)
-    if kept or new or not writer.indicator:
+    if kept or new or not writer.indicator:  # an indicator alone needs no lines
         criterion["lines"] = [*before, *new, *after]
     _add_keys(criterion, writer)
-    if has_award and any("award" in body for body in new):
+    if keeps_award and any("award" in body for body in new):
         criterion["combine"] = "sum"
-    if not keeps_words:
-        criterion["wording"] = _amended(criterion.get("wording"), text, kept)
+    return _Change(kept, new, removed)
 
-    used = set(_strings([new, writer.indicator]))
-    added = {name: measure for name, measure in writer.measures.items() if name in used}
-    covenant["measures"] = {**measures, **_as_text(added)}
-    _drop_unused(covenant, set(_strings(replaced)))
+
+def _warnings(writer: Writer, text: str, measures: Document, span: Span | None) -> list[Diagnostic]:
+    """Return a warning for each thing that was assumed, and one if *text* names a plan that no question uses."""
     reasons = dict.fromkeys(note.reason for note in writer.notes)
     warnings = [
         diagnostic(RULE_ASSUMES, span, criterion=writer.id, reason=reason) for reason in reasons
     ]
-    asked = measures_used_by(criterion, covenant["measures"])
     # Stored workbooks hold such words, so they keep their meaning and only get a warning.
-    if phrase := unused_plan(writer, text, asked):
+    if phrase := unused_plan(writer, text, measures):
         reason = Note(Origin(), "unused_plan", (phrase,)).reason
         warnings.append(diagnostic(PLAN_LEFT_OUT, span, criterion=writer.id, reason=reason))
     return warnings
@@ -195,7 +228,7 @@ def _read_typed(
     if len(text) <= MAX_TEXT and read_back(writer, text, criterion, measures, read_words):
         return writer, True
     replaced = list(criterion.get("lines") or ()) if line is None else [line]
-    return _read(criterion, text, {*measures}, replaced), False
+    return _read_with_grammar(criterion, text, {*measures}, replaced), False
 
 
 def _lines_around(
@@ -211,10 +244,12 @@ def _lines_around(
 
 
 def _new_lines(writer: Writer, *, has_award: bool, is_reading: bool) -> list[Document]:
-    """Return the lines that were read; beside an award that stays, only those that the text states."""
+    """Return the lines that were read. Beside an award that stays, none is added for the standard points."""
     lines = writer.lines
     if has_award:
-        lines = [line for line in lines if line.clauses or (is_reading and line.body != _BASE)]
+        lines = [
+            line for line in lines if line.clauses or (is_reading and line.body != _STARTING_POINTS)
+        ]
     return [_as_text(line.body) for line in lines]
 
 
@@ -223,10 +258,11 @@ def remove_rule(covenant: Document, criterion: Document) -> None:
     removed = {key: criterion.get(key) for key in SCORING_KEYS}
     _remove_scoring(criterion, keeps_combine=False)
     covenant.setdefault("measures", {})
-    _drop_unused(covenant, set(_strings(removed)))
+    drop_unused_measures(covenant, set(possible_measure_ids(removed)))
 
 
 def _remove_scoring(criterion: Document, *, keeps_combine: bool) -> None:
+    """Remove the keys that state a criterion's rule; `combine` may stay for lines that are kept."""
     for key in (*SCORING_KEYS, "use"):
         if key != "combine" or not keeps_combine:
             criterion.pop(key, None)
@@ -247,7 +283,10 @@ def is_untitled_ready(criterion: Document) -> bool:
 
 
 def _amended(wording: object, text: str, kept: list[Document]) -> str:
-    """Return the wording of a criterion after *text* took the place of all its lines but *kept*."""
+    """Return the wording of a criterion after *text* took the place of all its lines but *kept*.
+
+    While the old wording still describes some kept line, *text* is appended to it as an amendment.
+    """
     if not wording or all(line.get("award") == "core.full" for line in kept):
         return text
     return f"{wording}\n{say('drafting.amended', 'vi', text)}"
@@ -256,12 +295,13 @@ def _amended(wording: object, text: str, kept: list[Document]) -> str:
 def is_only_guessed(criterion: Document, text: str) -> bool:
     """Say whether the grammar reads *text*, but leaves a comparison or a word of choice unused."""
     try:
-        return bool(unused_word_notes(_read(criterion, text, set(), []), text))
+        return bool(unused_word_notes(_read_with_grammar(criterion, text, set(), []), text))
     except NotUnderstoodError:
         return False
 
 
 def _new_writer(criterion: Document, taken: set[str]) -> Writer:
+    """Return an empty writer with a criterion's id, Vietnamese title and points; *taken* are the measure ids in use."""
     name = str(criterion.get("id"))
     title = criterion.get("title") or name
     if isinstance(title, Mapping):
@@ -272,7 +312,13 @@ def _new_writer(criterion: Document, taken: set[str]) -> Writer:
     return Writer(name, str(title), points, {*taken, name})
 
 
-def _read(criterion: Document, text: str, taken: set[str], replaced: list[Document]) -> Writer:
+def _read_with_grammar(
+    criterion: Document, text: str, taken: set[str], replaced: list[Document]
+) -> Writer:
+    """Return a writer with the rule that an office's words state, in place of the *replaced* lines.
+
+    In a criterion without standard points, a bonus or penalty that is replaced hands on its sign and its maximum.
+    """
     writer = _new_writer(criterion, taken)
     sign, most = _printed_maximum(replaced) if not writer.points else (None, None)
     standard = writer.points if most in (None, NO_MAXIMUM) else most
@@ -286,32 +332,39 @@ def _read(criterion: Document, text: str, taken: set[str], replaced: list[Docume
     for note in writer.notes:
         if note.key in _REFUSED_NOTES:
             raise NotUnderstoodError(note.origin, note.key, *note.values)
-    if not writer.lines or not any(isinstance(one, Clause | Judgement) for one in statements):
+    states_a_rule = any(isinstance(statement, Clause | Judgement) for statement in statements)
+    if not writer.lines or not states_a_rule:
         raise NotUnderstoodError(Origin(), "clause", text)
     writer.notes += unused_word_notes(writer, text)
     return writer
 
 
 def _read_in_reading(criterion: Document, text: str, taken: set[str]) -> Writer:
-    """Read an office's sentences among those of a reading, where `cộng` always means a bonus."""
+    """Read an office's sentences among those of a reading, where “cộng” (add) always means a bonus.
+
+    So they are tried without standard points first, which no added amount can then make up.
+    """
     try:
-        return _read({**criterion, "points": 0}, text, taken, [])
+        return _read_with_grammar({**criterion, "points": 0}, text, taken, [])
     except NotUnderstoodError:
-        return _read(criterion, text, taken, [])
+        return _read_with_grammar(criterion, text, taken, [])
 
 
 def _compose_unlimited(writer: Writer, statements: list[Statement], sign: Sign) -> None:
     """Write a bonus or penalty for which the table states no maximum, so that there is none to prove against."""
-    clauses = [one for one in statements if isinstance(one, Clause)]
+    clauses = [statement for statement in statements if isinstance(statement, Clause)]
     if not clauses:
         compose_limited(writer, statements, sign, NO_MAXIMUM)
     elif not any(clause.sign or clause.rate for clause in clauses):
         # Levels without a verb: the best of them is the maximum.
         compose_limited(writer, statements, sign, max(clause.points for clause in clauses))
     else:
+        # Ordinary bonuses or penalties. A clause without a verb gets the sign of the old line.
         signed = [
-            evolve(one, sign=one.sign or sign) if isinstance(one, Clause) else one
-            for one in statements
+            evolve(statement, sign=statement.sign or sign)
+            if isinstance(statement, Clause)
+            else statement
+            for statement in statements
         ]
         compose_lines(writer, signed)
 
@@ -321,11 +374,13 @@ def _printed_maximum(lines: list[Document]) -> tuple[Sign | None, Fraction | Non
     if len(lines) != 1 or not isinstance(lines[0], dict):
         return None, None
     sign = next((sign for sign in _SIGNS if sign in lines[0]), None)
-    return sign, _number(lines[0].get("points")) if sign else None
+    if sign is None:
+        return None, None
+    return sign, _number(lines[0].get("points"))
 
 
 def _number(value: object) -> Fraction | None:
-    """Return the points of a definition, where they are a number that lines can be written for."""
+    """Return the points of a definition, if they are a number from 0 with at most six decimals."""
     number = read_number(str(value).replace(",", "."), decimal_mark=".")
     if number is None or number < 0 or (number * 10**6).denominator != 1:
         return None
@@ -339,32 +394,3 @@ def _as_text(value: object) -> Any:
     if isinstance(value, list):
         return [_as_text(inner) for inner in value]
     return unambiguous_text(value) if isinstance(value, Fraction) else str(value)
-
-
-def _strings(value: object) -> Iterator[str]:
-    """Yield what may name a measure in *value*; ids, titles and numbers of settings do not."""
-    if isinstance(value, Mapping):
-        for key, inner in value.items():
-            yield str(key)
-            if key not in ("id", "title", "points", "with", "limits", "at_most", "low", "high"):
-                yield from _strings(inner)
-    elif isinstance(value, list | tuple):
-        for inner in value:
-            yield from _strings(inner)
-    elif value is not None:
-        yield str(value).partition("@")[0]
-
-
-def measures_used_by(criterion: Document, measures: Mapping[str, Any]) -> dict[str, Any]:
-    """Return those of *measures* that the lines of a criterion name."""
-    named = _strings({key: criterion.get(key) for key in SCORING_KEYS})
-    return {name: measures[name] for name in named if name in measures}
-
-
-def _drop_unused(covenant: Document, candidates: set[str]) -> None:
-    measures = covenant["measures"]
-    sources = [measure.get("from") for measure in measures.values() if isinstance(measure, Mapping)]
-    parts = [covenant.get(key) for key in ("contents", "units", "awards", "links")]
-    breakers = (covenant.get("ranking") or {}).get("tie_breakers")
-    for name in candidates - set(_strings([sources, parts, breakers])):
-        measures.pop(name, None)

@@ -1,8 +1,11 @@
 """What a rule says, and its lines do not use. Lines that leave any of it are only a guess.
 
-This does not read the words again. It looks for the few things that a right reading cannot leave
-out, whatever the wording: comparisons, per cents, words of choice, numbers of points, and the
-plan or target that a result is held against.
+This does not read the words again. It looks for the few things that a right reading cannot leave out, whatever the
+wording: comparisons, per cents, words of choice, numbers of points, and the plan or target that a result is held
+against.
+
+`writer.lines` are the written lines. Each has the `clauses` that it was made from, and its `members`: the lines of a
+group, or else itself. `core.full` gives all points unasked, and with `core.graded` a person enters them.
 """
 
 from __future__ import annotations
@@ -26,9 +29,10 @@ _EFFECTS = ("award", "bonus", "penalty")
 _COUNTING = {"core.if_any", "core.per_case"}
 _CHOOSING = {"core.levels", "core.banded", "core.banded_share"}
 _STEPPING = {"core.exceed_points", "core.exceed_relative", "core.stepped"}
-_ALL = Fraction(100)  # `100% hồ sơ` says `all`, and compares nothing
-_BRACKETED = rf"[^\W\d] \({words.NUMBER}\)(?=[,;.]|$)"  # `tốt (10), khá (7)`
-_SENTENCE = r"(?:[^.;\n]|\.(?=\d))+"
+_ALL = Fraction(100)  # `100% hồ sơ` (100 % of the files) says `all`, and compares nothing
+# Points in brackets, without the word for them: “tốt (10), khá (7)” (good, fair).
+_BRACKETED = rf"[^\W\d] \({words.NUMBER}\)(?=[,;.]|$)"
+_SENTENCE = r"(?:[^.;\n]|\.(?=\d))+"  # a full stop inside a number does not end it
 
 
 def unused_word_notes(writer: Writer, text: str) -> list[Note]:
@@ -56,8 +60,10 @@ def unused_plan(writer: Writer, text: str, measures: Mapping[str, Body]) -> str 
     *measures* holds those that the lines ask for.
     """
     members = [member for line in writer.lines for member in line.members]
-    if has_registered_target(writer) or any(one.get("award") == "core.graded" for one in members):
-        return None
+    if has_registered_target(writer) or any(
+        member.get("award") == "core.graded" for member in members
+    ):
+        return None  # the target is used, or a person weighs it
     rates: list[str] = []
     others: list[str] = []
     for measure in measures.values():
@@ -86,42 +92,47 @@ def clauses_with_unused_figures(writer: Writer) -> Iterator[Clause]:
 
 
 def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) -> bool:
+    """Say whether the rule of *line* takes account of the comparisons and per cents in the condition of *clause*."""
     rules = _rules_of(line)
     condition = _condition_of(clause)
-    per_cents = per_cents_in(condition)
     compares = comparison_in(condition) is not None
-    if "core.graded" in rules:
+    if "core.graded" in rules:  # a person weighs the words
         return True
     if _may_be_level(clause):
         return False
     if rules & _CHOOSING:  # the figure is compared, or a person chooses by it
         return True
-    if rules & _STEPPING:
+    if rules & _STEPPING:  # beside the step itself, only a threshold that was read is used
         return bool(clause.threshold) or comparison_in(without_steps(condition)) is None
     if clause.rate and clause.rate.is_step:
         return False  # units would have to count the steps themselves
-    if not compares and per_cents <= {_ALL}:
-        return True
-    if rules & _COUNTING:
+    if not compares and per_cents_in(condition) <= {_ALL}:
+        return True  # there is nothing to use
+    if (
+        rules & _COUNTING
+    ):  # “Chậm quá 3 ngày trừ 1 điểm” (over 3 days late) asks for cases, not days
         return False
     if "core.full" in rules:  # nothing is asked, so the penalties must start from the same figure
-        return any(_compares(other) for other in lines)
+        return any(_compares_figure(other) for other in lines)
     if "core.yes_no" in rules and clause.sign:
-        # A bare per cent may be a step, and two thresholds may be levels.
-        return compares and not any(_is_rival(other) for other in lines if other is not line)
+        # A bonus for yes or no: a bare per cent may be a step, and two thresholds may be levels.
+        others = (other for other in lines if other is not line)
+        return compares and not any(map(_is_bonus_with_comparison, others))
     return True
 
 
 def _may_be_level(clause: Clause) -> bool:
-    """Say whether the verb that takes or adds the points may be the end of a level's name."""
+    """Say whether the verb of an amount may be the end of a level's name, as in “Bị xử phạt: 2 điểm” (was fined: 2)."""
     return bool(clause.sign and search_pattern(words.SPLIT_VERB, clause.text))
 
 
 def _condition_of(clause: Clause) -> str:
-    """Return the condition; that of a row with a cell of its own still holds its amount and cap."""
+    """Return the condition without amounts, caps and examples, which a row with a cell of its own still holds."""
     condition = clause.condition
     for cap in re.finditer(words.CAP, condition, re.IGNORECASE):
-        if clause.at_most or not cap["cases"]:  # `không quá 3 ngày` may be a comparison
+        if (
+            clause.at_most or not cap["cases"]
+        ):  # “không quá 3 ngày” (within 3 days) may be a comparison
             condition = blank(condition, cap)
     return re.sub(f"{words.AMOUNT}|{words.EXAMPLE}", " ", condition, flags=re.IGNORECASE)
 
@@ -130,36 +141,47 @@ def _rules_of(line: WrittenLine) -> set[str]:
     return {member[effect] for member in line.members for effect in _EFFECTS if effect in member}
 
 
-def _compares(line: WrittenLine) -> bool:
-    is_level = "core.levels" in _rules_of(line) and any(one.threshold for one in line.clauses)
-    return is_level or bool(_rules_of(line) & _STEPPING)
+def _compares_figure(line: WrittenLine) -> bool:
+    """Say whether a line counts steps of a figure, or has levels with thresholds."""
+    rules = _rules_of(line)
+    has_thresholds = "core.levels" in rules and any(clause.threshold for clause in line.clauses)
+    return has_thresholds or bool(rules & _STEPPING)
 
 
-def _is_rival(line: WrittenLine) -> bool:
-    return any(one.sign == "bonus" and comparison_in(_condition_of(one)) for one in line.clauses)
+def _is_bonus_with_comparison(line: WrittenLine) -> bool:
+    return any(
+        clause.sign == "bonus" and comparison_in(_condition_of(clause)) for clause in line.clauses
+    )
 
 
 def _unused_choices(writer: Writer, text: str) -> Iterator[Note]:
     """Yield a note for each sentence that says which amounts count, where the lines say otherwise."""
     lines = [line for line in writer.lines if line.clauses]
     for sentence in re.findall(_SENTENCE, text):
-        chooses = search_pattern(words.CHOICE, sentence)
-        match = chooses or search_pattern(words.ADDING_UP, sentence)
-        if match is None:
+        says_only_one = search_pattern(words.CHOICE, sentence)
+        phrase = says_only_one or search_pattern(words.ADDING_UP, sentence)
+        if phrase is None:
             continue
-        # `chỉ trừ …` speaks of the penalties, and `chỉ chọn …` of any levels.
-        takes = search_pattern(r"\btrừ\b", match[0])
-        meant = [line for line in lines if not takes or line.clauses[0].sign == "penalty"]
-        choices = [line for line in meant if _is_choice(line)]
-        adds_up = len(meant) > 1 or any("core.per_case" in _rules_of(line) for line in meant)
-        breaks_choice = chooses and adds_up and (takes or not choices)
-        breaks_sum = not chooses and choices and not adds_up
-        if breaks_choice or breaks_sum:
+        # “Chỉ trừ …” (subtract only) speaks of the penalties, and “chỉ chọn …” (choose only) of any levels.
+        is_about_penalties = search_pattern(r"\btrừ\b", phrase[0])
+        meant = [
+            line for line in lines if not is_about_penalties or line.clauses[0].sign == "penalty"
+        ]
+        lines_choose = any(map(_is_choice, meant))
+        lines_add_up = len(meant) > 1 or any("core.per_case" in _rules_of(line) for line in meant)
+        if says_only_one:
+            is_contradicted = lines_add_up and bool(is_about_penalties or not lines_choose)
+        else:  # “cộng dồn” (cumulative)
+            is_contradicted = lines_choose and not lines_add_up
+        if is_contradicted:
             yield Note(meant[0].clauses[0].origin, "unused_choice", (sentence.strip(" -+"),))
 
 
 def _likely_levels(writer: Writer) -> Iterator[Note]:
-    """Yield a note where the single penalties of one sentence add up; they are mostly levels."""
+    """Yield a note where one-off penalties of the same sentence add up, since they are mostly meant as levels.
+
+    “Lỗi nhẹ trừ 2 điểm; lỗi nặng trừ 5 điểm” (a slight fault: less 2; a grave one: less 5) is such a sentence.
+    """
     once = [line.clauses[0] for line in writer.lines if line.body.get("penalty") == "core.if_any"]
     for before, clause in pairwise(once):
         is_same_line = (before.origin.row, before.line) == (clause.origin.row, clause.line)
@@ -183,7 +205,10 @@ def _is_choice(line: WrittenLine) -> bool:
 def unused_point_notes(
     writer: Writer, text: str, origin: Origin, known: set[Fraction]
 ) -> Iterator[Note]:
-    """Yield a note for each sentence with a number of points that is neither *known* nor in a line."""
+    """Yield a note for each sentence with a number of points that is neither *known* nor in a line.
+
+    A line of text with several bare numbers in brackets, “tốt (10), khá (7)” (good, fair), gets one too.
+    """
     clauses = [clause for line in writer.lines for clause in line.clauses]
     used: set[Fraction | None] = {writer.points, *writer.limits.values(), *known}
     for clause in clauses:

@@ -1,4 +1,9 @@
-"""Collects the lines of one criterion, the measures that they ask for, and notes for a person."""
+"""Collects the lines of one criterion, the measures that they ask for, and notes for a person.
+
+A `Body` is a line, measure or criterion as the dict that a covenant writes. A *question* is a measure, as units see
+it. A *clause* is a condition with its points, and with a `rate` they count for each case. Its `origin.title` is set
+where it is a table's row of its own, and `origin.is_beside` where it stands in the criterion's row.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +36,7 @@ ENTERED_DECIMALS = 4  # offices give parts of points by formulas, often to three
 MAX_CASES = 100
 # The line of a criterion without standard points that only holds words.
 NOTHING_ASKED: Body = FrozenDict({"award": "core.full"})
+# A start such as “cứ mỗi 01 vụ” (for each case).
 _EACH_FIRST = r"^(?:cứ )?mỗi (?:một |0?1 )?|^cứ (?:một|0?1) "
 # In the name of a level, these would be read as a band.
 _SIGNS_IN_WORDS = (
@@ -94,7 +100,7 @@ class Writer:
         self.notes.append(Note(origin, key, values))
 
     def declare(self, wanted: str, title: str, quantity: Quantity | Body) -> str:
-        """Add a measure under the *wanted* id or a free one, and return that."""
+        """Add a measure, and return its id: the *wanted* one if it is free, else a numbered one such as `2.1-1`."""
         name = wanted
         count = 1
         while not name or name in self.taken or name in self.measures:
@@ -109,6 +115,7 @@ class Writer:
             }
         written = {key: value for key, value in quantity.items() if value is not None}
         title = title.strip()
+        # “Được cộng 2 điểm” (gets 2 more points) asks nothing, so the criterion's title stands in.
         if not title or (is_only_an_amount(title) and written["unit"] != "points"):
             title = self.title
         if written["unit"] == "percent":
@@ -118,35 +125,38 @@ class Writer:
 
     def settle_questions(self) -> None:
         """Let a per cent pass 100 where its lines allow that, and note a question that is asked twice."""
-        asked: list[Body] = []
+        earlier: list[Body] = []
         for name, measure in self.measures.items():
             if name in self.taken:
                 continue  # a question of the old rule stays as it is stored
-            owners = [line for line in self.lines if line.members_scoring(name)]
-            clauses = [clause for line in owners for clause in line.clauses]
+            lines = [line for line in self.lines if line.members_scoring(name)]
+            clauses = [clause for line in lines for clause in line.clauses]
             if measure["unit"] == "percent" and measure["high"] == FULL_PERCENT:
-                members = [member for line in owners for member in line.members_scoring(name)]
-                words = " ".join([self.title, measure["title"], *(one.text for one in clauses)])
+                members = [member for line in lines for member in line.members_scoring(name)]
+                words = " ".join(
+                    [self.title, measure["title"], *(clause.text for clause in clauses)]
+                )
                 if members and may_exceed_100_percent(members, words):
                     self.measures[name] = {**measure, "high": MAX_PERCENT_OF_PLAN}
+            # Two questions are the same whatever their upper limits. Entered points may share a title.
             question = {**measure, "title": name_key(measure["title"]), "high": None}
-            if question in asked and clauses and measure["unit"] != "points":
+            if question in earlier and clauses and measure["unit"] != "points":
                 self.note(clauses[0].origin, "same_question", measure["title"])
-            asked.append(question)
+            earlier.append(question)
 
     def count(self, wanted: str, title: str, at_least: Fraction = Fraction()) -> str:
-        """Add a count of cases that reaches *at_least*."""
+        """Add a measure that counts cases, with an upper limit well above *at_least*, and return its id."""
         high = max(MAX_CASES, 10 * int(at_least))
         return self.declare(wanted, title, {"unit": "count", "low": 0, "high": high})
 
     def entered(self, effect: str, points: Fraction, wanted: str, title: str) -> dict[str, Any]:
-        """Return a line of which a person enters the points."""
+        """Return a line in which a person enters up to *points*, and add its measure."""
         decimals = max(ENTERED_DECIMALS, len(exact_text(points).partition(".")[2]))
         quantity = {"unit": "points", "low": 0, "high": points, "decimals": decimals}
-        own = {} if effect == "award" and points == self.points else {"points": points}
+        own_points = {} if effect == "award" and points == self.points else {"points": points}
         return {
             effect: "core.graded",
-            **own,
+            **own_points,
             "with": {"step": Fraction(1, 10**decimals)},
             "from": {"given": self.declare(wanted, title, quantity)},
         }
@@ -157,6 +167,7 @@ class Writer:
         """Return a line for clauses of which a person chooses the one that holds."""
         names = level_names(clauses)
         levels = {name: clause.points for name, clause in zip(names, clauses, strict=True)}
+        # A unit that meets none of the conditions needs a level too.
         if all(levels.values()) and not any(
             search_pattern(REST, clause.condition) for clause in clauses
         ):
@@ -172,11 +183,13 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
     names: dict[str, str] = {}
     for number, clause in enumerate(clauses, 1):
         name = chain_in_words(name_of(clause) or clause.text)
+        # Levels under different headings are told apart by them.
         if has_leads and clause.lead:
             name = f"{clause.lead}: {name}"
         for signs, words in _SIGNS_IN_WORDS:
             name = re.sub(signs, words, name)
         name = " ".join(name.split())
+        # A name needs a letter, so a bare number gets the word for a level.
         if not search_pattern(r"[^\W\d]", name):
             name = say("drafting.level", "vi", name)
         if name_key(name) in names:
@@ -186,39 +199,49 @@ def level_names(clauses: Sequence[Clause]) -> list[str]:
 
 
 def count_title(clause: Clause, criterion: str) -> str:
-    """Name what is counted for an amount; a clause that says more stays as it is."""
+    """Return the question for a clause that counts cases, mostly “Số …” (number of …); *criterion* is the title."""
     if clause.origin.title:
         return clause.origin.title
-    unit = clause.rate.unit if clause.rate else ""
-    case = name_of(clause)
-    if case[1:2].islower():
-        case = case[0].lower() + case[1:]
+    unit = clause.rate.unit if clause.rate else ""  # the word after the slash of “1 điểm/lần”
+    case = _lower_first(name_of(clause))
+    # “Cứ vượt 5% cộng 1 điểm” (1 point for every 5 % above) asks “số lần” (how many times).
     if clause.rate and clause.rate.is_step:
         return f"{criterion.rstrip(':')}: số lần {case.removeprefix('cứ ')}"
+    # “Vắng 01 buổi trừ 1 điểm” (absent for 1 session) asks “Số buổi vắng” (sessions absent).
     counted = re.fullmatch(r"(?:cứ |có )?([^\d,:]*?)\b(?:mỗi(?: một)?|0?1) ([^\d:%]+)", case)
     if counted and not unit and clause.text.startswith(clause.condition):
+        verb, noun = counted.groups()
         # A verb reads well only after a short noun.
-        is_plain = not counted[1] or counted[2].count(" ") <= 1
-        return f"Số {counted[2]} {counted[1]}".strip() if is_plain else case_title(clause)
+        reads_well = not verb or noun.count(" ") <= 1
+        return f"Số {noun} {verb}".strip() if reads_well else case_title(clause)
+    # “Trừ 1 điểm/lần” (less 1 point each time) says only the unit.
     if unit and clause.condition in ("", criterion.partition(" (")[0]):
         return f"{criterion.rstrip(':')}: số {unit}"
+    # “Nộp chậm trừ 1 điểm/lần” asks “Số lần nộp chậm” (times late).
     if unit and not counted:
         return f"Số {unit} {case}"
+    lead = "" if ":" in case else clause.lead  # a case with a colon has a heading of its own
     if clause.origin.is_beside and case:
-        return case_title(clause, clause.lead if ":" not in case else "")
-    return f"{clause.lead}: {clause.text}" if clause.lead and ":" not in case else clause.text
+        return case_title(clause, lead)
+    return f"{lead}: {clause.text}" if lead else clause.text
 
 
 def case_title(clause: Clause, lead: str = "") -> str:
-    """Name the cases of a clause without its amount, unless reports may name them by all its words."""
+    """Return the question for the cases of a clause: “Số lần nộp chậm” (times late) for “Nếu nộp chậm trừ 1 điểm”.
+
+    Outside the criterion's row it keeps all its words, amount included, since reports may name it by them.
+    """
     if not (clause.origin.is_beside and clause.condition):
         return clause.origin.title or clause.text
-    case = re.sub(r"(?i)^(?:nếu |trường hợp |khi )+", "", name_of(clause))
-    if case[1:2].islower():
-        case = case[0].lower() + case[1:]
-    whole = f"{lead}: {case}" if lead else case
-    if each := search_pattern(_EACH_FIRST, whole):
-        return f"Số {whole[each.end() :].replace(': ', ' ', 1)}"
-    if search_pattern(EACH, case):
-        return whole[0].upper() + whole[1:]
+    case = _lower_first(re.sub(r"(?i)^(?:nếu |trường hợp |khi )+", "", name_of(clause)))
+    with_lead = f"{lead}: {case}" if lead else case
+    if each := search_pattern(_EACH_FIRST, with_lead):  # “mỗi vụ …” (each case) becomes “Số vụ …”
+        return f"Số {with_lead[each.end() :].replace(': ', ' ', 1)}"
+    if search_pattern(EACH, case):  # a later `each` already says what is counted
+        return with_lead[0].upper() + with_lead[1:]
     return f"{lead}: số lần {case}" if lead else f"Số lần {case}"
+
+
+def _lower_first(words: str) -> str:
+    """Return *words* with a small first letter, unless they begin with an abbreviation such as `UBND`."""
+    return words[0].lower() + words[1:] if words[1:2].islower() else words

@@ -1,0 +1,221 @@
+"""The line of a part that gives its points in proportion to a share.
+
+A *part* is clauses of which only one applies. A *formula* is a clause with a `share`: “Điểm = b/a x 5”. The share's
+`parts` are its numerators, each a name with its points, and its `whole` is the denominator. That is empty where the
+words name the rate itself, as in “tỷ lệ giải ngân x 5” (rate of disbursement × 5). Its `target` is the per cent that
+earns all points. A clause's `threshold` limits it to a *band* of that rate.
+
+*definitions* say what the letters stand for. `writer.points` are the criterion's standard points, `writer.declare`
+adds a measure, and `writer.note` tells a person what was assumed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from typing import Any
+
+from attrs import evolve
+
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.formula.table import Band
+from covenant_rules.office.rule_text import vocabulary as words
+from covenant_rules.office.rule_text.awards import (
+    RESULT,
+    band_text,
+    banded_line,
+    forfeits_other_parts,
+    percent_quantity,
+)
+from covenant_rules.office.rule_text.parts import Part, highest_clause_points
+from covenant_rules.office.rule_text.scales import (
+    FULL_PERCENT,
+    MAX_PERCENT_OF_PLAN,
+    ZERO,
+    Scale,
+    read_scale,
+)
+from covenant_rules.office.rule_text.statements import Clause, NotUnderstoodError, Share
+from covenant_rules.office.rule_text.thresholds import has_figure
+from covenant_rules.office.rule_text.vocabulary import search_pattern
+from covenant_rules.office.rule_text.writer import Writer
+from covenant_rules.text.language import say
+
+# The condition for a denominator of nothing: “a = 0”.
+_EMPTY_WHOLE = r"\b[a-z] ?= ?0\b"
+
+
+def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> dict[str, Any]:
+    """Return the line of a part with a formula: one that asks for each letter, for one rate, or for a rate in bands."""
+    formulas = [clause for clause in part if clause.share]
+    formula = formulas[0]
+    share = formula.share
+    assert share is not None
+    if_empty = [clause for clause in part if search_pattern(_EMPTY_WHOLE, clause.condition)]
+    part = _without_plan_met(part, formula)
+    levels = [clause for clause in part if clause not in if_empty]
+    not_understood = NotUnderstoodError(formula.origin, "clause", formula.text)
+    if forfeits_other_parts(writer, part):
+        raise not_understood
+    for clause in formulas:
+        _check_condition(writer, clause)
+    rounding = {"round_to": formula.round_to} if formula.round_to else {}
+    own_points = {"points": formula.points} if formula.points != writer.points else {}
+
+    # “Điểm = (b/a) x 5 + (c/a) x 2”, or a clause for “a = 0”, needs each letter as a figure.
+    if len(share.parts) > 1 or if_empty:
+        if levels != [formula] or formula.threshold or not share.whole:
+            raise not_understood
+        return {**_counted_share(writer, formula, if_empty, definitions), **own_points, **rounding}
+    # Without a denominator, a letter may be a count, unless it is a rate or “hài lòng” (satisfaction).
+    numerator, _ = share.parts[0]
+    meaning = definitions.get(numerator, numerator)
+    if not share.whole and not search_pattern(f"{words.SHARE_WORD}|hài lòng", meaning):
+        raise not_understood
+    title = _share_title(writer, part, share, definitions)
+    # “Điểm = tỷ lệ giải ngân x 5” (rate of disbursement × 5).
+    if len(part) == 1 and not formula.threshold:
+        return {**_plain_share(writer, formula, share, title), **own_points, **rounding}
+
+    # The rate has bands. A formula with “điểm tương ứng” (the band's own points) holds in each of them.
+    if share.of_level and len(formulas) == 1 and not formula.threshold:
+        levels = [evolve(clause, share=share) for clause in part if clause is not formula]
+    elif any(clause.share and clause.share.target != share.target for clause in part):
+        raise not_understood
+    scale = read_scale(levels, writer.title)
+    if scale is None or scale.quantity.unit is not Unit.PERCENT:
+        raise not_understood
+    measure = writer.declare(writer.id, title, scale.quantity)
+    return _banded_share(scale, share, measure, rounding)
+
+
+def _without_plan_met(part: Part, formula: Clause) -> Part:
+    """Beside a *formula* for a missed plan, drop the clause for meeting it: the formula gives those points anyway."""
+    if not search_pattern(words.PLAN_MISSED, formula.condition):
+        return part
+    return [
+        clause
+        for clause in part
+        if not (
+            search_pattern(words.PLAN_MET, clause.condition) and clause.points == formula.points
+        )
+    ]
+
+
+def _check_condition(writer: Writer, formula: Clause) -> None:
+    """Check the words before a formula: they may be a band, all other cases, or a missed plan.
+
+    Other words are taken to name the share, with a note. If they hold a condition or a figure, the rule is refused.
+    """
+    condition = formula.condition
+    if (
+        not condition
+        or formula.threshold
+        or search_pattern(f"{words.REST}|{words.PLAN_MISSED}", condition)
+    ):
+        return
+    if search_pattern(f"{words.CONDITIONAL}|{words.LESSER}", condition) or has_figure(condition):
+        raise NotUnderstoodError(formula.origin, "clause", formula.text)
+    if not formula.origin.is_title:
+        writer.note(formula.origin, "share_of", condition)
+
+
+def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[str, str]) -> str:
+    """Return the question for a share: what the part is about, and its `numerator / denominator` if that adds to it."""
+    is_whole_criterion = highest_clause_points(part) == writer.points
+    title = writer.title if is_whole_criterion else part[0].lead or part[0].condition
+    numerator, _ = share.parts[0]
+    names = [definitions.get(name, name) for name in (numerator, share.whole) if name]
+    # “Tỷ lệ hoàn thành” (rate of completion) names nothing.
+    is_generic = search_pattern("^t[ỷỉ] lệ(?: %)?(?: hoàn thành)?$", names[0])
+    if is_generic or names[0].casefold() in title.casefold():
+        return title
+    quotient = " / ".join(names)
+    return f"{title.rstrip(':')}: {quotient}" if title else quotient
+
+
+def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> dict[str, Any]:
+    """Return the line for one formula without bands.
+
+    Where it divides by a plan, “thực hiện/kế hoạch x 5” (done/planned × 5), units report their per cent of that
+    plan. But if the criterion is itself a rate, or the plan is “đăng ký” (registered), each registers a target and
+    reports its result.
+    """
+    is_of_plan = search_pattern(rf"^{words.PLAN}$", share.whole)
+    is_rate = search_pattern(words.SHARE_WORD, writer.title)
+    target: object = share.target
+    quantity = percent_quantity(
+        MAX_PERCENT_OF_PLAN if is_of_plan or share.target > FULL_PERCENT else FULL_PERCENT
+    )
+    if is_of_plan and (is_rate or search_pattern("đăng k", share.whole)):
+        # The target of a rate is seldom 100 %, and the table does not print it.
+        writer.note(formula.origin, "registered")
+        target = "registered"
+        title = writer.title
+        quantity = quantity if is_rate else RESULT
+    elif is_of_plan:
+        title = say("drafting.against_plan", "vi", writer.title)
+    measure = writer.declare(writer.id, title, quantity)
+    if target == FULL_PERCENT and not is_of_plan:
+        return {"award": "core.percentage", "from": {"value": measure}}
+    settings = {"target": target, "exceed": "stop"}
+    return {"award": "core.proportional", "with": settings, "from": {"actual": measure}}
+
+
+def _counted_share(
+    writer: Writer, formula: Clause, if_empty: Sequence[Clause], definitions: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return the line for `(b/a) × 1 + (c/a) × 0,5`, which asks for each letter.
+
+    It is written as one ratio in per cent, 100 × (1·b + 0.5·c) / a, so all its amounts are points times 100.
+    *if_empty* holds the clause for `a = 0`, if there is one.
+    """
+    share = formula.share
+    assert share is not None
+    if share.target != FULL_PERCENT or any(
+        not search_pattern(rf"\b{share.whole} ?=", clause.condition) for clause in if_empty
+    ):
+        raise NotUnderstoodError(formula.origin, "clause", formula.text)
+    if not if_empty:
+        writer.note(formula.origin, "empty_whole", share.whole)
+
+    def declare(name: str) -> str:
+        meaning = definitions.get(name, name)
+        return writer.declare("", meaning[:1].upper() + meaning[1:], RESULT)
+
+    whole = declare(share.whole)
+    weights = {declare(name): points for name, points in share.parts}
+    most = FULL_PERCENT * formula.points
+    if_zero = FULL_PERCENT * if_empty[0].points if if_empty else ZERO
+    ratio = {"of": {"sum": weights}, "to": whole, "if_zero": if_zero}
+    return {
+        "award": "core.proportional",
+        "with": {"target": most, "exceed": "stop"},
+        "from": {"actual": {"ratio": ratio, "low": 0, "high": most}},
+    }
+
+
+def _banded_share(
+    scale: Scale, share: Share, measure: str, rounding: Mapping[str, Fraction]
+) -> dict[str, Any]:
+    """Return the line for bands of which some give their points in proportion.
+
+    If others give fixed points, those become a second line, which has 0 where this one pays; the better counts.
+    """
+    from_target = Band(low=share.target)
+    table = {}
+    has_fixed = scale.rest is not None and not scale.rest.share and bool(scale.rest.points)
+    for band, clause in scale.bands:
+        # From the target on, the proportion is all the points of the band.
+        is_in_proportion = clause.share or from_target.covers(band)
+        table[band_text(band)] = clause.points if is_in_proportion else ZERO
+        has_fixed |= bool(clause.points) and not is_in_proportion
+    if not scale.is_complete:
+        table["otherwise"] = scale.rest.points if scale.rest and scale.rest.share else ZERO
+    line = {
+        "award": "core.banded_share",
+        **rounding,
+        "with": {"table": table, "target": share.target},
+        "from": {"value": measure},
+    }
+    return {"best_of": [line, banded_line(scale, measure)]} if has_fixed else line
