@@ -78,13 +78,15 @@ class Remarked:
 
 
 def seen_text(runs: Iterable[Run]) -> str:
-    """Return the text that counts.
+    """Return the text of the runs that are not left out, with raised and lowered digits as such.
+
+    Where a run that is left out held a space or a line break, one stays, so that the words around it do not join.
 
     >>> seen_text([Run("8", UNSEEN), Run("9"), Run("2", Look(script=Script.RAISED))])
     '9²'
     """
     pieces: list[str] = []
-    gap = ""  # the words on both sides of what is left out must not close up
+    gap = ""  # the white space that is owed for what was left out
     for text, look in runs:
         if look.is_left_out:
             if "\n" in text:
@@ -92,8 +94,8 @@ def seen_text(runs: Iterable[Run]) -> str:
             elif " " in text:
                 gap = gap or " "
         elif text:
-            is_open = not pieces or pieces[-1][-1].isspace() or text[0].isspace()
-            if gap and pieces and (gap == "\n" or not is_open):
+            is_already_apart = not pieces or pieces[-1][-1].isspace() or text[0].isspace()
+            if gap and pieces and (gap == "\n" or not is_already_apart):
                 pieces.append(gap)
             gap = ""
             is_shifted = look.script is not Script.BASELINE
@@ -111,12 +113,15 @@ def displayed_text(runs: Sequence[Run]) -> object:
 
 
 def cost_of(runs: Sequence[Run]) -> int:
-    """Return for how many cells a formatted text counts, since one stored text may stand in a million styles."""
+    """Return as how many cells a formatted text counts towards a file's limit.
+
+    One stored text may stand in a million styles, and is read again for each.
+    """
     return 10 * len(runs) + sum(len(run.text) for run in runs) // 10
 
 
 def displayed_value(value: object, look: Look) -> object:
-    """Return the value of a cell that holds no text and has one *look*, such as a struck number."""
+    """Return the value of a cell that holds no text and has one *look*. A struck number is nothing, with a warning."""
     if not look.is_left_out or value is None:
         return value
     stored = value.stored if isinstance(value, Remarked) else str(value)
@@ -136,6 +141,7 @@ class Remarks:
 
     def take_area(self, cell: Remarked, rows: range, columns: range) -> object:
         """Note a cell that is repeated over an area, and return its value."""
+        # One more than are named is kept, as the place of the warning that counts the others.
         room = MAX_NAMED_CELLS + 1 - len(self.cells)
         positions = ((row, column) for row in rows for column in columns)
         self.cells += [(position, cell) for position in islice(positions, room)]

@@ -1,4 +1,10 @@
-"""What Word shows without storing it in the text: inherited formats and automatic numbers."""
+"""What Word shows without storing it in the text: inherited formats and automatic numbers.
+
+A numbered paragraph names a *list* (`numId`) and its depth in it (`ilvl`). A list (`num`) refers to a *definition*
+(`abstractNum`), and may override some of its levels. A *level* has a start, a format (`numFmt`) such as
+`lowerLetter`, and a pattern (`lvlText`) such as `%1.%2)`, which holds the counts of the first two levels. A
+definition may also just link to a *list style*, which leads to another definition.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +33,7 @@ def attribute(element: Element, name: str, default: str = "") -> str:
 
 
 def properties(element: Element, group: str) -> dict[str, str]:
-    """Return the settings in the child *group* of an element, such as `rPr`, by name."""
+    """Return the settings in the child *group* of an element, such as `rPr`, by name, with those of its numbering."""
     settings: dict[str, str] = {}
     for child in element:
         if name_of(child) == group:
@@ -36,6 +42,7 @@ def properties(element: Element, group: str) -> dict[str, str]:
 
 
 def _settings(element: Element) -> dict[str, str]:
+    """Return the value of each child by its name. That of a font stands under `ascii`."""
     return {
         name_of(child): attribute(child, "val") or attribute(child, "ascii") for child in element
     }
@@ -48,7 +55,14 @@ def is_on(settings: Properties, name: str) -> bool:
 
 @define
 class Styles:
-    """The styles and lists of one document, and how far each list has counted."""
+    """The styles and lists of one document, and how far each list has counted.
+
+    Attributes:
+        definitions: the levels of each, by depth.
+        lists: the definition of each, and the levels that it overrides.
+        restarts: the number with which a list begins again at a depth, until it is used.
+        counters: for each definition, the last count at each depth.
+    """
 
     styles: dict[str, Properties] = field(factory=dict)
     definitions: dict[str, dict[int, Properties]] = field(factory=dict)
@@ -61,7 +75,7 @@ class Styles:
 
     @classmethod
     def read(cls, package: Package, document: str) -> Styles:
-        """Read the parts that *document* links to."""
+        """Return the styles and lists in the parts that *document* links to; it may have none."""
         styles = cls()
         folder, _, name = document.rpartition("/")
         if f"{folder}/_rels/{name}.rels" not in package.archive.namelist():
@@ -80,6 +94,7 @@ class Styles:
         return styles
 
     def _add_list(self, element: Element) -> None:
+        """Record a definition (`abstractNum`) or a list (`num`)."""
         levels: dict[int, Properties] = {
             int(attribute(level, "ilvl", "0")): _settings(level)
             for level in element.iterfind(".//{*}lvl")
@@ -110,6 +125,7 @@ class Styles:
         return {**paragraph_font, **self._inherit(settings, settings.get("rStyle"))}
 
     def _inherit(self, settings: Properties, name: str | None) -> Properties:
+        """Return *settings* on top of those of the style *name*, and of the styles that it is based on."""
         for _ in range(MAX_INHERITANCE):
             if name is None or name not in self.styles:
                 break
@@ -118,13 +134,15 @@ class Styles:
         return settings
 
     def _definition_of(self, list_style: str) -> str:
+        """Return the definition that says it belongs to a list style, or else that of the style's own list."""
         if list_style in self.list_styles:
             return self.list_styles[list_style]
         list_id = self.styles.get(list_style, {}).get("numId", "")
-        return self.lists.get(list_id, ("", {}))[0]
+        definition, _ = self.lists.get(list_id, ("", {}))
+        return definition
 
     def next_number(self, paragraph: Properties) -> str:
-        """Count a paragraph, and return the number or bullet that Word prints before it."""
+        """Count a paragraph, and return the number or bullet that Word prints before it; empty outside a list."""
         list_id = paragraph.get("numId", "")
         definition, overrides = self.lists.get(list_id, ("", {}))
         if definition in self.links:
@@ -136,6 +154,20 @@ class Styles:
         pattern = levels[depth].get("lvlText", "")[:MAX_LABEL]
         if levels[depth].get("numFmt") == "bullet":
             return pattern if pattern in ("+", "*", "") else "-"
+        counts = self._advance(list_id, definition, levels, depth)
+
+        def spell(placeholder: re.Match[str]) -> str:
+            level = int(placeholder[1]) - 1
+            is_all_digits = is_on(levels[depth], "isLgl")  # Word's legal style: `2.1` under `II`
+            style = "" if is_all_digits else levels.get(level, {}).get("numFmt", "")
+            return _spell(counts.get(level, 1), style)
+
+        return re.sub("%([1-9])", spell, pattern)
+
+    def _advance(
+        self, list_id: str, definition: str, levels: Mapping[int, Properties], depth: int
+    ) -> dict[int, int]:
+        """Count one item at *depth*, and return the counts down to it. Deeper levels then begin again."""
 
         def start(level: int) -> int:
             return int(levels.get(level, {}).get("start") or 0)
@@ -146,16 +178,15 @@ class Styles:
         following = before[depth] + 1 if depth in before else start(depth)
         counts[depth] = self.restarts.pop((list_id, depth), following)
         self.counters[definition] = counts
-
-        def spell(placeholder: re.Match[str]) -> str:
-            level = int(placeholder[1]) - 1
-            style = "" if is_on(levels[depth], "isLgl") else levels.get(level, {}).get("numFmt", "")
-            return _spell(counts.get(level, 1), style)
-
-        return re.sub("%([1-9])", spell, pattern)
+        return counts
 
 
 def _spell(count: int, style: str) -> str:
+    """Return a count in one of Word's number formats.
+
+    >>> _spell(4, "upperRoman"), _spell(28, "lowerLetter"), _spell(4, "decimalZero")
+    ('IV', 'bb', '04')
+    """
     if style == "none":
         return ""
     if not style.endswith(("Letter", "Roman")) or not 0 < count < MAX_SPELLED:

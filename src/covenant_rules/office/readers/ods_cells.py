@@ -1,4 +1,9 @@
-"""The value of one cell of an OpenDocument spreadsheet, which stores its displayed text beside it."""
+"""The value of one cell of an OpenDocument spreadsheet, which stores its displayed text beside it.
+
+So the format of a number is not parsed, but inferred: 1500000 displayed as `1,5 triệu` (1.5 million) has a divisor
+of a million, one decimal place, and a word after it. That is its `NumberDisplay`. A *run* is a piece of text in one
+font, and is *left out* if it is struck or hidden. A `BadCell` is an error in place of a value.
+"""
 
 from __future__ import annotations
 
@@ -41,9 +46,13 @@ from covenant_rules.office.readers.ooxml import name_of
 
 _WHITESPACE = {"s": " ", "tab": "\t", "line-break": "\n"}
 _MAX_SPACES = 100
+# “#DIV/0!” or “Err:502”.
 _ERROR = re.compile(r"#[A-Z][A-Z/0_]+[!?]?|Err:[0-9]+")
+# A number with the separators of any language: “1.234,5” or “1 234.5”.
 _DIGITS = re.compile(r"[.,]?[0-9]+(?:[.,'\s][0-9]+)*")
-_ROUNDED = re.compile(r"[0-9]E[+-]?[0-9]|^#+$")  # an exponent, or a column that is too narrow
+# An exponent, “1,2E+05”, or a column that is too narrow, “###”.
+_ROUNDED = re.compile(r"[0-9]E[+-]?[0-9]|^#+$")
+# “PT01H30M00S” is an hour and a half.
 _DURATION = re.compile(r"(-?)P(?:([0-9]+)D)?T?(?:([0-9]+)H)?(?:([0-9]+)M)?(?:([0-9.]+)S)?")
 _SECONDS = (86_400, 3_600, 60, 1)  # of the parts of a duration
 
@@ -54,7 +63,7 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
     paragraphs = [child for child in cell if name_of(child) == "p"]
     for paragraph in paragraphs:
         runs += [Run("\n"), *_runs(paragraph, style, styles)]
-    runs = runs[1:]
+    runs = runs[1:]  # no line break before the first
     text = "".join(run.text for run in runs)
     value: object
     match attributes.get("value-type"):
@@ -76,9 +85,9 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
             value = BadCell(ERROR_VALUE, text)
         case None if "formula" in attributes and not paragraphs:
             value = BadCell(UNSAVED_FORMULA, attributes["formula"])
-        case _ if text:
+        case _ if text:  # a text
             return displayed_text(runs)
-        case _:
+        case _:  # a text that is only stored; an empty paragraph shows that its format hides it
             stored = attributes.get("string-value", "")
             look = look_of(style)
             return displayed_text(
@@ -89,13 +98,14 @@ def cell_value(cell: Element, attributes: Settings, style: Settings, styles: Sty
 
 
 def _runs(element: Element, settings: Settings, styles: Styles) -> Iterator[Run]:
+    """Yield the text of a paragraph or span, in the style of its parent and its own."""
     name = name_of(element)
     attributes = attributes_of(element)
     if "style-name" in attributes:
         family = "paragraph" if name == "p" else "text"
         settings = {**settings, **styles.inherited(family, attributes["style-name"])}
     look = look_of(settings)
-    if name in _WHITESPACE:
+    if name in _WHITESPACE:  # `c` says how many
         yield Run(_WHITESPACE[name] * min(int(attributes.get("c", 1)), _MAX_SPACES), look)
     if element.text:
         yield Run(element.text, look)
@@ -106,7 +116,10 @@ def _runs(element: Element, settings: Settings, styles: Styles) -> Iterator[Run]
 
 
 def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -> NumberDisplay:
-    """Return the display under which *number* gives *text*, whose separators may be of any language."""
+    """Return the display under which *number* gives *text*, whose separators may be of any language.
+
+    *plain* only says whether it is a percentage. It is returned where the text tells nothing more.
+    """
     if text.isdecimal() and text == f"{number:.0f}":  # most cells
         return NumberDisplay(percent=plain.percent, places=0)
     stored = shortest_decimal(number) * (100 if plain.percent else 1)
@@ -114,15 +127,16 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
     if is_too_long or style.only_rounds or _ROUNDED.search(text):
         return plain
     matches = list(_DIGITS.finditer(text[: 2 * LONGEST_NUMBER]))
-    if not matches:
+    if not matches:  # words in place of the digits
         is_rounded_away = abs(stored) < min(style.divisors, default=0) / 2  # as `#` displays 0.4
         if is_rounded_away:
             return plain
         return evolve(plain, before=text, has_digits=False)
+    # Find the digits, the divisor and the decimal places by which the stored number rounds to the text.
     for match, divisor in product(matches, sorted(style.divisors) or [1]):
-        for places, shown in _readings(match[0]):
-            half = Decimal("0.500001").scaleb(-places)
-            if abs(shown - abs(stored) / divisor) <= half:
+        for places, shown in _possible_numbers(match[0]):
+            half_last_place = Decimal("0.500001").scaleb(-places)
+            if abs(shown - abs(stored) / divisor) <= half_last_place:
                 after = text[match.end() :]
                 return evolve(
                     plain,
@@ -130,14 +144,19 @@ def _display(number: float, text: str, plain: NumberDisplay, style: DataStyle) -
                     after=after.replace("%", "") if plain.percent else after,
                     divisor=divisor,
                     places=places,
+                    # A minus is already in the text before the digits, unless they are rounded to 0.
                     adds_minus=not shown,
                     is_coloured=style.is_coloured,
                 )
     return evolve(plain, alters_digits=True)
 
 
-def _readings(digits: str) -> Iterator[tuple[int, Decimal]]:
-    """Yield the decimal places and the number, if the last separator parts thousands and if it does not."""
+def _possible_numbers(digits: str) -> Iterator[tuple[int, Decimal]]:
+    """Yield the decimal places and the number, first if the last separator parts thousands, then if it is a point.
+
+    >>> list(_possible_numbers("1.500"))
+    [(0, Decimal('1500')), (3, Decimal('1.500'))]
+    """
     first, *groups = re.split("[^0-9]", digits)
     number = Decimal(first + "".join(groups))
     if not groups or len(groups[-1]) == DIGITS_PER_GROUP:
@@ -147,6 +166,7 @@ def _readings(digits: str) -> Iterator[tuple[int, Decimal]]:
 
 
 def _duration(stored: str, text: str, style: DataStyle) -> BadCell:
+    """Return the value of a cell that stores a time such as `PT01H30M00S`, and displays it as *text*."""
     match = _DURATION.fullmatch(stored[:LONGEST_NUMBER])
     if match is None:
         return BadCell(TIME_OF_DAY, text)

@@ -1,4 +1,9 @@
-"""Read an OpenDocument spreadsheet into grids."""
+"""Read an OpenDocument spreadsheet into grids.
+
+The file writes equal rows, columns or cells once, with a count of their *repeats*. So a small file can stand for a
+huge table, and each repeat is counted against the limits before it is expanded. A `Remarked` is a value with a
+warning that the cell may show something else than it stores.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +42,7 @@ def read_open_document(data: bytes, shown: str) -> tuple[Grid, ...]:
 
 
 def _grids(package: Package) -> Iterator[Grid]:
+    """Yield the worksheets. An element arrives when it ends, so a table comes after its own rows and columns."""
     styles = Styles()
     if "styles.xml" in package.archive.namelist():
         for _, element in package.elements("styles.xml", "style", *DATA_STYLES):
@@ -98,15 +104,17 @@ class _Table:
         )
 
     def add_columns(self, attributes: Mapping[str, str]) -> None:
+        """Note the default style of the next columns, and whether they are hidden."""
         end = min(self.next_column + _count(attributes, "columns-repeated"), MAX_COLUMNS)
         if attributes.get("visibility", "visible") != "visible":
-            self._reserve(end - self.next_column, 0, 0)
+            self._check_limits(added_cells=end - self.next_column)
             self.hidden_columns += range(self.next_column, end)
         self.column_starts.append(self.next_column)
         self.column_styles.append(attributes.get("default-cell-style-name"))
         self.next_column = end
 
     def add_rows(self, element: Element, attributes: Mapping[str, str]) -> None:
+        """Add a row with its repeats, unless it is empty; refuse a file that repeats too many."""
         rows = range(self.next_row, self.next_row + _count(attributes, "rows-repeated"))
         values = self._values(element, attributes.get("default-cell-style-name"), rows)
         self.next_row = rows.stop
@@ -116,7 +124,7 @@ class _Table:
             cell_text(value).strip("-–—") for value in values
         ):
             rows = rows[:_MAX_DASHED_ROWS]  # a dash that was filled down a column says nothing more
-        self._reserve(len(rows) * len(values), rows.stop, 0)
+        self._check_limits(added_cells=len(rows) * len(values), row=rows.stop)
         self.counts.repeated_rows += len(rows) - 1
         self.counts.repeated_cells += (len(rows) - 1) * len(values)
         if (
@@ -131,20 +139,21 @@ class _Table:
             self.hidden_rows += rows
 
     def _values(self, row: Element, row_style: str | None, rows: range) -> list[object]:
+        """Return the values of a row, repeated over *rows*, up to its last filled cell; note its merged areas."""
         values: list[object] = []
         column = 1
         for cell in row:
             attributes = attributes_of(cell)
             repeats = _count(attributes, "columns-repeated")
             is_filled = len(cell) or "value-type" in attributes or "formula" in attributes
+            # A cell that a merged one covers has another name, and shows nothing.
             if is_filled and name_of(cell) == "table-cell":
-                self._reserve(0, 0, column + repeats)
+                self._check_limits(column=column + repeats)
                 values += [None] * (column - 1 - len(values))
-                for columns, style in self._styled(
-                    column, repeats, attributes.get("style-name", row_style)
-                ):
-                    if columns.start > column:
-                        self._reserve(_STYLE_CHANGE_COST * len(list(cell.iter())), 0, 0)
+                own_style = attributes.get("style-name", row_style)
+                for columns, style in self._columns_by_style(column, repeats, own_style):
+                    if columns.start > column:  # the cell is read again, in another style
+                        self._check_limits(added_cells=_STYLE_CHANGE_COST * len(list(cell.iter())))
                     values += [self._value(cell, attributes, style, rows, columns)] * len(columns)
             bottom = self.next_row + _count(attributes, "rows-spanned") - 1
             right = column + _count(attributes, "columns-spanned") - 1
@@ -155,7 +164,7 @@ class _Table:
             values.pop()
         return values
 
-    def _styled(
+    def _columns_by_style(
         self, start: int, count: int, own_style: str | None
     ) -> Iterator[tuple[range, str | None]]:
         """Yield the columns of a repeated cell by style; without its own, it has that of each column."""
@@ -165,7 +174,8 @@ class _Table:
             return
         while start < end:
             following = bisect_right(self.column_starts, start)
-            stop = min([end, *self.column_starts[following : following + 1]])
+            has_following = following < len(self.column_starts)
+            stop = min(end, self.column_starts[following]) if has_following else end
             yield range(start, stop), self.column_styles[following - 1]
             start = stop
 
@@ -177,6 +187,10 @@ class _Table:
         rows: range,
         columns: range,
     ) -> object:
+        """Return the value of a cell that is repeated over *rows* and *columns*, and note its warning.
+
+        One whose style may strike it under a condition gets a warning, since conditions are not worked out.
+        """
         value = cell_value(
             cell, attributes, self.styles.inherited("table-cell", style), self.styles
         )
@@ -190,11 +204,13 @@ class _Table:
             return self.remarks.take_area(value, rows, columns)
         return value
 
-    def _reserve(self, cells: int, row: int, column: int) -> None:
-        self.counts.cells += cells
+    def _check_limits(self, *, added_cells: int = 0, row: int = 0, column: int = 0) -> None:
+        """Count more cells, and refuse the file if it has too many, or reaches too far down or right."""
+        self.counts.cells += added_cells
         if self.counts.cells > MAX_CELLS or row > MAX_ROWS or column > MAX_COLUMNS:
             raise ReportError(diagnostic(TOO_MANY_CELLS, self.whole))
 
 
 def _count(attributes: Mapping[str, str], name: str) -> int:
+    """Return an attribute such as `number-rows-repeated`, which is at least 1."""
     return max(1, int(attributes.get(f"number-{name}", 1)))

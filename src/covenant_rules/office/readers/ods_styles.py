@@ -1,4 +1,9 @@
-"""The styles of an OpenDocument spreadsheet, as far as they change what a cell says."""
+"""The styles of an OpenDocument spreadsheet, as far as they change what a cell says.
+
+A style has a *family*, such as `table-cell` or `text`, and inherits the settings of its parent. A *data style* is a
+number format. A `map` in either applies another style under some condition. A `Look` says whether text is *left out*
+(struck or hidden), raised or lowered.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +26,7 @@ Settings = Mapping[str, str]
 
 
 def attributes_of(element: Element) -> dict[str, str]:
-    """Return attributes by local name; LibreOffice's own value type, which knows errors, is last."""
+    """Return attributes without their namespaces. Of two value types, LibreOffice's own wins: it knows errors."""
     return {key.rpartition("}")[2]: value for key, value in element.items()}
 
 
@@ -53,7 +58,7 @@ class Styles:
     _combined: dict[str, DataStyle] = field(factory=dict)
 
     def add(self, element: Element) -> None:
-        """Take the definition of a style."""
+        """Record a number format, or a style with its settings for text and tables and the styles that it may apply."""
         settings = attributes_of(element)
         name = settings.get("name", "")
         if name_of(element) in DATA_STYLES:
@@ -63,9 +68,9 @@ class Styles:
             if name_of(child) in ("text-properties", "table-properties"):
                 settings |= attributes_of(child)
         # LibreOffice writes either of the two, or both, and one alone overrides both of the parent.
-        lines = [settings[key] for key in _LINE_THROUGH if key in settings]
-        if lines:
-            settings[_STRUCK] = str("none" not in lines)
+        strike_settings = [settings[key] for key in _LINE_THROUGH if key in settings]
+        if strike_settings:
+            settings[_STRUCK] = str("none" not in strike_settings)
         self.settings[settings.get("family", ""), name] = settings
         if applied := _applied_styles(element):
             self.conditional[name] = list(applied[:MAX_CONDITIONS])
@@ -114,10 +119,11 @@ def look_of(settings: Settings) -> Look:
         return PLAIN
     is_struck = settings.get(_STRUCK) == "True"
     is_hidden = settings.get("display") == "none"
+    # The position is `super`, `sub` or a per cent of the height, and then a size: `-33% 58%`.
     position = (settings.get("text-position") or "0").split()[0]
     if position == "sub" or position.startswith("-"):
         script = Script.LOWERED
-    elif position.strip("0.%"):
+    elif position.strip("0.%"):  # anything but zero
         script = Script.RAISED
     else:
         script = Script.BASELINE
@@ -125,6 +131,7 @@ def look_of(settings: Settings) -> Look:
 
 
 def _applied_styles(element: Element) -> tuple[str, ...]:
+    """Return the names of the styles that a style applies under some condition."""
     maps = (child for child in element if name_of(child) == "map")
     return tuple(attributes_of(child).get("apply-style-name", "") for child in maps)
 
@@ -147,9 +154,10 @@ def _divisors(element: Element) -> Iterator[int]:
 
 
 def _clock(element: Element, parts: set[str]) -> Clock:
+    """Return which time a number format with these *parts* displays. One that shows no duration counts as a date."""
     if name_of(element) != "time-style" or "am-pm" in parts:
         return Clock.DATE
-    if attributes_of(element).get("truncate-on-overflow") == "false":
+    if attributes_of(element).get("truncate-on-overflow") == "false":  # the hours may pass 24
         return Clock.ELAPSED
     if "seconds" not in parts:
         return Clock.HOURS_MINUTES

@@ -22,7 +22,7 @@ FILTERS = {b"\xd0\xcf\x11\xe0": "MS Word 97", b"{\\rtf": "Rich Text Format"}
 
 
 def find_libreoffice() -> str | None:
-    """Return the program of LibreOffice; on Windows and macOS it is not on the path."""
+    """Return the path of LibreOffice's program, or None. On Windows and macOS it is not on the search path."""
     programs = Path(os.environ.get("PROGRAMFILES", "C:/Program Files"))
     usual = (
         programs / "LibreOffice/program/soffice.exe",
@@ -32,14 +32,14 @@ def find_libreoffice() -> str | None:
 
 
 def convert_old_word(data: bytes, shown: str) -> bytes:
-    """Return the .docx that LibreOffice makes of a .doc file.
+    """Return the .docx that LibreOffice makes of a .doc file; *shown* is its name in diagnostics.
 
     Raises:
         ReportError: LibreOffice is not installed, takes too long, or cannot open the file.
     """
     start = Span(shown, 1, 1)
-    kind = next((name for magic, name in FILTERS.items() if data.startswith(magic)), None)
-    if kind is None:
+    import_filter = next((name for magic, name in FILTERS.items() if data.startswith(magic)), None)
+    if import_filter is None:
         raise ReportError(diagnostic(NOT_CONVERTED, start))
     program = find_libreoffice()
     if program is None:
@@ -50,7 +50,14 @@ def convert_old_word(data: bytes, shown: str) -> bytes:
         source.write_bytes(data)
         # With a profile of its own it works while the user has LibreOffice open.
         profile = f"-env:UserInstallation={(folder / 'profile').as_uri()}"
-        options = ["--headless", f"--infilter={kind}", "--convert-to", "docx", "--outdir", name]
+        options = [
+            "--headless",
+            f"--infilter={import_filter}",
+            "--convert-to",
+            "docx",
+            "--outdir",
+            name,
+        ]
         with suppress(OSError):
             if not _finishes([program, profile, *options, str(source)], folder):
                 raise ReportError(diagnostic(TOOK_TOO_LONG, start, seconds=SECONDS))
@@ -60,7 +67,7 @@ def convert_old_word(data: bytes, shown: str) -> bytes:
 
 def _finishes(command: list[str], folder: Path) -> bool:
     """Run LibreOffice, and say whether it ended in time. Nothing of it is left running."""
-    # What it leaves in the temporary folder when it is stopped goes with our own folder.
+    # If it is stopped, its temporary files are then deleted with our own folder.
     environment = os.environ | dict.fromkeys(("TMPDIR", "TMP", "TEMP"), str(folder))
     with subprocess.Popen(  # noqa: S603  (no word of it comes from the file)
         command,

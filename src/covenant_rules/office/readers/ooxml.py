@@ -1,7 +1,7 @@
-"""Office files: a workbook or a document is a zip file of XML.
+"""Office files: a workbook or a document is a zip file of XML, called a *package*, and each file in it is a *part*.
 
-Its parts are read one by one, and what all of them hold is counted together, so that a file is refused
-before it takes long.
+Its parts are read one by one, and what all of them hold is counted together, so that a file is refused before it
+takes long.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ OTHER_WEIGHT = 30
 MAX_HELD = 700_000  # elements in memory at once
 MAX_YIELDED = 2 * MAX_ROWS
 _CHUNK = 4_096  # bytes; larger ones keep the garbage collector busy
-_OLE = b"\xd0\xcf\x11\xe0"
+_OLE = b"\xd0\xcf\x11\xe0"  # the start of an old Office file, or of one with a password
 # Entities may grow without end, and some versions of expat take minutes for a tag of megabytes.
 _LONG_TAG = re.compile(rb"<[^<>]{100000,}")
 _LONG_VALUE = re.compile(rb'="[^"<>]{10000,}"')  # a picture in a drawing; nothing that is read
@@ -46,40 +46,35 @@ T = TypeVar("T")
 
 @define
 class Package:
-    """The parts of one file; *count* is how many elements they had so far."""
+    """The parts of one file. Diagnostics point at *whole*, and *count* is the weighted number of elements so far."""
 
     archive: ZipFile
     whole: Span
     count: int = 0
 
     def elements(self, part: str, *names: str) -> Iterator[tuple[str, Element]]:
-        """Yield the elements of a part that have one of *names*, each emptied before the next.
+        """Yield the name and element of each in a part that has one of *names*; it is emptied before the next.
 
         Raises:
-            ReportError: all parts so far have too many of any.
+            ReportError: the parts so far have too many elements, or this one would hold too many at once.
         """
-        data = self.archive.read(part)
-        text = data.replace(b"\0", b"") if b"\0" in data[:100] else data  # of UTF-16
-        if text is data and _LONG_TAG.search(data):
-            data = _LONG_TAG.sub(lambda tag: _LONG_VALUE.sub(b'=""', tag[0]), data)
-            text = data
-        if b"<!DOCTYPE" in text or _LONG_TAG.search(text):
-            raise BadZipFile("no program writes this")
-        count = text.count(b"<") - text.count(b"</")
+        data, markup = self._read_checked(part)
+        count = _count_elements(markup)
         self.count += count * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
         too_much = ReportError(diagnostic("E611", self.whole, part=part))
-        if self.count > MAX_ELEMENTS or text.count(b"<row") > MAX_YIELDED:
+        if self.count > MAX_ELEMENTS or markup.count(b"<row") > MAX_YIELDED:
             raise too_much
         name_by_tag = MemoizedFunction[str, str](lambda tag: tag.rpartition("}")[2])
         parser: Any = XMLPullParser()
-        may_hold_too_many = count > MAX_HELD
-        held = 0
+        may_hold_too_many = count > MAX_HELD  # only then is it worth counting them
+        in_memory = 0
         yielded = 0
+        # The last chunk is empty, and closes the parser.
         for start in track_progress(range(0, len(data) + _CHUNK, _CHUNK), "file"):
             chunk = data[start : start + _CHUNK]
             if may_hold_too_many:
-                held += chunk.count(b"<") - chunk.count(b"</")
-            if held > MAX_HELD or yielded > MAX_YIELDED:
+                in_memory += _count_elements(chunk)
+            if in_memory > MAX_HELD or yielded > MAX_YIELDED:
                 raise too_much
             if chunk:
                 parser.feed(chunk)
@@ -90,23 +85,43 @@ class Package:
                 if name not in names:
                     continue
                 if may_hold_too_many:
-                    held -= len(list(element.iter()))
+                    in_memory -= len(list(element.iter()))
                 yielded += 1
                 yield name, element
                 element.clear()
 
+    def _read_checked(self, part: str) -> tuple[bytes, bytes]:
+        """Return the bytes of a part that is safe to parse, and the same with its tags searchable as ASCII."""
+        data = self.archive.read(part)
+        is_utf16 = b"\0" in data[:100]
+        if not is_utf16 and _LONG_TAG.search(data):
+            data = _LONG_TAG.sub(lambda tag: _LONG_VALUE.sub(b'=""', tag[0]), data)
+        markup = data.replace(b"\0", b"") if is_utf16 else data
+        if b"<!DOCTYPE" in markup or _LONG_TAG.search(markup):
+            raise BadZipFile("no program writes this")
+        return data, markup
+
     def linked(self, part: str, kind: str) -> dict[str, tuple[str, str]]:
-        """Return what *part* is linked to, by id: the kind and the name of each part whose kind has this end."""
+        """Return the parts that *part* links to and whose kind ends with *kind*; an empty *part* is the package itself.
+
+        For a workbook, one entry is `"rId1": ("worksheet", "xl/worksheets/sheet1.xml")`: the link's id, kind and
+        part.
+        """
         folder, name = posixpath.split(part)
         links = self.elements(f"{folder}/_rels/{name}.rels".lstrip("/"), "Relationship")
         return {
             link.get("Id", ""): (
                 posixpath.basename(link.get("Type", "")),
+                # A target is relative to the folder, or begins with `/`. Names in the zip have no such slash.
                 posixpath.normpath(posixpath.join("/", folder, link.get("Target", "")))[1:],
             )
             for _, link in links
             if link.get("Type", "").endswith(kind)
         }
+
+
+def _count_elements(markup: bytes) -> int:
+    return markup.count(b"<") - markup.count(b"</")
 
 
 def name_of(element: Element) -> str:
@@ -115,7 +130,7 @@ def name_of(element: Element) -> str:
 
 
 def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
-    """Return what *read* makes of a file.
+    """Open a file as a package, and return what *read* makes of it; *shown* is its name in diagnostics.
 
     Raises:
         ReportError: the file is damaged or of another kind, is protected, or too large.

@@ -1,4 +1,9 @@
-"""The text of each cell of a PDF's table, and what it shows that is not read."""
+"""The text of each cell of a PDF's table, and what it shows that is not read.
+
+A `Ruling` is the rectangles of a table's cells, and its *boxes* are smaller tables inside them. Positions grow to
+the right and downwards. A `Remarked` is a warning about words that were left out or may be struck, such as a *stamp*
+laid over the table.
+"""
 
 from __future__ import annotations
 
@@ -29,21 +34,22 @@ class Cell:
 
 
 def rows_of(ruling: Ruling, letters: Sequence[Letter]) -> list[list[Cell]]:
-    """Return the cells of a table, each in the row in which it begins."""
-    levels = sorted({y for cell in ruling.cells for y in (cell.top, cell.bottom)})
-    rows: list[list[Cell]] = [[] for _ in levels[1:]]
+    """Return the cells of a table, each in the row in which it begins. A letter belongs where its middle is."""
+    row_borders = sorted({y for cell in ruling.cells for y in (cell.top, cell.bottom)})
+    rows: list[list[Cell]] = [[] for _ in row_borders[1:]]
     middles = [(letter.bounds.middle, letter) for letter in letters]
-    bands: dict[tuple[float, float], list[tuple[float, Letter]]] = {}
+    # The letters between two borders, each with its x, are searched once for all cells of that height.
+    strips: dict[tuple[float, float], list[tuple[float, Letter]]] = {}
     for bounds in sorted(ruling.cells):
         left, top, right, bottom = bounds
-        if (top, bottom) not in bands:
-            bands[top, bottom] = [(x, letter) for (x, y), letter in middles if top <= y < bottom]
-        inside = [letter for x, letter in bands[top, bottom] if left <= x < right]
+        if (top, bottom) not in strips:
+            strips[top, bottom] = [(x, letter) for (x, y), letter in middles if top <= y < bottom]
+        inside = [letter for x, letter in strips[top, bottom] if left <= x < right]
         boxes = [box for box in ruling.boxes if bounds.encloses(box.bounds)]
         text = _text_with_boxes(bounds, inside, boxes)
-        first = levels.index(top)
-        height = levels.index(bottom) - first
-        rows[first].append(Cell(left, right, text, height, list(_remarks(inside))))
+        first_row = row_borders.index(top)
+        height = row_borders.index(bottom) - first_row
+        rows[first_row].append(Cell(left, right, text, height, list(_remarks(inside))))
     return rows
 
 
@@ -61,6 +67,7 @@ def left_out(page: Page) -> Iterator[Remarked]:
 
 
 def _remarks(letters: Sequence[Letter]) -> Iterator[Remarked]:
+    """Yield a warning for a cell's struck letters, for those that may be struck, and for those that run another way."""
     direction = main_direction(letters)
     words = {
         LEFT_OUT: "".join(letter.struck for letter in letters).strip(),
@@ -78,13 +85,13 @@ def _text_with_boxes(cell: Bounds, letters: Sequence[Letter], boxes: Sequence[Ru
     rest = letters
     for box in sorted(boxes, key=lambda box: box.bounds.top):
         bounds = box.bounds
-        above = [letter for letter in rest if letter.bounds.middle[1] < bounds.top]
+        above = [letter for letter in rest if letter.bounds.middle_y < bounds.top]
         paragraphs.append(_text(cell, above))
         paragraphs += [": ".join(texts_of(row)) for row in rows_of(box, letters)]
         rest = [
             letter
             for letter in rest
-            if letter.bounds.middle[1] >= bounds.top
+            if letter.bounds.middle_y >= bounds.top
             and not any(inner.holds(letter.bounds.middle) for inner in box.cells)
         ]
     paragraphs.append(_text(cell, rest))

@@ -25,6 +25,16 @@ class Bounds(NamedTuple):
         """Its centre."""
         return (self.left + self.right) / 2, (self.top + self.bottom) / 2
 
+    @property
+    def middle_x(self) -> float:
+        """How far to the right its centre lies."""
+        return (self.left + self.right) / 2
+
+    @property
+    def middle_y(self) -> float:
+        """How far down its centre lies."""
+        return (self.top + self.bottom) / 2
+
     def holds(self, point: tuple[float, float]) -> bool:
         """Say whether *point* lies in it; the right and lower sides belong to its neighbours."""
         x, y = point
@@ -59,6 +69,7 @@ def cell_at(
 
 def direction_of(char: Shape) -> int | None:
     """Return the right angles by which a character is turned anticlockwise; None if it is slanted."""
+    # The first two numbers of its matrix point along the line of writing.
     along_x, along_y = char["matrix"][:2]
     degrees = math.degrees(math.atan2(along_y, along_x))
     if char["adv"] < 0:  # a negative size of the font turns it round
@@ -71,6 +82,7 @@ def direction_of(char: Shape) -> int | None:
 
 def descent_of(char: Shape, direction: int) -> float:
     """Return how far the rectangle of a character reaches below the line on which it is written."""
-    x, y = char["matrix"][4:]
+    x, y = char["matrix"][4:]  # where it starts on that line
+    # Its foot is the bottom, right, top or left side of the rectangle, by its direction.
     descents: tuple[float, ...] = (y - char["y0"], char["x1"] - x, char["y1"] - y, x - char["x0"])
     return descents[direction]

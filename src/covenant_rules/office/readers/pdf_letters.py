@@ -1,4 +1,10 @@
-"""The letters of a page as a reader takes them: struck ones are gone, and stamps are no part of a table."""
+"""The letters of a page as a reader takes them: struck ones are gone, and stamps are no part of a table.
+
+A PDF does not say that text is struck: a *strike* is just a thin shape drawn through it. A *stamp* is words laid
+over a table, such as a watermark. A letter's `direction` counts right angles, so 0 is ordinary text, and its
+`upright` bounds are those on a page turned to read it. Its *baseline* is the line on which it is written. Positions
+grow to the right and downwards.
+"""
 
 from __future__ import annotations
 
@@ -104,19 +110,22 @@ class Strike:
 def strikes_through(letters: Sequence[Letter], shapes: Sequence[Shape]) -> Iterator[Strike]:
     """Yield each thin shape that runs through the middle of some letters."""
     for direction in {letter.direction for letter in letters} - {None}:
-        written = sorted(
+        # Sorted by baseline, the letters just under a shape can be found by bisection.
+        by_baseline = sorted(
             (letter.upright.bottom - letter.descent, position)
             for position, letter in enumerate(letters)
             if letter.direction == direction
         )
-        baselines = [baseline for baseline, _ in written]
-        reach = HIGHEST_STRIKE * max(letters[position].size for _, position in written)
+        baselines = [baseline for baseline, _ in by_baseline]
+        reach = HIGHEST_STRIKE * max(letters[position].size for _, position in by_baseline)
         for shape in shapes:
             line = bounds_of(shape).turned(direction or 0)
-            if line.bottom - line.top > min(THICKEST_RULE, line.right - line.left):
-                continue
-            _, height = line.middle
-            near = written[bisect_left(baselines, height) : bisect_right(baselines, height + reach)]
+            thickness = line.bottom - line.top
+            if thickness > min(THICKEST_RULE, line.right - line.left):
+                continue  # shading, or an upright line
+            first = bisect_left(baselines, line.middle_y)
+            end = bisect_right(baselines, line.middle_y + reach)
+            near = by_baseline[first:end]
             crossed = [position for _, position in near if _crosses(line, letters[position])]
             if any(letters[position].text.strip() for position in crossed):
                 is_exact = _ends_with(line, [letters[position] for position in crossed])
@@ -124,20 +133,22 @@ def strikes_through(letters: Sequence[Letter], shapes: Sequence[Shape]) -> Itera
 
 
 def _crosses(line: Bounds, letter: Letter) -> bool:
+    """Say whether a line passes the middle of a letter, at the height of a strike."""
     bounds = letter.upright
-    rise = bounds.bottom - letter.descent - line.middle[1]
-    is_level = LOWEST_STRIKE * letter.size <= rise <= HIGHEST_STRIKE * letter.size
-    return is_level and line.left <= bounds.middle[0] <= line.right
+    above_baseline = bounds.bottom - letter.descent - line.middle_y
+    is_at_height = LOWEST_STRIKE * letter.size <= above_baseline <= HIGHEST_STRIKE * letter.size
+    return is_at_height and line.left <= bounds.middle_x <= line.right
 
 
 def _ends_with(line: Bounds, letters: Sequence[Letter]) -> bool:
+    """Say whether a line hardly reaches beyond the letters that it crosses; a border would go on."""
     before = min(letter.upright.left for letter in letters) - line.left
     after = line.right - max(letter.upright.right for letter in letters)
     return max(before, after) <= OVERHANG * max(letter.size for letter in letters)
 
 
 def with_strikes(letters: Sequence[Letter], strikes: Sequence[Strike]) -> list[Letter]:
-    """Return *letters* as they are read under these lines."""
+    """Return *letters* with those under an exact strike emptied, and those under another line marked as crossed."""
     marked = list(letters)
     for strike in strikes:
         for position in strike.positions:
@@ -159,7 +170,7 @@ def split_stamps(
     usual_style = max(styles, key=styles.__getitem__, default=None)
     usual_size = median([letter.size for letter in letters if letter.direction == 0] or [0])
     slanted = text_of(letter for letter in letters if letter.direction is None)
-    stamps = [slanted[: (slanted * 2).find(slanted, 1)]]  # once, although it tiles the page
+    stamps = [_without_repeats(slanted)]  # a watermark may tile the page
     kept: list[Letter] = []
     for run in _runs(letter for letter in letters if letter.direction is not None):
         if run[0].style == usual_style:
@@ -167,11 +178,24 @@ def split_stamps(
             continue
         places = _cells_under(run, cells)
         is_large = run[0].size > STAMP_SIZE * usual_size
-        if any(places) and (is_large or len(places) > 1):
+        is_over_a_cell = any(places)
+        crosses_a_border = len(places) > 1
+        if is_over_a_cell and (is_large or crosses_a_border):
             stamps.append(text_of(run))
         else:
             kept += run
     return kept, [*filter(None, stamps)]
+
+
+def _without_repeats(text: str) -> str:
+    """Return the shortest piece of which *text* is a repetition.
+
+    >>> _without_repeats("COPYCOPYCOPY"), _without_repeats("DRAFT")
+    ('COPY', 'DRAFT')
+    """
+    # Written twice, a text next occurs in itself after one such piece.
+    length = (text * 2).find(text, 1)
+    return text[:length]
 
 
 def _runs(letters: Iterable[Letter]) -> list[list[Letter]]:

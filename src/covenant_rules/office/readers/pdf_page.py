@@ -1,4 +1,9 @@
-"""One page of a PDF as it is displayed: the cells of its ruled tables, and its letters."""
+"""One page of a PDF as it is displayed: the cells of its ruled tables, and its letters.
+
+pdfplumber finds tables by the lines and rectangles of a page, so shapes that are no borders are hidden from it
+first. A `Ruling` is the cells of one table, and a *box* is a smaller table inside a cell. A *strike* is a line
+through letters, and is *exact* if it ends where they do.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +17,7 @@ from covenant_rules.office.readers.pdf_geometry import Bounds, Shape, bounds_of,
 from covenant_rules.office.readers.pdf_letters import (
     THICKEST_RULE,
     Letter,
+    Strike,
     letter_of,
     main_direction,
     split_stamps,
@@ -60,30 +66,38 @@ def displayed(page: Any) -> Page:
     """Return what a page of pdfplumber shows."""
     letters = [letter_of(char) for char in page.chars]
     strikes = list(strikes_through(letters, [*page.lines, *page.rects, *page.curves]))
-    exact = [strike for strike in strikes if strike.is_exact]
-    no_borders = _inner_shading(page) | {id(strike.shape) for strike in exact}
-    no_borders |= {id(curve) for curve in page.curves if _is_drawing(curve)}
-    found = page.filter(lambda shape: id(shape) not in no_borders).find_tables()
     quarters = main_direction(letters)
-    rulings = [
-        Ruling(tuple(Bounds(*cell).turned(quarters) for cell in table.cells))
-        for table in found
-        if len(table.cells) > 1
-    ]
-    tables = sorted(_outermost(rulings), key=lambda table: table.bounds.top)
+    tables = _find_tables(page, strikes, quarters)
     letters = [letter.turned(quarters) for letter in with_strikes(letters, strikes)]
     cells = [cell for table in tables for cell in table.cells]
     kept, stamps = split_stamps(letters, cells)
     return Page(kept, tables, stamps, text_of(_strays(kept, tables)))
 
 
+def _find_tables(page: Any, strikes: Sequence[Strike], quarters: int) -> list[Ruling]:
+    """Return the tables of a page that is turned by so many right angles, from the top."""
+    # Shapes are dicts, so sets hold their ids.
+    no_borders = _inner_shading(page)
+    no_borders |= {id(strike.shape) for strike in strikes if strike.is_exact}
+    no_borders |= {id(curve) for curve in page.curves if _is_drawing(curve)}
+    tables = page.filter(lambda shape: id(shape) not in no_borders).find_tables()
+    rulings = [
+        Ruling(tuple(Bounds(*cell).turned(quarters) for cell in table.cells))
+        for table in tables
+        if len(table.cells) > 1
+    ]
+    return sorted(_outermost(rulings), key=lambda table: table.bounds.top)
+
+
 def _strays(letters: Sequence[Letter], tables: Sequence[Ruling]) -> Iterator[Letter]:
+    """Yield the upright letters that stand at the height of a table, but in none of its cells."""
     cells = [cell for table in tables for cell in table.cells]
     heights = [(table.bounds.top, table.bounds.bottom) for table in tables]
     cell = None
     for letter in letters:
         middle = letter.bounds.middle
-        if letter.direction == 0 and any(top <= middle[1] < bottom for top, bottom in heights):
+        _, y = middle
+        if letter.direction == 0 and any(top <= y < bottom for top, bottom in heights):
             cell = cell_at(middle, cells, likely=cell)
             if cell is None:
                 yield letter
@@ -92,7 +106,7 @@ def _strays(letters: Sequence[Letter], tables: Sequence[Ruling]) -> Iterator[Let
 def _outermost(rulings: Sequence[Ruling]) -> Iterator[Ruling]:
     """Yield the tables that stand in no cell of another, each with those that stand in its own."""
     boxes = {outer: tuple(inner for inner in rulings if _holds(outer, inner)) for outer in rulings}
-    inside = {inner for held in boxes.values() for inner in held}
+    inside = {inner for its_boxes in boxes.values() for inner in its_boxes}
     for ruling in rulings:
         if ruling not in inside:
             cells, touching = _without_boxes(ruling.cells)
@@ -100,18 +114,20 @@ def _outermost(rulings: Sequence[Ruling]) -> Iterator[Ruling]:
 
 
 def _without_boxes(cells: Sequence[Bounds]) -> tuple[tuple[Bounds, ...], list[Ruling]]:
-    """Part the cells of a table from those of a box that touches its borders, and so seemed its own."""
+    """Return a table's own cells, and the boxes that touch its borders and so seemed part of it."""
     tops = {cell.top for cell in cells}
+    # Only a cell within whose height another begins can hold a box.
     tall = [cell for cell in cells if any(cell.top < top < cell.bottom for top in tops)]
-    held = (
+    enclosed = (
         tuple(cell for cell in cells if cell != outer and outer.encloses(cell)) for outer in tall
     )
-    boxes = [Ruling(inside) for inside in held if inside]
+    boxes = [Ruling(inner_cells) for inner_cells in enclosed if inner_cells]
     boxed = {cell for box in boxes for cell in box.cells}
     return tuple(cell for cell in cells if cell not in boxed), boxes
 
 
 def _holds(outer: Ruling, inner: Ruling) -> bool:
+    """Say whether *inner* stands in one cell of *outer*, which must have columns: else it may only frame the page."""
     if outer is inner or not outer.has_columns:
         return False
     bounds = inner.bounds
@@ -128,7 +144,7 @@ def _is_drawing(curve: Shape) -> bool:
 
 
 def _inner_shading(page: Any) -> set[int]:
-    """Return the rectangles that are no borders: backgrounds, and the shading behind single lines of a cell.
+    """Return the ids of the rectangles that are no borders: backgrounds, and shading behind single lines of a cell.
 
     The shading of a whole cell stays, since a shaded header often has no other borders.
     """
@@ -137,6 +153,7 @@ def _inner_shading(page: Any) -> set[int]:
         for rect in page.rects
         if not rect["stroke"] and min(rect["width"], rect["height"]) > THICKEST_RULE
     ]
+    # What covers half the page is a background.
     cells = [
         rect for rect in shaded if 2 * rect["width"] * rect["height"] < page.width * page.height
     ]

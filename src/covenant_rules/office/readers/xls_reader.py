@@ -1,6 +1,8 @@
 """Read a workbook of Excel 97-2003 into grids.
 
-xlrd keeps number formats, without which a cell that shows 95% would be read as 0.95.
+xlrd keeps number formats, without which a cell that shows 95% would be read as 0.95. It counts rows and columns from
+0, and grids from 1. A *run* is a piece of text in one font, and its `Look` says whether it is struck, raised or
+lowered. A `Remarked` is a value with a warning that the cell shows something else than it stores.
 """
 
 from __future__ import annotations
@@ -11,6 +13,7 @@ from itertools import pairwise
 from typing import Any
 
 import xlrd
+from attrs import define
 from xlrd import compdoc
 
 from covenant_rules.files.tabular.grid import TOO_MANY_CELLS, BadCell, Grid
@@ -49,7 +52,7 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
             ragged_rows=True,
             logfile=StringIO(),
         )
-        return tuple(_grids(book, shown))
+        return tuple(_Workbook.of(book, shown).grids())
     except ReportError:
         raise
     except Exception as error:  # a damaged record may end in any error
@@ -59,7 +62,7 @@ def read_old_workbook(data: bytes, shown: str) -> tuple[Grid, ...]:
 def _check_short_streams(data: bytes) -> None:
     """Refuse a chain of short sectors that loops: xlrd would follow it until memory runs out."""
     document = compdoc.CompDoc(data, logfile=StringIO())
-    next_sectors = document.SSAT
+    next_sectors = document.SSAT  # for each short sector, the one that follows it
     visited = set()
     for entry in document.dirlist:
         is_short = entry.tot_size < document.min_size_std_stream
@@ -73,39 +76,49 @@ def _check_short_streams(data: bytes) -> None:
             sector = next_sectors[sector]
 
 
-def _grids(book: Any, shown: str) -> Iterator[Grid]:
-    looks = [_look(font) for font in book.font_list]
-    styles = [
-        CellStyle(
-            parse_format(book.format_map[style.format_key].format_str or ""),
-            looks[style.font_index] if style.font_index < len(looks) else PLAIN,
-        )
-        for style in book.xf_list
-    ]
-    cell_count = 0
-    for number, worksheet in enumerate(book, 1):
-        sheet = Sheet(number, worksheet.name)
-        cell_count += sum(map(worksheet.row_len, range(worksheet.nrows)))
-        if cell_count > MAX_CELLS:
-            raise ReportError(diagnostic(TOO_MANY_CELLS, Span(shown, 1, 1, sheet=sheet)))
+@define
+class _Workbook:
+    """Reads the worksheets of one *book* of xlrd, and counts their cells together."""
+
+    book: Any
+    file: str
+    looks: Sequence[Look]  # of its fonts
+    styles: Sequence[CellStyle]
+    cell_count: int = 0
+
+    @classmethod
+    def of(cls, book: Any, file: str) -> _Workbook:
+        looks = [_look(font) for font in book.font_list]
+        styles = [
+            CellStyle(
+                parse_format(book.format_map[style.format_key].format_str or ""),
+                looks[style.font_index] if style.font_index < len(looks) else PLAIN,
+            )
+            for style in book.xf_list
+        ]
+        return cls(book, file, looks, styles)
+
+    def grids(self) -> Iterator[Grid]:
+        for number, worksheet in enumerate(self.book, 1):
+            yield self._grid(worksheet, Sheet(number, worksheet.name))
+
+    def _grid(self, worksheet: Any, sheet: Sheet) -> Grid:
+        """Return the rows of a worksheet that show anything, with its merged and hidden parts."""
+        self._count_cells(sum(map(worksheet.row_len, range(worksheet.nrows))), sheet, 1, 1)
         rows = {}
         remarks = Remarks()
         for row, cells in enumerate(worksheet.get_rows(), 1):
             values = []
             for column, cell in enumerate(cells, 1):
-                style = styles[cell.xf_index]
+                style = self.styles[cell.xf_index]
                 if cell.ctype == xlrd.XL_CELL_TEXT:
-                    changes = worksheet.rich_text_runlist_map.get((row - 1, column - 1), ())
-                    runs = _runs(cell.value, style.look, changes, looks)
-                    if changes or style.affects_text:
-                        cell_count += cost_of(runs)
-                    if cell_count > MAX_CELLS:
-                        raise ReportError(
-                            diagnostic(TOO_MANY_CELLS, Span(shown, row, column, sheet=sheet))
-                        )
+                    font_changes = worksheet.rich_text_runlist_map.get((row - 1, column - 1), ())
+                    runs = _runs(cell.value, style.look, font_changes, self.looks)
+                    if font_changes or style.affects_text:  # formatted text takes longer
+                        self._count_cells(cost_of(runs), sheet, row, column)
                     value = displayed_text(style.number_format.runs_of(runs))
                 else:
-                    value = _value(cell, style, since_1904=book.datemode == 1)
+                    value = _value(cell, style, since_1904=self.book.datemode == 1)
                     value = displayed_value(value, style.look)
                 if isinstance(value, Remarked):
                     value = remarks.take(value, row, column)
@@ -115,16 +128,22 @@ def _grids(book: Any, shown: str) -> Iterator[Grid]:
             if values:
                 rows[row] = values
         areas = worksheet.merged_cells  # from 0, and without their ends
-        yield Grid(
-            shown,
+        return Grid(
+            self.file,
             rows,
             sheet,
             merged=tuple((top + 1, left + 1, bottom, right) for top, bottom, left, right in areas),
             hidden=worksheet.visibility != 0,
             hidden_rows=tuple(row for row in _hidden(worksheet.rowinfo_map) if row in rows),
             hidden_columns=_hidden(worksheet.colinfo_map),
-            warnings=remarks.warnings(shown, sheet),
+            warnings=remarks.warnings(self.file, sheet),
         )
+
+    def _count_cells(self, count: int, sheet: Sheet, row: int, column: int) -> None:
+        """Add to the cells of the file, and refuse it at this place once they are too many."""
+        self.cell_count += count
+        if self.cell_count > MAX_CELLS:
+            raise ReportError(diagnostic(TOO_MANY_CELLS, Span(self.file, row, column, sheet=sheet)))
 
 
 def _hidden(settings: dict[int, Any]) -> tuple[int, ...]:
@@ -136,6 +155,7 @@ def _look(font: Any) -> Look:
 
 
 def _value(cell: Any, style: CellStyle, *, since_1904: bool) -> object:
+    """Return the value of a cell that holds no text. Some workbooks count their dates *since_1904*."""
     if cell.ctype in (xlrd.XL_CELL_NUMBER, xlrd.XL_CELL_DATE):
         display = style.number_format.display_of(cell.value)
         return read_number(cell.value, display, since_1904=since_1904)
@@ -149,7 +169,11 @@ def _value(cell: Any, style: CellStyle, *, since_1904: bool) -> object:
 def _runs(
     text: str, first: Look, changes: Sequence[tuple[int, int]], looks: Sequence[Look]
 ) -> list[Run]:
-    """Return the runs of a text; *changes* say from which unit of UTF-16 on each font holds."""
+    """Return the runs of a text that begins in the look *first*.
+
+    Each of *changes* is a position, and the index in *looks* of the font from there on. Positions count units of
+    UTF-16, which are two bytes each.
+    """
     if not changes:
         return [Run(text, first)]
     encoded = text.encode("utf-16-le", "surrogatepass")

@@ -1,4 +1,12 @@
-"""Read the worksheets of an xlsx workbook into grids; a formula gives its saved value."""
+"""Read the worksheets of an xlsx workbook into grids; a formula gives its saved value.
+
+In the XML, a cell has its reference `r` such as `B7`, the number `s` of its style, and its *kind* `t`: `n` number,
+`b` yes or no, `e` error, `d` date, `s` the index of a shared string, `str` the text of a formula, or `inlineStr`.
+Its children are the value `v` and the formula `f`.
+
+A *run* is a piece of text in one font, and its `Look` says whether it is struck, raised or lowered. A `Remarked` is
+a value with a warning that the cell may show something else than it stores.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +14,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
+from typing import NamedTuple
 from xml.etree.ElementTree import Element
 from zipfile import BadZipFile
 
@@ -38,6 +47,7 @@ from covenant_rules.text.memo import MemoizedFunction
 MAX_MERGED_AREAS = 200_000
 MAX_CELL_LENGTH = 32_767  # Excel shows no more
 _TRUE = ("1", "true")
+# A character by its code, such as “_x000D_” for a carriage return.
 _ESCAPE = re.compile("_x([0-9A-Fa-f]{4})_")
 _MAX_SEARCHED_ROWS = 100
 
@@ -59,9 +69,25 @@ def _column_number(letters: str) -> int:
     return int(column_index_from_string(letters))
 
 
+class _SheetEntry(NamedTuple):
+    """A sheet as the workbook lists it. Its *kind* may also be a chart, and *part* is its file in the zip."""
+
+    title: str
+    is_hidden: bool
+    kind: str
+    part: str
+
+
 @define
 class _Workbook:
-    """Reads the parts of one workbook."""
+    """Reads the parts of one workbook.
+
+    Attributes:
+        values: those that were read, since many cells repeat them.
+        columns: the number of a column by its letters.
+        since_1904: whether its dates count from that year.
+        awaits_calculation: whether it asks Excel to calculate all formulas on opening.
+    """
 
     package: Package
     strings: list[str | _RichText] = field(factory=list)
@@ -73,29 +99,36 @@ class _Workbook:
     cell_count: int = 0
 
     def grids(self) -> Iterator[Grid]:
-        """Yield the worksheets."""
+        """Yield the worksheets, after reading the strings and styles that they share."""
         ((_, book),) = self.package.linked("", "officeDocument").values()
-        parts = self.package.linked(book, "")
-        kinds = dict(parts.values())
-        if "sharedStrings" in kinds:
-            items = self.package.elements(kinds["sharedStrings"], "si")
+        links = self.package.linked(book, "")
+        part_by_kind = dict(links.values())
+        if "sharedStrings" in part_by_kind:
+            items = self.package.elements(part_by_kind["sharedStrings"], "si")
             self.strings = [_shared_string(item) for _, item in items]
-        if "styles" in kinds:
-            self.styles = Styles.read(self.package, kinds["styles"])
+        if "styles" in part_by_kind:
+            self.styles = Styles.read(self.package, part_by_kind["styles"])
+        for number, entry in enumerate(self._read_book(book, links), 1):
+            if entry.kind == "worksheet":
+                yield self._grid(entry.part, Sheet(number, entry.title), hidden=entry.is_hidden)
+
+    def _read_book(self, book: str, links: Mapping[str, tuple[str, str]]) -> list[_SheetEntry]:
+        """Return the sheets that the main part lists, and keep its settings for dates and calculation."""
         sheets = []
         for name, element in self.package.elements(book, "workbookPr", "calcPr", "sheet"):
             if name == "sheet":
                 (link,) = (value for key, value in element.items() if key.endswith("}id"))
-                sheets.append((element.get("name", ""), element.get("state"), *parts[link]))
+                kind, part = links[link]
+                is_hidden = element.get("state") not in (None, "visible")
+                sheets.append(_SheetEntry(element.get("name", ""), is_hidden, kind, part))
             self.since_1904 |= element.get("date1904") in _TRUE
             self.awaits_calculation |= element.get("fullCalcOnLoad") in _TRUE
-        if len({part for *_, part in sheets}) < len(sheets):
+        if len({sheet.part for sheet in sheets}) < len(sheets):
             raise BadZipFile("two sheets are one part")
-        for number, (title, state, kind, part) in enumerate(sheets, 1):
-            if kind == "worksheet":
-                yield self._grid(part, Sheet(number, title), hidden=state not in (None, "visible"))
+        return sheets
 
     def _grid(self, part: str, sheet: Sheet, *, hidden: bool) -> Grid:
+        """Return the filled rows of a worksheet, with its merged and hidden parts; refuse one that is too large."""
         file = self.package.whole.file
         rows: dict[int, tuple[object, ...]] = {}
         merged: list[Area] = []
@@ -108,7 +141,7 @@ class _Workbook:
         for name, element in self.package.elements(part, *wanted):
             is_hidden = element.get("hidden") in _TRUE
             if name == "row":
-                row = int(element.get("r", row + 1))
+                row = int(element.get("r", row + 1))  # without a number, it is the next one
                 values = tuple(self._row(element, row, remarks))
                 self.cell_count += len(values)
                 if not values:
@@ -116,16 +149,18 @@ class _Workbook:
                 if row >= MAX_ROWS or len(values) >= MAX_COLUMNS or self.cell_count > MAX_CELLS:
                     farthest = Span(file, row, len(values), sheet=sheet)
                     raise ReportError(diagnostic(TOO_MANY_CELLS, farthest))
-                if row < 1 or rows.setdefault(row, values) is not values:
+                if row < 1 or row in rows:
                     raise BadZipFile("a row has no number of its own")
+                rows[row] = values
                 if is_hidden:
                     hidden_rows.append(row)
             elif name == "mergeCell":
                 merged.append(_area(element.get("ref", "")))
             elif name == "conditionalFormatting":
+                # Only formats that may strike a cell, or show another number, matter.
                 if any(rule.get("dxfId") in self.styles.conditional for rule in element):
                     conditional += map(_area, element.get("sqref", "").split()[:MAX_NAMED_CELLS])
-            elif is_hidden:
+            elif is_hidden:  # a range of columns
                 first = int(element.get("min", 0))
                 hidden_columns += range(first, int(element.get("max", 0)) + 1)[:MAX_COLUMNS]
             if len(merged) > MAX_MERGED_AREAS or len(hidden_columns) > MAX_COLUMNS:
@@ -144,13 +179,15 @@ class _Workbook:
         )
 
     def _row(self, element: Element, row: int, remarks: Remarks) -> list[object]:
+        """Return the values of a row up to its last filled cell, with None in the gaps; *remarks* gets its warnings."""
         namespace = element.tag.removesuffix("row")
         digits = str(row)
         values: list[object] = []
         column = 0
         for cell in element:
             reference = cell.get("r")
-            # A reference to another row leaves digits, which are no column.
+            # `B7` in row 7 leaves `B`. A reference to another row leaves digits, which are refused as a column. A
+            # cell without a reference is the next one.
             letters = reference and reference.removesuffix(digits)
             column = self.columns[letters] if letters else column + 1
             value = self._value(cell, namespace) if len(cell) else None
@@ -166,23 +203,28 @@ class _Workbook:
         return values
 
     def _value(self, cell: Element, namespace: str) -> object:
+        """Return what a cell displays; a formula without a saved result is an error."""
         kind = cell.get("t", "n")
         text = cell.findtext(namespace + "v")
         style = cell.get("s", "0")
         if kind == "inlineStr":
             runs = [run for item in cell.findall(namespace + "is") for run in _rich_text(item)]
             return self._text(runs, style)
+        # Most cells have no formula, and this saves the search for one.
         has_only_a_value = text is not None and len(cell) == 1
         formula = None if has_only_a_value else cell.findtext(namespace + "f")
         if formula is not None:
             # Libraries that cannot calculate save nothing or 0, and ask Excel to do it on opening.
             is_placeholder = text == "0" and self.awaits_calculation and kind != "s"
-            if is_placeholder or text is None or (not text and kind != "str"):
+            # Only a formula of text can have an empty result.
+            is_unsaved = text is None or (not text and kind != "str")
+            if is_placeholder or is_unsaved:
                 return displayed_value(
                     BadCell(UNSAVED_FORMULA, f"={formula}"), self.styles.of(style).look
                 )
         if not text:
             return None
+        # A shortcut for plain text in a plain style.
         if kind == "s" and style not in self.styles.affecting_text:
             string = self.strings[int(text)]
             if isinstance(string, str):
@@ -192,6 +234,7 @@ class _Workbook:
         return self.values[kind, text, style]
 
     def _saved_value(self, kind: str, text: str, style: str) -> object:
+        """Return what the stored *text* of a cell of this *kind* displays in a style."""
         cell_style = self.styles.of(style)
         value: object
         match kind:
@@ -204,7 +247,7 @@ class _Workbook:
                 value = BadCell(ERROR_VALUE, text)
             case "d":
                 value = read_iso_date(text)
-            case "s":
+            case "s":  # a shared string with formatting, which counts as several cells
                 string = self.strings[int(text)]
                 pieces = [(string, None)] if isinstance(string, str) else string
                 self.cell_count += cost_of([Run(piece) for piece, _ in pieces])
@@ -216,12 +259,14 @@ class _Workbook:
         return displayed_value(value, cell_style.look)
 
     def _text(self, pieces: _RichText, style: str) -> object:
+        """Return a text as its cell displays it. A piece without a look of its own has that of the cell."""
         cell_style = self.styles.of(style)
         runs = [Run(text, look or cell_style.look) for text, look in pieces]
         return displayed_text(cell_style.number_format.runs_of(runs))
 
 
 def _area(reference: str) -> Area:
+    """Return the top, left, bottom and right of a range such as `B2:C5`. Whole columns or rows run to the limits."""
     from openpyxl.utils import range_boundaries  # noqa: PLC0415
 
     left, top, right, bottom = range_boundaries(reference)
@@ -231,7 +276,10 @@ def _area(reference: str) -> Area:
 def _note_conditional_cells(
     areas: Sequence[Area], rows: Mapping[int, Sequence[object]], remarks: Remarks
 ) -> None:
-    """Name the first filled cell of each area: only a spreadsheet program can tell which ones are struck."""
+    """Warn at the first filled cell of each area that has a conditional format.
+
+    Only a spreadsheet program can tell which of its cells that format strikes.
+    """
     numbers = list(rows)
     for top, left, bottom, right in areas[:MAX_NAMED_CELLS]:
         inside = numbers[bisect_left(numbers, top) : bisect_right(numbers, bottom)]
@@ -246,14 +294,14 @@ def _note_conditional_cells(
 
 
 def _rich_text(element: Element) -> _RichText:
-    """Return the runs of a text; how it is pronounced is left out."""
+    """Return the runs of a text, up to the length that Excel shows; hints on pronunciation are left out."""
     runs: list[tuple[str, Look | None]] = []
     room = MAX_CELL_LENGTH
     for run in element:
-        if name_of(run) == "t":
+        if name_of(run) == "t":  # plain text
             text = run.text
             font = None
-        elif name_of(run) == "r":
+        elif name_of(run) == "r":  # text with a font
             text = run.findtext("{*}t")
             font = run.find("{*}rPr")
         else:
@@ -265,6 +313,7 @@ def _rich_text(element: Element) -> _RichText:
 
 
 def _shared_string(element: Element) -> str | _RichText:
+    """Return a shared string as plain text, or as runs if some have a font of their own."""
     if len(element) == 1 and name_of(element[0]) == "t":
         return _unescape(element[0].text or "")
     runs = _rich_text(element)
@@ -274,6 +323,7 @@ def _shared_string(element: Element) -> str | _RichText:
 
 
 def _unescape(text: str) -> str:
+    """Return as much of a text as Excel shows, with codes such as `_x000D_` as their characters."""
     shown = text[:MAX_CELL_LENGTH]
     if "_x" not in shown:
         return shown

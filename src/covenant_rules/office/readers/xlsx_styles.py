@@ -29,27 +29,31 @@ class Styles:
 
     @classmethod
     def read(cls, package: Package, part: str) -> Styles:
-        """Read the part that holds the styles."""
+        """Read the part that holds the styles. A cell's style names a number format and a font, each by its id."""
         from openpyxl.styles.numbers import BUILTIN_FORMATS  # noqa: PLC0415
 
-        codes = {str(number): code for number, code in BUILTIN_FORMATS.items()}
-        codes["44"] = '_("$"* #,##0.00_)'  # openpyxl has it without its semicolons
+        format_codes = {str(number): code for number, code in BUILTIN_FORMATS.items()}
+        format_codes["44"] = '_("$"* #,##0.00_)'  # openpyxl has it without its semicolons
         looks: dict[str, Look] = {}
-        uses: list[tuple[str, str]] = []
+        format_and_font_ids: list[tuple[str, str]] = []
         conditional = []
         for name, element in package.elements(part, "numFmts", "fonts", "cellXfs", "dxfs"):
             for index, child in enumerate(element):
-                if name == "numFmts":
-                    codes[child.get("numFmtId", "")] = child.get("formatCode", "")
+                if name == "numFmts":  # the workbook's own number formats
+                    format_codes[child.get("numFmtId", "")] = child.get("formatCode", "")
                 elif name == "fonts":
                     looks[str(index)] = look_of(child)
-                elif name == "cellXfs":
-                    uses.append((child.get("numFmtId", ""), child.get("fontId", "0")))
-                elif _changes_meaning(child):
+                elif name == "cellXfs":  # the styles of cells
+                    format_and_font_ids.append(
+                        (child.get("numFmtId", ""), child.get("fontId", "0"))
+                    )
+                elif _changes_meaning(child):  # of `dxfs`, the conditional formats
                     conditional.append(str(index))
         cells = {
-            str(index): CellStyle(parse_format(codes.get(code, "")), looks.get(font, PLAIN))
-            for index, (code, font) in enumerate(uses)
+            str(index): CellStyle(
+                parse_format(format_codes.get(format_id, "")), looks.get(font_id, PLAIN)
+            )
+            for index, (format_id, font_id) in enumerate(format_and_font_ids)
         }
         affecting_text = (number for number, style in cells.items() if style.affects_text)
         return cls(cells, frozenset(affecting_text), frozenset(conditional))
@@ -61,15 +65,18 @@ class Styles:
 
 def look_of(font: Element) -> Look:
     """Return the look of the font of a cell or of a run."""
+    # A switch without a value, such as `<strike/>`, is on.
     settings = {name_of(setting): setting.get("val", "true") for setting in font}
     return Look(settings.get("strike") in ("1", "true"), Script.named(settings.get("vertAlign")))
 
 
 def _changes_meaning(conditional: Element) -> bool:
+    """Say whether a conditional format strikes a cell, or scales its number, adds a unit, or hides its digits."""
     if any(look_of(font).is_left_out for font in conditional.iterfind("{*}font")):
         return True
     codes = (code.get("formatCode", "") for code in conditional.iterfind("{*}numFmt"))
     displays = (parse_format(code).display_of(1) for code in codes)
     return any(
-        shown.divisor > 1 or shown.after.strip() or not shown.has_digits for shown in displays
+        display.divisor > 1 or display.after.strip() or not display.has_digits
+        for display in displays
     )
