@@ -1,4 +1,10 @@
-"""Which column of a scoring table holds what: the cells decide, and headers break ties."""
+"""Which column of a scoring table holds what: the cells decide, and headers break ties.
+
+Columns count from 1, and 0 means that there is none. The *body* is the rows under the header, each a mapping from
+column to text without its blank cells. A `Hint` is what a column's header suggests. The *text* column names the
+criteria, *points* has their standard points, and *method* says how they are scored. A *group* column, to the left of
+the text, names sections. A *choice* is the columns that the user has named.
+"""
 
 from __future__ import annotations
 
@@ -8,13 +14,14 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from itertools import pairwise
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from covenant_rules.office.scoring_tables.header import Cells, Hint
 from covenant_rules.office.scoring_tables.numbering import parse_label
 from covenant_rules.office.scoring_tables.printed import IN_TITLE, TOTAL_START, match_points
 
 MOSTLY = Fraction(4, 5)
+# Which header is preferred for the column of standard points, from the best.
 _POINTS_ORDER = (
     Hint.STANDARD,
     Hint.POINTS,
@@ -24,6 +31,7 @@ _POINTS_ORDER = (
     Hint.PENALTY,
     Hint.SCORE,
 )
+# A code such as “TC1.2”.
 _CODE = re.compile(r"[A-ZĐ]{1,5}[._-]?\d[\d.]{0,12}")
 
 
@@ -80,88 +88,136 @@ def choose_columns(
 ) -> Columns | None:
     """Return the columns of a table, or None where it has no text with points beside it."""
     filled = Counter(column for cells in body for column in cells)
-    worded = Counter(column for cells in body for column in cells if is_wording(cells[column]))
-    numeric = Counter(
-        column for cells in body for column in cells if _begins_with_points(cells[column])
-    )
-    wordy = [
-        column
-        for column in sorted(worded)
-        if 2 * worded[column] > filled[column] and hints.get(column) is not Hint.NUMBER
-    ]
+    wordy = _wordy_columns(body, hints, filled)
     first_text = choice.text or min(wordy, default=0)
     if not first_text:
         return None
-    figures = [
-        column
-        for column in sorted(numeric)
-        if column > first_text and 3 * numeric[column] >= filled[column]
-    ]
-    ranked = [
-        column
-        for hint in _POINTS_ORDER
-        for column in figures
-        if hints.get(column, Hint.NONE) is hint
-    ]
-    points = choice.points or next(iter(ranked), 0)
-    if not choice.points and hints.get(points) not in (Hint.STANDARD, Hint.POINTS):
-        titles = (cells.get(first_text, "").partition("\n")[0] for cells in body)
-        if 2 * sum(bool(IN_TITLE.search(title)) for title in titles) > len(body):
-            points = 0
-        elif not points:
-            return None
+    figures = [column for column in _figure_columns(body, filled) if column > first_text]
+    points = choice.points or _points_column(body, hints, figures, first_text)
+    if points is None:
+        return None
+
     before_points = [
         column
         for column in wordy
         if column < points and hints.get(column) not in (Hint.REMARK, Hint.METHOD)
     ]
     text = choice.text or _text_column(body, before_points, points, hints) or first_text
-    groups = tuple(column for column in before_points if column < text and not choice.text)
+    groups = () if choice.text else tuple(column for column in before_points if column < text)
     numbers = tuple(
         column for column in sorted(filled) if column < text and column not in (*wordy, points)
     )
+    columns = Columns((choice.number,) if choice.number else numbers, groups, text, points)
 
-    def hinted(columns: Sequence[int], *wanted: Hint) -> int:
-        free = [column for column in columns if column > text and column != points]
-        return next((column for hint in wanted for column in free if hints.get(column) is hint), 0)
-
-    detail = hinted(figures, Hint.STANDARD, Hint.POINTS)
-    if not any(detail in cells and points not in cells for cells in body):
-        detail = 0  # it has points only beside the standard: somebody's scores
-    beside_points = {
-        column for cells in body if points in cells or detail in cells for column in cells
-    }
-    method = (
-        hinted(sorted(filled), Hint.METHOD)
-        or hinted(wordy, Hint.STANDARD)
-        or hinted(sorted({*wordy} & beside_points), Hint.TEXT)
-    )
-    if not choice.text and hints.get(text) is Hint.METHOD and hints.get(method) is Hint.TEXT:
-        # The criteria stand to the right of their method.
-        criteria_column = method
-        method = text
-        text = criteria_column
-    group_points = 0
+    columns = evolve(columns, detail=_detail_column(body, hints, columns, figures))
+    columns = evolve(columns, method=_method_column(body, hints, columns, wordy))
     if (
-        detail and hints.get(method) is Hint.TEXT
-    ):  # a section and its points stand beside its criteria
-        groups = (*groups, text)
-        group_points = points
-        text = method
-        points = detail
-        detail = group_points
-        method = hinted(wordy, Hint.METHOD)
-    return Columns(
-        (choice.number,) if choice.number else numbers,
-        groups,
-        text,
-        points,
-        method=method,
-        group_points=group_points,
-        detail=detail,
-        bonus=hinted(sorted(filled), Hint.BONUS),
-        penalty=hinted(sorted(filled), Hint.PENALTY),
+        hints.get(columns.method) is Hint.TEXT
+        and hints.get(text) is Hint.METHOD
+        and not choice.text
+    ):
+        # The criteria stand to the right of their method.
+        columns = evolve(columns, text=columns.method, method=text)
+    if columns.detail and hints.get(columns.method) is Hint.TEXT:
+        columns = _with_sections_beside(columns, hints, wordy)
+    return evolve(
+        columns,
+        bonus=_hinted(sorted(filled), hints, columns, Hint.BONUS),
+        penalty=_hinted(sorted(filled), hints, columns, Hint.PENALTY),
     )
+
+
+def _wordy_columns(
+    body: Sequence[Cells], hints: Mapping[int, Hint], filled: Mapping[int, int]
+) -> list[int]:
+    """Return the columns in which most of the *filled* cells hold words, unless their header says `number`."""
+    worded = Counter(column for cells in body for column in cells if is_wording(cells[column]))
+    return [
+        column
+        for column in sorted(worded)
+        if 2 * worded[column] > filled[column] and hints.get(column) is not Hint.NUMBER
+    ]
+
+
+def _figure_columns(body: Sequence[Cells], filled: Mapping[int, int]) -> list[int]:
+    """Return the columns in which at least a third of the *filled* cells begin with points."""
+    numeric = Counter(
+        column for cells in body for column in cells if _begins_with_points(cells[column])
+    )
+    return [column for column in sorted(numeric) if 3 * numeric[column] >= filled[column]]
+
+
+def _points_column(
+    body: Sequence[Cells], hints: Mapping[int, Hint], figures: Sequence[int], text: int
+) -> int | None:
+    """Return the column of standard points among *figures*: 0 if the titles state them, and None if nothing does."""
+    best_first = (
+        column
+        for hint in _POINTS_ORDER
+        for column in figures
+        if hints.get(column, Hint.NONE) is hint
+    )
+    points = next(best_first, 0)
+    if hints.get(points) in (Hint.STANDARD, Hint.POINTS):
+        return points
+    # No header names the points. Most titles may end with them: “Dự họp (5 điểm)” (meetings, 5 points).
+    titles = (cells.get(text, "").partition("\n")[0] for cells in body)
+    if 2 * sum(bool(IN_TITLE.search(title)) for title in titles) > len(body):
+        return 0
+    return points or None
+
+
+def _hinted(
+    candidates: Sequence[int], hints: Mapping[int, Hint], columns: Columns, *wanted: Hint
+) -> int:
+    """Return the first candidate right of the text, other than the points, with the earliest of the *wanted* hints."""
+    free = [column for column in candidates if column > columns.text and column != columns.points]
+    return next((column for hint in wanted for column in free if hints.get(column) is hint), 0)
+
+
+def _detail_column(
+    body: Sequence[Cells], hints: Mapping[int, Hint], columns: Columns, figures: Sequence[int]
+) -> int:
+    """Return a second column of standard points. One that is filled only beside the first holds somebody's scores."""
+    detail = _hinted(figures, hints, columns, Hint.STANDARD, Hint.POINTS)
+    has_rows_of_its_own = any(detail in cells and columns.points not in cells for cells in body)
+    return detail if has_rows_of_its_own else 0
+
+
+def _method_column(
+    body: Sequence[Cells], hints: Mapping[int, Hint], columns: Columns, wordy: Sequence[int]
+) -> int:
+    """Return the column that says how rows are scored.
+
+    Its header is like “Cách chấm” (how to score). Failing that, it holds words under a header like “Thang điểm”
+    (scale of points), or is a second column of text in the rows that have points.
+    """
+    filled = sorted({column for cells in body for column in cells})
+    scored_rows = (cells for cells in body if columns.points in cells or columns.detail in cells)
+    beside_points = {column for cells in scored_rows for column in cells}
+    return (
+        _hinted(filled, hints, columns, Hint.METHOD)
+        or _hinted(wordy, hints, columns, Hint.STANDARD)
+        or _hinted(sorted({*wordy} & beside_points), hints, columns, Hint.TEXT)
+    )
+
+
+def _with_sections_beside(
+    columns: Columns, hints: Mapping[int, Hint], wordy: Sequence[int]
+) -> Columns:
+    """Return the columns of a table that runs: section, its points, criterion, its points.
+
+    What was taken for the text and its points are then the sections, and the supposed method is the text.
+    """
+    shifted = evolve(
+        columns,
+        groups=(*columns.groups, columns.text),
+        group_points=columns.points,
+        text=columns.method,
+        points=columns.detail,
+        detail=columns.points,
+    )
+    return evolve(shifted, method=_hinted(wordy, hints, shifted, Hint.METHOD))
 
 
 def _begins_with_points(text: str) -> bool:
@@ -171,10 +227,11 @@ def _begins_with_points(text: str) -> bool:
 def _text_column(
     body: Sequence[Cells], candidates: Sequence[int], points: int, hints: Mapping[int, Hint]
 ) -> int:
-    """Return the first column that has new words in most rows with points."""
+    """Return the first of *candidates* that has new words in most rows with points; a section's name seldom changes."""
     criteria = (cells for cells in body if not any(map(TOTAL_START.match, cells.values())))
+    # The empty row stands above the first, so that all its words are new.
     scored: list[Cells] = [{}, *(cells for cells in criteria if points in cells)]
-    counts = Counter(
+    changes = Counter(
         column
         for above, cells in pairwise(scored)
         for column in cells
@@ -184,6 +241,6 @@ def _text_column(
         if hints.get(inner) is Hint.TEXT and any(
             inner in cells and outer not in cells for cells in scored
         ):
-            counts[outer] = 0  # it is merged downwards beside several criteria
-    most = max((counts[column] for column in candidates), default=0)
-    return next((column for column in candidates if counts[column] >= MOSTLY * most), 0)
+            changes[outer] = 0  # it is merged downwards beside several criteria
+    most = max((changes[column] for column in candidates), default=0)
+    return next((column for column in candidates if changes[column] >= MOSTLY * most), 0)

@@ -1,4 +1,8 @@
-"""The header of a scoring table: which rows it takes, and what its words suggest."""
+"""The header of a scoring table: which rows it takes, and what its words suggest.
+
+Rows are given by their numbers, and each maps its columns to their texts, without the blank cells. A usual header is
+“TT | Nội dung | Điểm chuẩn” (number, content, standard points).
+"""
 
 from __future__ import annotations
 
@@ -38,21 +42,36 @@ class Hint(StrEnum):
 
 # Without diacritics; the first that matches counts.
 _HINTS = (
+    # “STT” (No.)
     (r"^(s?tt|so tt|(so )?thu tu|muc|ma( so| tieu chi)?|no)$", Hint.NUMBER),
-    (r"^diem (?!minh|kiem|ghi)[\w ]*((minh|kiem) chung|ghi chu)", Hint.POINTS),  # one column for both
+    # “Điểm và minh chứng” (points and evidence), one column for both
+    (r"^diem (?!minh|kiem|ghi)[\w ]*((minh|kiem) chung|ghi chu)", Hint.POINTS),
+    # “Ghi chú” (notes)
     (r"(minh|kiem) chung|ghi chu|giai trinh|thuyet minh|ly do|nhan xet|tai lieu|evidence|notes?$", Hint.REMARK),
+    # “Nội dung” (content)
     (r"^(noi dung|(ten |cac |nhom )?tieu (chi|chuan)|linh vuc|nhiem vu|criteri\w+)", Hint.TEXT),
+    # “Cách chấm” (how to score), but not `cải cách` (reform)
     (r"(?<!cai )cach|phuong phap|huong dan|nguyen tac|muc do|quy dinh (cham|tru|cong)", Hint.METHOD),
+    # “Chênh lệch” (difference)
     (r"chenh lech|so sanh|^ty le|xep (loai|hang)|(trung binh|binh quan)|^chi so$", Hint.FIGURE),
+    # “Điểm trừ” (penalty)
     (r"diem (bi )?(tru|phat)|^tru|tru$|penalty", Hint.PENALTY),
+    # “Điểm thưởng” (bonus)
     (r"diem (thuong|cong)( toi da)?$|^(thuong|cong)( diem)?$|bonus", Hint.BONUS),
+    # “Điểm tối đa” (maximum points)
     (r"chuan|toi da|(thang|bieu|khung|muc) diem|diem (quy dinh|giao)|max(imum)?|standard", Hint.STANDARD),
-    (r"^(loai |muc )?(xuat sac|gioi|tot)$", Hint.STANDARD),  # the best of a column for each level
+    # “Loại tốt” (good), the best of a column for each level
+    (r"^(loai |muc )?(xuat sac|gioi|tot)$", Hint.STANDARD),
+    # “Tự chấm” (self-scored)
     (r"cham|danh gia|tham (dinh|tra)|phuc tra|diem (dat|thuc|cua|do)|thong nhat|chinh thuc|hoi dong", Hint.SCORE),
     (r"self|apprais\w+", Hint.SCORE),
+    # “Điểm” (points), but not `thời điểm` (time) or `địa điểm` (place)
     (r"(?<!thoi )(?<!dia )diem|points?|score", Hint.POINTS),
+    # “Hệ số” (coefficient)
     (r"he so|trong so", Hint.WEIGHT),
+    # “Đơn vị phụ trách” (office in charge)
     (r"phu trach|theo doi|chu tri|don vi tinh|dvt|thoi (gian|han)", Hint.REMARK),
+    # “Kế hoạch” (plan)
     (r"chi tieu|ke hoach|thuc hien|so lieu|so luong|ket qua|gia tri|^tong( cong)?$", Hint.FIGURE),
 )  # fmt: skip
 ABOUT_POINTS = frozenset({Hint.STANDARD, Hint.POINTS, Hint.SCORE, Hint.WEIGHT})
@@ -60,7 +79,13 @@ ABOUT_POINTS = frozenset({Hint.STANDARD, Hint.POINTS, Hint.SCORE, Hint.WEIGHT})
 
 @lru_cache(maxsize=1024)
 def hint_of(header: str) -> Hint:
-    """Return what the words of one header cell suggest."""
+    """Return what the words of one header cell suggest. Those before a bracket are tried first.
+
+    >>> hint_of("Điểm chuẩn").name  # standard points
+    'STANDARD'
+    >>> hint_of("Tự chấm (tối đa 100)").name  # self-scored, at most 100
+    'SCORE'
+    """
     if len(header) > MAX_HEADER_TEXT:
         return Hint.NONE
     words = " ".join(re.findall(r"\w+", fold_for_search(header)))
@@ -73,35 +98,40 @@ def hint_of(header: str) -> Hint:
 
 
 def find_header(rows: Mapping[int, Cells]) -> list[int]:
-    """Return the numbers of the header rows; none where no row looks like one."""
+    """Return the numbers of the header rows; none where no row looks like one.
+
+    The main row is the one near the top that looks most like a header. A row above it and some below may belong to it.
+    """
     top = dict(islice(rows.items(), MAX_ROWS_ABOVE))
-    first = max(top, key=lambda number: _header_score(top[number]), default=None)
-    if first is None or not _header_score(top[first]):
+    main = max(top, key=lambda number: _header_score(top[number]), default=None)
+    if main is None or not _header_score(top[main]):
         return []
-    # A second header row leaves the columns of number and text empty: they are merged downwards.
+    # A further header row leaves the columns of number and text empty: they are merged over all its rows.
     text_column = next(
-        column for column, text in top[first].items() if hint_of(text) is not Hint.NUMBER
+        column for column, text in top[main].items() if hint_of(text) is not Hint.NUMBER
     )
-    header = [first]
-    above = rows.get(first - 1, {})
-    if len(above) > 1 and min(above) > text_column:
-        header.insert(0, first - 1)
-    for number in range(first + 1, first + MAX_HEADER_ROWS):
+    header = [main]
+    above = rows.get(main - 1, {})
+    if len(above) > 1 and min(above) > text_column:  # a single cell would be a title
+        header.insert(0, main - 1)
+    for number in range(main + 1, main + MAX_HEADER_ROWS):
         cells = rows.get(number)
         if not cells or any(map(match_points, cells.values())):
             break
-        if any(
-            column <= text_column and text != top[first].get(column)
+        has_own_number_or_text = any(
+            column <= text_column and text != top[main].get(column)
             for column, text in cells.items()
-        ):
+        )
+        if has_own_number_or_text:
             break
         header.append(number)
     return header
 
 
 def _header_score(cells: Cells) -> int:
-    """Count which of number, text and points a row names."""
+    """Count how many of number, text and points a row names, from 0 to 3."""
     texts = [*cells.values()]
+    # One cell is a title. A row that begins with a label, or soon has points, belongs to the body.
     if len(texts) == 1 or parse_label(texts[0]) or any(map(match_points, texts[:3])):
         return 0
     hints = {*map(hint_of, texts)}
@@ -113,6 +143,7 @@ def _header_score(cells: Cells) -> int:
 def numbers_columns(cells: Cells) -> bool:
     """Say whether a row only numbers the columns, as in `(1) (2) (3)` or `A B 1`."""
     start = [text.strip("()-") for text in islice(cells.values(), 2)]
-    return start in (["1", "2"], ["A", "B"], ["a", "b"], ["A", "1"]) and not any(
-        re.search(r"[^\W\d]{2}", text) for text in cells.values()
-    )
+    if start not in (["1", "2"], ["A", "B"], ["a", "b"], ["A", "1"]):
+        return False
+    has_word = any(re.search(r"[^\W\d]{2}", text) for text in cells.values())
+    return not has_word

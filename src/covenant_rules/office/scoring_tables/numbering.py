@@ -12,17 +12,22 @@ ROMAN = tuple(
     for tens in ("", "X", "XX")
     for ones in ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
 )
+# Lists are lettered in the Vietnamese alphabet, with or without its accented vowels, or in the English one.
 ALPHABETS = (" abcdđeghiklmnopqrstuvxy", " abcdefghijklmnopqrstuvwxyz", " abcdeêghiklmnoôơpqrstuưv")
 MAX_ID = 20
+# An optional word before the number: “Tiêu chí ” (criterion) or “Phần ” (part).
 _WORD = (
     r"(?i:(?P<word>phần|mục|nhóm(?: tiêu chí)?|tiêu chuẩn|tiêu chí|chỉ tiêu|chỉ số|nội dung"
     r"|lĩnh vực|điều|tc|nd|part|section|criterion)(?: số)?(?: |\.?(?=\d)))?"
 )
+# “II”, “1.3”, “a” or “2.1.b”.
 _NUMBER = (
     r"(?P<number>(?:[IVX]{1,6}|[ivx]{1,4}|[A-Za-zđĐêôơư]|\d{1,3}+)(?:[.,]?\d{1,2}+){0,7}"
     r"(?:\.[a-zđ]\b|(?<=\d)[a-zđ]\b)?)"
 )
+# A cell that is only a label: “Tiêu chí 2:” or “a)”.
 _ALONE = re.compile(rf"\(?{_WORD}{_NUMBER} ?[.):/-]{{0,2}}")
+# A label before a text: “1.3. Dự họp” (meetings). The group `end` is its punctuation.
 _LEADING = re.compile(rf"\(?{_WORD}{_NUMBER}(?P<end>[.):/-]{{1,2}}(?!\d)| [-–:](?= \D)|(?=\s))\s*")
 _BULLETS = {"+": "+", "*": "*"} | dict.fromkeys("-–—•·", "-")
 
@@ -37,13 +42,13 @@ class Label:
 
     @cached_property
     def parts(self) -> tuple[str, ...]:
-        """The steps of the number; `a.7.1` and `a7.01` have the same."""
+        """The steps of the number: `("a", "7", "1")` for both `a.7.1` and `a7.01`."""
         return tuple(part.lstrip("0") or "0" for part in re.findall(r"[^\W\d_]+|\d+", self.number))
 
     @cached_property
     def style(self) -> str:
         """The first number of its kind: `2.3` gives `1.1`, `IV` gives `I`. Siblings share it."""
-        return ".".join(map(_kind, self.parts))
+        return ".".join(map(_first_of_kind, self.parts))
 
     @property
     def id(self) -> str:
@@ -64,7 +69,10 @@ class Label:
         return 0 < len(prefix) < len(own) and own[: len(prefix)] == prefix
 
     def follows(self, before: Label, *, any_case: bool = False) -> bool:
-        """Say whether the number is the next one after *before*."""
+        """Say whether the number is the next after *before*, as `2.4` is after `2.3`, and `IV` after `III`.
+
+        With *any_case*, small and capital letters may follow each other.
+        """
         if not (self.parts and before.parts) or self.parts[:-1] != before.parts[:-1]:
             return False
         own = self.parts[-1]
@@ -75,10 +83,11 @@ class Label:
             return False
         if own.upper() in ROMAN and previous.upper() in ROMAN:
             return ROMAN.index(own.upper()) == ROMAN.index(previous.upper()) + 1
+        # Two letters follow each other if they stand side by side in some alphabet.
         return any((previous + own).lower() in alphabet for alphabet in ALPHABETS)
 
 
-def _kind(part: str) -> str:
+def _first_of_kind(part: str) -> str:
     if part.isdecimal():
         return "1"
     if part in ROMAN:
@@ -100,17 +109,18 @@ def split_label(text: str) -> tuple[Label, str]:
     >>> split_label("2.4.Tủ sách")[0].number, split_label("100 hộ dân")[0].number
     ('2.4', '')
     """
-    text = text.lstrip("' ")
+    text = text.lstrip("' ")  # an apostrophe before a dash keeps Excel from reading a formula
     if text[:1] in _BULLETS:
         return Label(bullet=_BULLETS[text[0]]), text[1:].lstrip("* ")
     match = _LEADING.match(text)
     if match is None or match.end() == len(text):
         return Label(), text
     rest = text[match.end() :]
-    # `1.5 triệu đồng` begins with a figure, and `V/v` or `E-mail` with no number at all.
+    # Punctuation marks a label before a space or a capital: “a) dự họp”, but not “V/v” or “E-mail”.
     is_marked = match["end"] and (match[0][-1].isspace() or rest[0].isupper())
-    is_plain = (match["word"] or "." in match["number"]) and rest[0].isupper()
-    return (_label(match), rest) if is_marked or is_plain else (Label(), text)
+    # Without it, a word or a dotted number must stand before a capital: “1.5 Dự họp”, but not “1.5 triệu” (million).
+    is_unmarked_label = (match["word"] or "." in match["number"]) and rest[0].isupper()
+    return (_label(match), rest) if is_marked or is_unmarked_label else (Label(), text)
 
 
 def _label(match: re.Match[str]) -> Label:

@@ -11,22 +11,30 @@ from covenant_rules.text.diagnostics import NumberError
 
 MAX_SHORT_TEXT = 100  # of a cell that holds only points, or only names a total
 MAX_SCALE = Fraction(10_000)
+# The mark of a footnote: “điểm¹”, “[2]” or “(*)”. Not `m²`.
 _NOTE_MARK = re.compile(r"(?<!\bm)(?<!\bkm)[⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾]+(?!/)|\[\d{1,2}\]|\(\*{1,3}\)")
 _FIGURE = r"(?P<figure>\d[\d.,]{0,24}?)"
+# “tối đa” (at most).
 _AT_MOST = r"(?:tối đa|không quá|đến|dưới|max|≤|<=?):? ?"
+# The start of a range: “từ 0 đến ” (from 0 to).
 _FROM = r"(?:từ )?\d{1,3}(?:[.,]\d{1,2})? ?(?:[-–÷→]|->|đến) ?"
+# A cell of points: “2,5”, “tối đa 5 điểm” (at most 5), “0-10”, or with the group `each` “trừ 1 điểm/lần” (less 1 each
+# time).
 POINTS = re.compile(
     rf"\(?(?P<range>{_AT_MOST}|{_FROM})?(?P<sign>[-–−+]|trừ|cộng)? ?(?:{_AT_MOST})?"
     rf"{_FIGURE}\s?(?:điểm|đ|%|points?)?\)?(?:\s?\(?tối đa\)?)?"
     r"(?P<each> ?/ ?(?:0?1 )?[^\W\d][^\d;]{0,30})?[.*]?",
     re.IGNORECASE,
 )
+# Points at the end of a title: “Dự họp (5 điểm)” (meetings, 5 points) or “Dự họp: tối đa 5 điểm”.
 IN_TITLE = re.compile(
     r"(?:\(|:|, | [-–] ) ?(?:(?:tổng|số|điểm|thang|khung|chuẩn|tối đa|là|(?:từ )?0 ?(?:[-–]|đến)):? ?){0,6}"
     rf"{_FIGURE} ?(?:điểm|đ)\)?[.:]?$",
     re.IGNORECASE,
 )
+# “Tổng cộng” (total) or “Tổng số điểm” (total points). Not `Tổng điểm trừ` (total penalties).
 TOTAL_START = re.compile("tổng (?:cộng|(?:số )?điểm(?! (?:trừ|thưởng|cộng)))", re.IGNORECASE)
+# A word for a total, followed only by words that say of what: “Cộng mục II” (sum of section II).
 _TOTAL = re.compile(
     r"(?:tổng|cộng(?! điểm$)|(?:mức )?điểm (?:tối đa|tổng)|kết quả chung|(?:sub|grand )?total)"
     r"(?:[\s:.,+=&–-]|\([^()]*\)|\b(?:cộng|hợp|số|điểm|chuẩn|tối đa|đạt|được|chung|của|các|cả|toàn|bộ|bảng"
@@ -45,11 +53,12 @@ def visible_text(value: object) -> str:
 def match_points(text: str) -> re.Match[str] | None:
     """Match a cell that holds points, such as `2,5`, `- 1 điểm/lần` or `0-10`."""
     match = POINTS.fullmatch(text) if len(text) <= MAX_SHORT_TEXT else None
-    return None if match and match["range"] and "%" in text else match  # `dưới 80%` is a level
+    is_level = match and match["range"] and "%" in text  # “dưới 80%” (below 80 %)
+    return None if is_level else match
 
 
 def parse_figure(figure: str | CellNumber, decimal_mark: str | None = None) -> Fraction | None:
-    """Return a number of points, or None where it has two readings or none."""
+    """Return a number of points; None if it is none, or could be two, as `1.000` without a *decimal_mark*."""
     try:
         return parse_points(figure, MAX_SCALE if decimal_mark else Fraction(), decimal_mark)
     except NumberError:
@@ -66,7 +75,11 @@ def names_total(title: str) -> bool:
 
 
 def section_of_total_row(total: str) -> str | None:
-    """Return the number of the one section whose sum a row prints, as in `Cộng mục II`."""
+    """Return the number of the one section whose sum a row prints. A count of criteria or points is no such number.
+
+    >>> section_of_total_row("Cộng mục II"), section_of_total_row("Tổng 5 tiêu chí")  # section II; 5 criteria
+    ('II', None)
+    """
     numbers = re.findall(
         r"\b(?:[IVX]+|[A-EĐ]|\d+(?:\.\d+)*)\b(?! (?:tiêu|nội|mục|phần|điểm))", total
     )

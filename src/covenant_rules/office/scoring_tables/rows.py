@@ -1,16 +1,24 @@
-"""What each row of a scoring table prints: label, text and standard points."""
+"""What each row of a scoring table prints: label, text and standard points.
+
+A *label* is the number or bullet before a text, such as `2.1` or `a)`. `table.body` maps each row's number to its
+filled cells by column, and `table.columns` says which column holds what, with 0 for none. A *group* is a section
+that is named in a column to the left of the text, beside its first row; it becomes a row of its own. *detail* is a
+second column of points, and *method* says how a row is scored.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from typing import NamedTuple
 
 from attrs import evolve, frozen
 
 from covenant_rules.files.tabular.grid import CellNumber
 from covenant_rules.files.tabular.values import decimal_mark_of
-from covenant_rules.office.scoring_tables.columns import is_wording
+from covenant_rules.office.scoring_tables.columns import Columns, is_wording
+from covenant_rules.office.scoring_tables.header import Cells
 from covenant_rules.office.scoring_tables.numbering import Label, parse_label, split_label
 from covenant_rules.office.scoring_tables.printed import (
     IN_TITLE,
@@ -23,9 +31,14 @@ from covenant_rules.office.scoring_tables.table import ScoringTable
 
 MAX_TITLE = 1_000
 MAX_CODE = 30
+# “Tổng cộng:” (total).
 _BARE_TOTAL = re.compile("tổng(?: cộng| số)?(?: điểm)?:?", re.IGNORECASE)
-_COMPILING = re.compile("tổng hợp(?!.*điểm)", re.IGNORECASE)  # as a task, it is no sum
+# “Tổng hợp báo cáo” (compiling reports) is a task, and no sum.
+_COMPILING = re.compile("tổng hợp(?!.*điểm)", re.IGNORECASE)
+# A line that begins an item or a rule, and so is not the rest of a title: “mỗi lỗi trừ 1 điểm” (less 1 for each
+# error).
 _NO_TITLE = re.compile(r"^[a-zđ][.)] |[\d:]|\b(?:điểm|nếu|thì|khi|mỗi|cứ|không|chưa)\b")
+# A title that states a rule, so that its points are no standard: “Nộp chậm trừ 1 điểm” (late: less 1 point).
 _RULE = re.compile(
     r"(?<!căn )\b(?:mỗi|cứ)\b|(?<!công )(?<!tổng )\b(?:trừ|cộng)[ :(]{1,3}\d", re.IGNORECASE
 )
@@ -62,8 +75,10 @@ class PrintedRow:
     def is_total(self) -> bool:
         """Whether it prints a total or subtotal."""
         has_figure = self.points or self.points_text[:1].isdigit()
+        # With a figure and no label, any title that begins “Tổng cộng” (total) will do.
         if has_figure and self.label == Label() and TOTAL_START.match(self.title):
             return True
+        # Under a number of its own, “Tổng hợp” (compiling) is a task.
         return names_total(self.title) and not (self.label.parts and _COMPILING.match(self.title))
 
     def cell(self, column: int) -> str:
@@ -91,7 +106,7 @@ def with_whole_title(text: str) -> str:
 
 
 def points_in_title(text: str) -> Fraction | None:
-    """Return the points with which a title ends, as in `Cơ sở vật chất (20 điểm)`."""
+    """Return the points with which a title ends, as in “Dự họp (5 điểm)” (meetings); they may be on the next line."""
     title, _, rest = text.partition("\n")
     match = IN_TITLE.search(title) or IN_TITLE.match(rest.partition("\n")[0])
     if match is None or _RULE.search(title):
@@ -99,83 +114,117 @@ def points_in_title(text: str) -> Fraction | None:
     return parse_figure(match["figure"])
 
 
+class _Entry(NamedTuple):
+    """A group or a row, and the column of its text."""
+
+    row: PrintedRow
+    column: int
+
+
 def printed_rows(table: ScoringTable) -> Iterator[PrintedRow]:
-    """Yield the rows of a table in their order."""
+    """Yield the rows of a table in their order, each after the groups that begin beside it."""
     columns = table.columns
     decimal_mark = _decimal_mark(table)
-    open_groups: dict[int, str] = {}
-    for number, cells in table.body.items():
-        entries = _entries(table, number)
-        for group, column in entries[:-1]:
+    open_groups: dict[int, str] = {}  # the last text in each column of groups
+    for number in table.body:
+        *groups, own = _entries(table, number)
+        for group, column in groups:
             if open_groups.get(column) != group.text:  # it may be repeated instead of merged
                 open_groups[column] = group.text
-                beside = columns.group_points if column == columns.groups[-1] else 0
-                printed = _points(table, number, beside, decimal_mark)
-                yield evolve(group, points=printed or points_in_title(group.text))
-        row = evolve(entries[-1][0], group_level=0)
-        column = columns.points
-        detail = (
-            None if columns.group_points else _points(table, number, columns.detail, decimal_mark)
-        )
-        if column not in cells and columns.method not in cells:
-            column = columns.detail
-            detail = None
-        points = _points(table, number, column, decimal_mark)
-        is_heading = row.label.number or row.is_wide or row.is_total or row.title[:8].isupper()
-        if not cells.keys() & {column, columns.bonus, columns.penalty} and (
-            is_heading or not columns.points
-        ):
-            points = points_in_title(row.text)
-        yield evolve(row, points=points, points_text=cells.get(column, ""), detail=detail)
+                # Only the innermost groups can have a column of points.
+                points_column = columns.group_points if column == columns.groups[-1] else 0
+                points = _points(table, number, points_column, decimal_mark)
+                yield evolve(group, points=points or points_in_title(group.text))
+        yield _with_points(evolve(own.row, group_level=0), decimal_mark)
 
 
-def _entries(table: ScoringTable, number: int) -> list[tuple[PrintedRow, int]]:
-    """Return the groups that begin in a row and then the row itself, each with its column."""
+def _with_points(row: PrintedRow, decimal_mark: str | None) -> PrintedRow:
+    """Return a row with its standard points: from their column, from the second such column, or from its title."""
+    table = row.table
+    columns = table.columns
+    cells = table.body[row.number]
+    column = columns.points
+    # Where groups have points, the second column is theirs.
+    detail = (
+        None if columns.group_points else _points(table, row.number, columns.detail, decimal_mark)
+    )
+    if column not in cells and columns.method not in cells:
+        column = columns.detail
+        detail = None
+    points = _points(table, row.number, column, decimal_mark)
+    # A title's points count only in a heading, or in a table that has no column for them.
+    has_cell_of_points = bool(cells.keys() & {column, columns.bonus, columns.penalty})
+    is_heading = row.label.number or row.is_wide or row.is_total or row.title[:8].isupper()
+    if not has_cell_of_points and (is_heading or not columns.points):
+        points = points_in_title(row.text)
+    return evolve(row, points=points, points_text=cells.get(column, ""), detail=detail)
+
+
+def _entries(table: ScoringTable, number: int) -> list[_Entry]:
+    """Return the groups that are named in a row, and last the row itself, all still without points."""
     columns = table.columns
     cells = table.body[number]
-    worded = [column for column in (*columns.groups, columns.text) if column in cells]
-    first = min(cells)
-    if first < columns.text and _BARE_TOTAL.fullmatch(cells[first]):
-        worded = [first]  # the words beside it say what it is the total of
-    elif not worded and TOTAL_START.match(cells[first]):
-        worded = [first]
-    elif not worded:
-        others = (column for column in cells if column < max(columns.points, columns.text))
-        worded = [
-            column for column in others if column != columns.method and is_wording(cells[column])
-        ][:1]
     entries = []
-    start = 0
-    for level, column in enumerate(worded or [columns.text], 1):
+    previous_column = 0
+    for position, column in enumerate(_text_columns(cells, columns) or [columns.text], 1):
+        # The label of each text stands between the text before it and itself.
         labels = [
-            cells[index] for index in columns.numbers if start < index < column and index in cells
+            cells[index]
+            for index in columns.numbers
+            if previous_column < index < column and index in cells
         ]
         label, text = _label_and_text(labels, cells.get(column, ""))
-        row = PrintedRow(table, number, label, text, is_wide=column < columns.text)
-        depth = columns.groups.index(column) + 1 if column in columns.groups else level
-        entries.append((evolve(row, group_level=depth), column))
-        start = column
+        level = columns.groups.index(column) + 1 if column in columns.groups else position
+        row = PrintedRow(
+            table, number, label, text, group_level=level, is_wide=column < columns.text
+        )
+        entries.append(_Entry(row, column))
+        previous_column = column
     return entries
 
 
+def _text_columns(cells: Cells, columns: Columns) -> list[int]:
+    """Return the columns in which a row names its groups and itself."""
+    first = min(cells)
+    # “Tổng cộng” (total) left of the text; the words beside it say what it is the total of.
+    if first < columns.text and _BARE_TOTAL.fullmatch(cells[first]):
+        return [first]
+    if usual := [column for column in (*columns.groups, columns.text) if column in cells]:
+        return usual
+    if TOTAL_START.match(cells[first]):
+        return [first]
+    # The text stands elsewhere, as when a heading is merged from the column of numbers.
+    for column, text in cells.items():
+        is_before_points = column < max(columns.points, columns.text)
+        if is_before_points and column != columns.method and is_wording(text):
+            return [column]
+    return []
+
+
 def _label_and_text(labels: Sequence[str], text: str) -> tuple[Label, str]:
+    """Return the label of a row, from its cells of *labels* or else from the start of its *text*, and its words."""
     leading, rest = split_label(text)
     if not labels:
         return leading, rest
-    # Beside a running number, a second column holds the number in the outline.
+    # Beside a running number, a second column holds the number in the outline. So the last one counts.
     label = next(filter(None, map(parse_label, reversed(labels))), None)
     if label is None:
-        is_code = len(labels[-1]) <= MAX_CODE and any(map(str.isdigit, labels[-1]))
-        label = Label(labels[-1]) if is_code else leading
-    return label, rest if leading.bullet or label is leading else text.lstrip("' ")
+        is_code = len(labels[-1]) <= MAX_CODE and any(map(str.isdigit, labels[-1]))  # as `KT-01`
+        if not is_code:
+            return leading, rest
+        label = Label(labels[-1])
+    # The label has a cell of its own, so the text keeps a number that it begins with, but no bullet.
+    return label, rest if leading.bullet else text.lstrip("' ")
 
 
 def _points(
     table: ScoringTable, number: int, column: int, decimal_mark: str | None
 ) -> Fraction | None:
+    """Return the points in a cell, or None. They are negative after a minus or “trừ” (subtract)."""
     match = match_points(table.body[number].get(column, ""))
     if match is None:
         return None
+    # A number that a spreadsheet stores is exact, while the text `1.500` could be read in two ways.
     value = table.grid.value(*table.origin(number, column))
     figure = (
         CellNumber(value.shown.lstrip("-")) if isinstance(value, CellNumber) else match["figure"]
@@ -186,11 +235,14 @@ def _points(
 
 
 def _decimal_mark(table: ScoringTable) -> str | None:
-    """Return the decimal mark of the standard points. Beside `250` and `40`, `1.000` is a thousand."""
+    """Return the decimal mark of the standard points. Beside `250` and `400`, `1.000` is a thousand."""
     matches = (match_points(cells.get(table.columns.points, "")) for cells in table.body.values())
     figures = [match["figure"] for match in matches if match]
-    whole = sum(int(figure) for figure in figures if figure.isdecimal())
+    sum_of_whole_numbers = sum(int(figure) for figure in figures if figure.isdecimal())
     for figure in figures:
-        if re.fullmatch(r"[1-9][.,]\d\d0", figure) and 2 * whole >= int(figure[0] + figure[2:]):
-            return "," if "." in figure else "."
+        if re.fullmatch(r"[1-9][.,]\d\d0", figure):
+            as_thousands = int(figure[0] + figure[2:])
+            # It is likely a total if the whole numbers make up half of it. Its mark then parts thousands.
+            if 2 * sum_of_whole_numbers >= as_thousands:
+                return "," if "." in figure else "."
     return decimal_mark_of(figures)
