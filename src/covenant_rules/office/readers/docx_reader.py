@@ -16,11 +16,10 @@ from covenant_rules.files.tabular.limits import MEGABYTE
 from covenant_rules.office.readers.display import Remarked, Remarks, displayed_text, seen_text
 from covenant_rules.office.readers.docx_styles import Styles, properties
 from covenant_rules.office.readers.docx_text import TextReader, children, rows_of
-from covenant_rules.office.readers.ooxml import Package, name_of, read_package
+from covenant_rules.office.readers.ooxml import TOO_LARGE, Package, name_of, read_package
 from covenant_rules.text.diagnostics import ReportError, Sheet, diagnostic
 from covenant_rules.text.names import clean_text
 
-TOO_LARGE = "E903"
 MAX_MARKUP = 50 * MEGABYTE  # the limit of workbooks is far above what a document needs
 MAX_COLUMNS = 1_000  # Word allows 63 cells in a row; uneven rows make the grid finer
 CAPTION_PARAGRAPHS = 30
@@ -42,6 +41,7 @@ def _read_tables(package: Package, shown: str) -> tuple[Grid, ...]:
     )
     if sum(part.file_size for part in markup) > MAX_MARKUP:
         raise ReportError(diagnostic(TOO_LARGE, package.whole, limit=MAX_MARKUP // MEGABYTE))
+    # The package links to exactly one main part.
     ((_, document),) = package.linked("", "officeDocument").values()
     reader = _Reader(shown, TextReader(Styles.read(package, document)))
     for _, body in package.elements(document, "body"):

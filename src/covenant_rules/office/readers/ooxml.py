@@ -29,6 +29,11 @@ from covenant_rules.text.diagnostics import ReportError, Span, diagnostic
 from covenant_rules.text.memo import MemoizedFunction
 from covenant_rules.text.progress import track_progress
 
+TOO_MANY_ELEMENTS = "E611"
+DAMAGED = "E901"
+PROTECTED_OR_OLD = "E902"
+TOO_LARGE = "E903"
+
 # A cell has up to three elements. What stands in no worksheet counts for more, since files need fewer.
 MAX_ELEMENTS = 3 * MAX_CELLS
 WEIGHTS = {"row": 1, "table-row": 1, "si": 6, "body": 6}
@@ -61,7 +66,7 @@ class Package:
         data, markup = self._read_checked(part)
         count = _count_elements(markup)
         self.count += count * min(WEIGHTS.get(name, OTHER_WEIGHT) for name in names)
-        too_much = ReportError(diagnostic("E611", self.whole, part=part))
+        too_much = ReportError(diagnostic(TOO_MANY_ELEMENTS, self.whole, part=part))
         if self.count > MAX_ELEMENTS or markup.count(b"<row") > MAX_YIELDED:
             raise too_much
         name_by_tag = MemoizedFunction[str, str](lambda tag: tag.rpartition("}")[2])
@@ -137,9 +142,9 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
     """
     whole = Span(shown, 1, 1)
     if len(data) > MAX_ZIP_BYTES:
-        raise ReportError(diagnostic("E903", whole, limit=MAX_ZIP_BYTES // MEGABYTE))
+        raise ReportError(diagnostic(TOO_LARGE, whole, limit=MAX_ZIP_BYTES // MEGABYTE))
     if data.startswith(_OLE):
-        raise ReportError(diagnostic("E902", whole))
+        raise ReportError(diagnostic(PROTECTED_OR_OLD, whole))
     try:
         with ZipFile(BytesIO(data)) as archive:
             _check(archive, len(data), whole)
@@ -147,9 +152,9 @@ def read_package(data: bytes, shown: str, read: Callable[[Package], T]) -> T:
     except ReportError:
         raise
     except (NotImplementedError, RuntimeError) as error:  # an odd compression, or a password
-        raise ReportError(diagnostic("E902", whole)) from error
+        raise ReportError(diagnostic(PROTECTED_OR_OLD, whole)) from error
     except Exception as error:  # a damaged part may end in any error
-        raise ReportError(diagnostic("E901", whole)) from error
+        raise ReportError(diagnostic(DAMAGED, whole)) from error
 
 
 def _check(archive: ZipFile, packed_bytes: int, whole: Span) -> None:
@@ -158,6 +163,6 @@ def _check(archive: ZipFile, packed_bytes: int, whole: Span) -> None:
     plausible_bytes = max(ALWAYS_UNPACKED_BYTES, MAX_COMPRESSION_RATIO * packed_bytes)
     limit = min(plausible_bytes, MAX_UNPACKED_BYTES)
     if sum(part.file_size for part in parts) > limit:
-        raise ReportError(diagnostic("E903", whole, limit=limit // MEGABYTE))
+        raise ReportError(diagnostic(TOO_LARGE, whole, limit=limit // MEGABYTE))
     if len(parts) > len(set(archive.namelist())):
         raise BadZipFile("a part stands there twice")

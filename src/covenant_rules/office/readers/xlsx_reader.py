@@ -100,6 +100,7 @@ class _Workbook:
 
     def grids(self) -> Iterator[Grid]:
         """Yield the worksheets, after reading the strings and styles that they share."""
+        # The package links to exactly one main part, and that to all others.
         ((_, book),) = self.package.linked("", "officeDocument").values()
         links = self.package.linked(book, "")
         part_by_kind = dict(links.values())
@@ -150,19 +151,18 @@ class _Workbook:
                     farthest = Span(file, row, len(values), sheet=sheet)
                     raise ReportError(diagnostic(TOO_MANY_CELLS, farthest))
                 if row < 1 or row in rows:
-                    raise BadZipFile("a row has no number of its own")
+                    raise BadZipFile("a row has no number of its own")  # reported as a damaged file
                 rows[row] = values
                 if is_hidden:
                     hidden_rows.append(row)
             elif name == "mergeCell":
                 merged.append(_area(element.get("ref", "")))
             elif name == "conditionalFormatting":
-                # Only formats that may strike a cell, or show another number, matter.
-                if any(rule.get("dxfId") in self.styles.conditional for rule in element):
-                    conditional += map(_area, element.get("sqref", "").split()[:MAX_NAMED_CELLS])
-            elif is_hidden:  # a range of columns
+                conditional += self._misleading_areas(element)
+            elif name == "col" and is_hidden:
                 first = int(element.get("min", 0))
-                hidden_columns += range(first, int(element.get("max", 0)) + 1)[:MAX_COLUMNS]
+                last = int(element.get("max", 0))
+                hidden_columns += range(first, last + 1)[:MAX_COLUMNS]
             if len(merged) > MAX_MERGED_AREAS or len(hidden_columns) > MAX_COLUMNS:
                 raise ReportError(diagnostic(TOO_MANY_CELLS, Span(file, 1, 1, sheet=sheet)))
         rows = dict(sorted(rows.items()))
@@ -177,6 +177,13 @@ class _Workbook:
             hidden_columns=tuple(hidden_columns),
             warnings=remarks.warnings(file, sheet),
         )
+
+    def _misleading_areas(self, formatting: Element) -> list[Area]:
+        """Return the areas of a conditional format, if one of its rules may strike a cell or show another number."""
+        if not any(rule.get("dxfId") in self.styles.conditional for rule in formatting):
+            return []
+        references = formatting.get("sqref", "").split()
+        return [_area(reference) for reference in references[:MAX_NAMED_CELLS]]
 
     def _row(self, element: Element, row: int, remarks: Remarks) -> list[object]:
         """Return the values of a row up to its last filled cell, with None in the gaps; *remarks* gets its warnings."""

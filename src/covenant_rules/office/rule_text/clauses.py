@@ -112,6 +112,7 @@ def read_clause(piece: str, origin: Origin, standard: Fraction) -> Clause | None
     ('penalty', '1/2', '2')
     """
     cap, rest = read_cap(piece, origin, standard)
+    # The cap, the rounding and “trừ đến hết điểm” (down to zero) are cut out first, with brackets left empty.
     rounding = search_pattern(words.ROUNDING, rest)
     for rider in (rounding, search_pattern(words.DOWN_TO_ZERO, rest)):
         if rider:

@@ -111,6 +111,7 @@ class _Composer:
         awards = [clause for clause in self.clauses if clause.sign is None]
         bonuses = [clause for clause in self.clauses if clause.sign == "bonus"]
         penalties = [clause for clause in self.clauses if clause.sign == "penalty"]
+        # Without standard points, an amount must say whether it is added or taken.
         if awards and not writer.points:
             raise NotUnderstoodError(awards[0].origin, "clause", awards[0].text)
         titles = [clause for clause in awards if only_states_standard_points(clause, writer.points)]
@@ -264,6 +265,7 @@ class _Composer:
         # The sum is not exact, so the rates get whatever the likely parts leave.
         parts = likely_parts(fixed) if fixed else []
         reached = sum(map(highest_clause_points, parts), ZERO)
+        # The fixed amounts leave no room, or the rates cannot fill it.
         if reached >= points or reached + most_from_rates < points:
             raise NotUnderstoodError(
                 rates[0].origin, "sum_in_words", points, reached + most_from_rates
@@ -312,6 +314,7 @@ class _Composer:
         self, parts: Sequence[Part], steps: Sequence[Clause], others: Sequence[Clause]
     ) -> None:
         """Where the steps only add points, note what a missed target is taken to give, or refuse if that is unclear."""
+        # A penalty among the steps already says what a miss costs.
         if not self.writer.points or any(step.sign == "penalty" for step in steps):
             return
         if any(clause.sign == "penalty" for clause in others):
@@ -396,6 +399,7 @@ class _Composer:
         # Steps above or below something would need a threshold to count from.
         if any(clause.rate and clause.rate.is_step and clause.rate.direction for clause in rates):
             raise NotUnderstoodError(rates[0].origin, "clause", rates[0].text)
+        # An amount or cap beyond the room would be a bonus, which the words do not call one.
         if any((clause.at_most or clause.points) > room for clause in rates):
             raise NotUnderstoodError(rates[0].origin, "bonus_in_words", self.writer.points)
         if len(rates) == 1:

@@ -163,6 +163,7 @@ class _Printer:
     def line(self, line: Body) -> str:
         """Return the sentence of a single line: its question, numbered if there are several, and then its rule."""
         effect = next((key for key in (*EFFECTS, "veto") if key in line), None)
+        # A key that no sentence states, and that retyping would not carry over, would be lost.
         if effect is None or line.keys() - _LINE_KEYS - set(CARRIED_KEYS):
             raise NoSentenceError
         settings = {
@@ -173,6 +174,7 @@ class _Printer:
         if (effect, line[effect]) == ("award", "core.full"):
             return self.with_riders(self.say("full", points=self.points(settings["points"])), line)
         name = question_of(line)
+        # A sentence asks for exactly one measure of the covenant.
         if name is None or name not in self.measures or len(line["from"]) != 1:
             raise NoSentenceError
         rule = self.with_riders(self.rule(line, effect, settings, self.measures[name]), line)
@@ -204,7 +206,7 @@ class _Printer:
         (source,) = line["from"].values()
         if isinstance(source, Mapping):  # a computed figure, and not a measure
             return self.shares(line, effect, settings, source)
-        if effect == "veto":
+        if effect == "veto":  # the only veto with a sentence is that for any case at all
             if rule != "core.if_any" or not number_of(settings.get("lose")):
                 raise NoSentenceError
             return self.say("veto")

@@ -96,6 +96,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
     fewest_bands = 1 if has_share or any(map(_is_rest, part)) else 2
     if len(banded) < fewest_bands:
         return None
+    # Clauses under different headings are about different figures.
     if len({clause.lead for clause in part}) > 1 and not has_share:
         return None
     if not _are_alike(thresholds, f"{title} {part[0].lead}", is_strict=not has_share):
@@ -104,6 +105,7 @@ def read_scale(part: Sequence[Clause], title: str) -> Scale | None:
     bands = _unnested([(threshold.band, clause) for threshold, clause in banded])
     if not has_share and not _is_in_order(bands):
         return None  # the best band in the middle: the figures are likely of different things
+    # A clause without a band must be the one for all other values, or say that nothing was done.
     rest = None
     for clause in part:
         if clause.threshold:

@@ -51,11 +51,10 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
     formula = formulas[0]
     share = formula.share
     assert share is not None
-    if_empty = [clause for clause in part if search_pattern(_EMPTY_WHOLE, clause.condition)]
+    zero_denominator = [clause for clause in part if search_pattern(_EMPTY_WHOLE, clause.condition)]
     part = _without_plan_met(part, formula)
-    levels = [clause for clause in part if clause not in if_empty]
     not_understood = NotUnderstoodError(formula.origin, "clause", formula.text)
-    if forfeits_other_parts(writer, part):
+    if forfeits_other_parts(writer, part):  # that needs a level that a person chooses
         raise not_understood
     for clause in formulas:
         _check_condition(writer, clause)
@@ -63,10 +62,13 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
     own_points = {"points": formula.points} if formula.points != writer.points else {}
 
     # “Điểm = (b/a) x 5 + (c/a) x 2”, or a clause for “a = 0”, needs each letter as a figure.
-    if len(share.parts) > 1 or if_empty:
-        if levels != [formula] or formula.threshold or not share.whole:
+    # That line has no room for bands or other levels.
+    if len(share.parts) > 1 or zero_denominator:
+        stands_alone = [clause for clause in part if clause not in zero_denominator] == [formula]
+        if not stands_alone or formula.threshold or not share.whole:
             raise not_understood
-        return {**_counted_share(writer, formula, if_empty, definitions), **own_points, **rounding}
+        line = _counted_share(writer, formula, zero_denominator, definitions)
+        return {**line, **own_points, **rounding}
     # Without a denominator, a letter may be a count, unless it is a rate or “hài lòng” (satisfaction).
     numerator, _ = share.parts[0]
     meaning = definitions.get(numerator, numerator)
@@ -76,17 +78,24 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
     # “Điểm = tỷ lệ giải ngân x 5” (rate of disbursement × 5).
     if len(part) == 1 and not formula.threshold:
         return {**_plain_share(writer, formula, share, title), **own_points, **rounding}
-
-    # The rate has bands. A formula with “điểm tương ứng” (the band's own points) holds in each of them.
-    if share.of_level and len(formulas) == 1 and not formula.threshold:
-        levels = [evolve(clause, share=share) for clause in part if clause is not formula]
-    elif any(clause.share and clause.share.target != share.target for clause in part):
-        raise not_understood
-    scale = read_scale(levels, writer.title)
+    # “Đạt 100%: 5 điểm; dưới 100%: tỷ lệ x 5” (100 %: 5 points; below: the rate × 5).
+    scale = _bands_of_share(writer, part, share)
     if scale is None or scale.quantity.unit is not Unit.PERCENT:
         raise not_understood
     measure = writer.declare(writer.id, title, scale.quantity)
     return _banded_share(scale, share, measure, rounding)
+
+
+def _bands_of_share(writer: Writer, part: Part, share: Share) -> Scale | None:
+    """Return the bands of a part whose first formula has this *share*; None if they are not those of one rate."""
+    formula, *further = [clause for clause in part if clause.share]
+    # A single formula with “điểm tương ứng” (the band's own points) holds in each band.
+    if share.of_level and not further and not formula.threshold:
+        levels = [evolve(clause, share=share) for clause in part if clause is not formula]
+        return read_scale(levels, writer.title)
+    if any(clause.share and clause.share.target != share.target for clause in further):
+        return None
+    return read_scale(part, writer.title)
 
 
 def _without_plan_met(part: Part, formula: Clause) -> Part:
@@ -135,48 +144,48 @@ def _share_title(writer: Writer, part: Part, share: Share, definitions: Mapping[
 
 
 def _plain_share(writer: Writer, formula: Clause, share: Share, title: str) -> dict[str, Any]:
-    """Return the line for one formula without bands.
-
-    Where it divides by a plan, “thực hiện/kế hoạch x 5” (done/planned × 5), units report their per cent of that
-    plan. But if the criterion is itself a rate, or the plan is “đăng ký” (registered), each registers a target and
-    reports its result.
-    """
+    """Return the line for one formula without bands, and add the measure that it asks for."""
     is_of_plan = search_pattern(rf"^{words.PLAN}$", share.whole)
     is_rate = search_pattern(words.SHARE_WORD, writer.title)
     target: object = share.target
-    quantity = percent_quantity(
-        MAX_PERCENT_OF_PLAN if is_of_plan or share.target > FULL_PERCENT else FULL_PERCENT
-    )
+    may_pass_100 = is_of_plan or share.target > FULL_PERCENT
+    quantity = percent_quantity(MAX_PERCENT_OF_PLAN if may_pass_100 else FULL_PERCENT)
+    # Each unit registers a target and reports its result, if the plan is “đăng ký” (registered). So too if the
+    # criterion is a rate: its target is seldom 100 %, and the table does not print it.
     if is_of_plan and (is_rate or search_pattern("đăng k", share.whole)):
-        # The target of a rate is seldom 100 %, and the table does not print it.
         writer.note(formula.origin, "registered")
         target = "registered"
         title = writer.title
         quantity = quantity if is_rate else RESULT
+    # For “Điểm = thực hiện/kế hoạch x 5” (done / planned × 5), units report their per cent of the plan.
     elif is_of_plan:
         title = say("drafting.against_plan", "vi", writer.title)
     measure = writer.declare(writer.id, title, quantity)
-    if target == FULL_PERCENT and not is_of_plan:
+    if target == FULL_PERCENT and not is_of_plan:  # a share that cannot pass 100 %
         return {"award": "core.percentage", "from": {"value": measure}}
     settings = {"target": target, "exceed": "stop"}
     return {"award": "core.proportional", "with": settings, "from": {"actual": measure}}
 
 
 def _counted_share(
-    writer: Writer, formula: Clause, if_empty: Sequence[Clause], definitions: Mapping[str, str]
+    writer: Writer,
+    formula: Clause,
+    zero_denominator: Sequence[Clause],
+    definitions: Mapping[str, str],
 ) -> dict[str, Any]:
     """Return the line for `(b/a) × 1 + (c/a) × 0,5`, which asks for each letter.
 
     It is written as one ratio in per cent, 100 × (1·b + 0.5·c) / a, so all its amounts are points times 100.
-    *if_empty* holds the clause for `a = 0`, if there is one.
+    *zero_denominator* holds the clause for `a = 0`, if there is one.
     """
     share = formula.share
     assert share is not None
+    # The ratio has no other target, and only the denominator's letter may be the one that is 0.
     if share.target != FULL_PERCENT or any(
-        not search_pattern(rf"\b{share.whole} ?=", clause.condition) for clause in if_empty
+        not search_pattern(rf"\b{share.whole} ?=", clause.condition) for clause in zero_denominator
     ):
         raise NotUnderstoodError(formula.origin, "clause", formula.text)
-    if not if_empty:
+    if not zero_denominator:
         writer.note(formula.origin, "empty_whole", share.whole)
 
     def declare(name: str) -> str:
@@ -186,7 +195,7 @@ def _counted_share(
     whole = declare(share.whole)
     weights = {declare(name): points for name, points in share.parts}
     most = FULL_PERCENT * formula.points
-    if_zero = FULL_PERCENT * if_empty[0].points if if_empty else ZERO
+    if_zero = FULL_PERCENT * zero_denominator[0].points if zero_denominator else ZERO
     ratio = {"of": {"sum": weights}, "to": whole, "if_zero": if_zero}
     return {
         "award": "core.proportional",

@@ -143,10 +143,12 @@ def read_terms(title: str, statements: Sequence[Statement], points: Fraction) ->
         is_title = isinstance(statement, Clause) and only_states_standard_points(statement, points)
         if not (is_title or _take(terms, statement, points)):
             return None
+    # Some words must give the standard points: for meeting the target, or in proportion to it.
     has_award = bool(terms.met) or terms.below in _PARTIAL
     if not has_award or (terms.others and terms.below is None):
         return None  # the other penalties may be what a miss costs
     words = f"{title}\n{terms.met}\n{terms.missed}"
+    # They must also name a plan or target, as a formula of `ratio` always does.
     return terms if terms.below == "ratio" or search_pattern(AGAINST_PLAN, words) else None
 
 

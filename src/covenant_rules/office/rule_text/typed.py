@@ -218,6 +218,7 @@ def _read_typed(
     criterion: Document, text: str, line: Document | None, measures: Document
 ) -> tuple[Writer, bool]:
     """Return what *text* says, and whether it is a reading and not an office's words."""
+    # It would lose its title together with its sector's rule.
     if line is None and is_untitled_ready(criterion):
         raise NotUnderstoodError(Origin(), "ready_untitled")
     writer = _new_writer(criterion, {*measures})
