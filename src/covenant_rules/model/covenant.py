@@ -69,7 +69,7 @@ if TYPE_CHECKING:
 else:
     Free = NewType("Free", object)  # the same under a name that cattrs can see
 
-# Types with a mark: an editor is told what it means, and a covenant is held to it when it is resolved.
+# The annotation of these types is a constraint: the JSON schema tells it to editors, and the compiler checks it.
 T = TypeVar("T")
 Some = Annotated[Items[T], "not empty"]
 Amount = Annotated[Fraction, "not below zero"]
@@ -87,14 +87,19 @@ class Ranking:
 
 
 def caps_shape(name: str, caps: Mapping[str, Cap]) -> type:
-    """Return an attrs class with a field for each of *caps*; `net_low` and `net_high` are nested under `net`."""
-    marks = {GAIN: Amount, LOSS: Annotated[Fraction, "not above zero"]}
+    """Return an attrs class with an optional field for each of *caps*, as a file writes them under `limits`.
+
+    An underscore nests: `net_low` and `net_high` become one field `net`, of a class with `low` and `high`.
+    """
+    type_by_allowed_range = {GAIN: Amount, LOSS: Annotated[Fraction, "not above zero"]}
     fields: dict[str, Any] = {}
     for key in dict.fromkeys(cap.partition("_")[0] for cap in caps):
-        inner = {
-            cap.removeprefix(f"{key}_"): caps[cap] for cap in caps if cap.startswith(f"{key}_")
-        }
-        kind: Any = caps_shape(key, inner) if inner else marks.get(caps[key].allowed, Fraction)
+        prefix = f"{key}_"
+        nested = {cap.removeprefix(prefix): caps[cap] for cap in caps if cap.startswith(prefix)}
+        if nested:
+            kind: Any = caps_shape(key, nested)
+        else:
+            kind = type_by_allowed_range.get(caps[key].allowed, Fraction)
         fields[key] = attrs.field(default=None, type=kind | None, converter=to_optional_number)
     return attrs.make_class(name.title(), fields, frozen=True, kw_only=True)
 

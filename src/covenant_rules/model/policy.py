@@ -41,7 +41,7 @@ from covenant_rules.text.language import Text, word
 from covenant_rules.text.names import UnitKey, key_text
 from covenant_rules.text.reprs import brief_repr
 
-# Ids that mean something else of the file; the mark says what, and the loader looks whether it is there.
+# Ids that refer to something. The annotation says to what, and the loader checks that it exists.
 Who = Annotated[str, "person", "or its name"]  # a person or a unit
 Unit = Annotated[str, "unit", "or its name"]
 AwardId = Annotated[Id, "award"]
@@ -56,6 +56,10 @@ else:
 
 NEXT, NONE, LOST, ALL = "next", "none", "lost", "all"
 _NO_CLASSES: Mapping[str, Amount] = FrozenDict()
+_SHARE_PATTERN = (
+    r"(?P<sign>>=|>)\s*(?:(?P<numerator>\d+)/(?P<denominator>\d+)|(?P<percent>\d+(?:\.\d+)?)\s*%)"
+)
+_LONGEST_SHARE = 40  # characters
 
 
 class Denominator(StrEnum):
@@ -102,13 +106,15 @@ class Share:
         """
         if text == "none":
             return cls(Fraction(0), strict=False)
-        found = re.fullmatch(
-            r"(>=|>)\s*(?:(\d+)/(\d+)|(\d+(?:\.\d+)?)\s*%)", text.strip(), re.ASCII
-        )
-        if found is not None and len(text) <= 40 and found[3] != "0":  # noqa: PLR2004
-            part = Fraction(int(found[2]), int(found[3])) if found[2] else Fraction(found[4]) / 100
-            if 0 < part < 1 or (part == 1 and found[1] == ">="):
-                return cls(part, strict=found[1] == ">")
+        match = re.fullmatch(_SHARE_PATTERN, text.strip(), re.ASCII)
+        if match is not None and len(text) <= _LONGEST_SHARE and match["denominator"] != "0":
+            if match["numerator"]:
+                least = Fraction(int(match["numerator"]), int(match["denominator"]))
+            else:
+                least = Fraction(match["percent"]) / 100
+            strict = match["sign"] == ">"
+            if 0 < least < 1 or (least == 1 and not strict):  # nobody gets more than 100 %
+                return cls(least, strict=strict)
         raise SpecError(diagnostic("E876", share=text))
 
     def met(self, part: int, whole: int) -> bool:
@@ -168,20 +174,21 @@ class Ballot:
     def passed(self, count: Count, votes: int) -> bool:
         """Say whether the meeting had its quorum, and so many *votes* are the required majority."""
         share, counts = self.quorum.share, self.quorum.counts
-        valid = counts is None or share.met(self.whole(count, counts), self.members)
-        if count.spoilt and not votes:  # of no valid paper at all, no vote would be every share
+        has_quorum = counts is None or share.met(self.whole(count, counts), self.members)
+        # If all papers are spoilt, 0 votes out of 0 valid papers would reach any share.
+        if count.spoilt and not votes:
             return False
-        return valid and self.passes.met(votes, self.whole(count))
+        return has_quorum and self.passes.met(votes, self.whole(count))
 
     def impossible(self, count: Count) -> Iterator[tuple[tuple[str, ...], int, int]]:
         """Yield each number of *count* that is too high, such as more votes than voters: its key, value and limit."""
         present, written = count.present or 0, count.written
-        if written and not self.written:
+        if written and not self.written:  # this ballot allows no votes in writing
             yield ("written",), written, 0
         if present + written > self.members:
             if present > self.members or not written:
                 yield ("present",), present, self.members
-            else:
+            else:  # more votes in writing than absent members
                 yield ("written",), written, self.members - present
         if count.spoilt > self.voters(count):
             yield ("spoilt",), count.spoilt, self.voters(count)
@@ -360,8 +367,8 @@ class Quota(AddedFields):
     @property
     def after(self) -> bool:
         """Whether its percentage is of the members of classes, counted after quotas have moved some down."""
-        classes = self.of is not None and self.of.kind == "class"
-        return classes and self.counted is Counted.AFTER
+        is_of_classes = self.of is not None and self.of.kind == "class"
+        return is_of_classes and self.counted is Counted.AFTER
 
 
 @frozen
@@ -397,9 +404,13 @@ class ClassRule:
     def asks(self) -> tuple[Condition, ...]:
         """The conditions of the class besides its range of points, beginning with its floors."""
         floors = self.floors or Floors()
-        given = (("criteria", floors.criteria), ("contents", floors.contents))
-        least = (Measured("weakest", Band(low=low), of) for of, low in given if low is not None)
-        return (*least, *self.when)
+        # A floor of 50 for criteria is the condition that the weakest criterion reaches 50 %.
+        floor_conditions = (
+            Measured("weakest", Band(low=percent), level)
+            for level, percent in (("criteria", floors.criteria), ("contents", floors.contents))
+            if percent is not None
+        )
+        return (*floor_conditions, *self.when)
 
 
 class To(StrEnum):
@@ -681,12 +692,13 @@ class Policy(AddedFields):
     def title(self, name: UnitKey) -> Text:
         """Return the title of a class, an award, a veto, a condition, a ballot or a report; else its id."""
         name = key_text(name)
-        titled = (self.conditions, self.vetoes, self.decisions, self.ballots, self.due)
-        named = (one.title for several in titled for one in several if one.id == name)
-        return next(named, Text.same(name))
+        sections = (self.conditions, self.vetoes, self.decisions, self.ballots, self.due)
+        titles = (entry.title for section in sections for entry in section if entry.id == name)
+        return next(titles, Text.same(name))
 
     def below(self, rule: ClassRule) -> str | None:
         """Return the class for units that have the points of *rule* but miss its conditions or quota, if any."""
         if rule.otherwise == NEXT:
-            return next((one.id for one in self.classes[self.classes.index(rule) + 1 :]), None)
+            lower_classes = self.classes[self.classes.index(rule) + 1 :]
+            return lower_classes[0].id if lower_classes else None
         return None if rule.otherwise == NONE else rule.otherwise

@@ -33,7 +33,7 @@ DEFAULT_ID = "covenant"
 DEFAULT_EDITION = "1"  # that of `covenant_of`; it says nothing about the year
 Weight = Annotated[Fraction, "above zero"]
 T = TypeVar("T")
-# No text decides it for the body, so where it is missing it is told why.
+# A key without a default, since no legal text decides it for the bloc. The error for a missing one says why.
 Stated = Annotated[T, "stated"]
 # The engine needs a bound for all entered points. This one says that the office states none, and is never printed.
 NO_MAXIMUM = Fraction(999)

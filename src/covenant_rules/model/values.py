@@ -58,7 +58,7 @@ def scalar_text(value: str | Integral | float | Decimal | Fraction | date | None
             return str(value).lower()
         case str():
             value = str.__str__(value)  # libyaml takes no subclass, such as a member of an enum
-            value.encode()  # half a character is refused, since the text was cut
+            value.encode()  # raises for a lone surrogate, which means that the text was cut
             return normalise(value) if value.replace("\n", "").isprintable() else clean_text(value)
         case int():
             return str(value)
