@@ -1,4 +1,10 @@
-"""`table:`, `levels:` and `rows:`: tables as covenants write them, proved to cover their columns."""
+"""Compile the tables in a line's settings (`table:`, `levels:` and `rows:`), and prove that they cover their columns.
+
+A *column* is a figure, and a *band* a range of its values. A table of bands is written as `{">= 90": 10, "< 90": 5}`,
+nested for each further column. A *decision table* is a list of rows such as `{when: {late: 0}, points: 10}`, of which
+the first match counts. `otherwise` gives the points of all other values. The table of a computed figure *gives* values
+of that figure instead of points. Diagnostics are added to *problems*, at a *path* of the file.
+"""
 
 from __future__ import annotations
 
@@ -25,16 +31,27 @@ if TYPE_CHECKING:
     from covenant_rules.compiler.documents.problems import PathKey, Problems
     from covenant_rules.model.values import Plain
 
+MALFORMED_VALUE_ROW = "E272"
+UNCOVERED_VALUES = "E330"
+OVERLAPPING_BANDS = "E333"
+NO_ROWS = "E334"
+NESTED_OTHERWISE = "E335"
+MALFORMED_ROW = "E337"
+UNKNOWN_COLUMN = "E338"
+MALFORMED_TABLE = "E339"
+UNREACHABLE_ROW = "W330"
+CONTRADICTING_ROWS = "W333"
 TABLE_LEFT_OUT = "W334"
+
 OTHERWISE = "otherwise"
 MAX_NAMED = 4
 
 Columns = Mapping[str, Quantity]
-Rows = list[tuple[Row, "PathKey"]]  # with their places
+Rows = list[tuple[Row, "PathKey"]]  # with their paths
 Written = tuple[Rows, Fraction | None]  # the latter is `otherwise`
 
 
-def table(
+def compile_table(
     shape: Shape,
     value: Plain,
     path: PathKey,
@@ -43,51 +60,59 @@ def table(
     *,
     gives: Quantity | None = None,
 ) -> Table | None:
-    """Return the table that *value* writes over *columns*, proved; None with the problems added.
-
-    The table of a computed figure *gives* its values instead of points.
-    """
-    before = len(problems.found)
-    read = _decision if shape is Shape.DECISION else _bands
+    """Return the table that *value* writes over *columns*; None if it is malformed, or has gaps or overlaps."""
+    problems_before = len(problems.found)
+    is_decision_table = shape is Shape.DECISION
+    read = _read_decision_table if is_decision_table else _read_bands
     rows, otherwise = read(value, path, columns, problems, gives)
-    if any(problem.code != READ_AS_DECIMAL for problem in problems.found[before:]):
+    # Of all that reading may report, only a number that might mean thousands leaves the table usable.
+    if any(problem.code != READ_AS_DECIMAL for problem in problems.found[problems_before:]):
         return None
     if not rows:
-        problems.add("E334", path, key=True)
+        problems.add(NO_ROWS, path, key=True)
         return None
-    found = Table(tuple(columns), tuple(row for row, _ in rows), otherwise)
+    table = Table(tuple(columns), tuple(row for row, _ in rows), otherwise)
     with problems.collecting_errors(path, key=True):
-        result = coverage(found, columns, in_order=shape is Shape.DECISION)
+        result = coverage(table, columns, in_order=is_decision_table)
         for position in result.idle:
-            problems.add("W330", rows[position][1], key=True)
+            _, row_path = rows[position]
+            problems.add(UNREACHABLE_ROW, row_path, key=True)
         if result.uncovered and otherwise is None:
-            problems.add("E330", path, key=True, value=in_words(result.gaps, columns))
-        if result.doubled and shape is not Shape.DECISION:  # there the first row wins
+            problems.add(UNCOVERED_VALUES, path, key=True, value=ranges_text(result.gaps, columns))
+        if is_decision_table:  # its rows may overlap, since the first one wins
+            _warn_of_contradiction(rows, result.doubled, columns, problems)
+        elif result.doubled:
             values = result.doubled[0]
-            first, *_, last = (place for row, place in rows if row.holds(values))
+            first, *_, last = (row_path for row, row_path in rows if row.holds(values))
             related = (problems.places.of(first, key=True),)
-            shown = in_words([(values, values)], columns)
-            problems.add("E333", last, key=True, related=related, value=shown)
-        if shape is Shape.DECISION:
-            _contradicting(rows, result.doubled, columns, problems)
-    failed = any(one.code.startswith("E") for one in problems.found[before:])
-    return None if failed else found
+            text = ranges_text([(values, values)], columns)
+            problems.add(OVERLAPPING_BANDS, last, key=True, related=related, value=text)
+    has_error = any(problem.code.startswith("E") for problem in problems.found[problems_before:])
+    return None if has_error else table
 
 
-def _contradicting(
-    rows: Rows, doubled: Sequence[Values], columns: Columns, problems: Problems
+def _warn_of_contradiction(
+    rows: Rows, overlaps: Sequence[Values], columns: Columns, problems: Problems
 ) -> None:
-    """Name a value to which two rows give different points, unless the later one stands for all the rest."""
-    for values in doubled[: MOST_PROBES // len(rows)]:  # each is held against all rows
-        (first, place), *others = (one for one in rows if one[0].holds(values))
-        for row, later in others:
-            wider = all(b.covers(a) for a, b in zip(first.bands, row.bands, strict=True))
-            if row.points != first.points and not wider:
-                related = (problems.places.of(place, key=True),)
+    """Warn of the first value to which two rows of a decision table give different points.
+
+    A later row that includes the whole earlier one is meant to take the rest, and is no contradiction.
+    """
+    for values in overlaps[: MOST_PROBES // len(rows)]:  # limited, since each is tried on all rows
+        (first, first_path), *later_rows = ((row, at) for row, at in rows if row.holds(values))
+        for later, later_path in later_rows:
+            pairs = zip(first.bands, later.bands, strict=True)
+            includes_first = all(later_band.covers(band) for band, later_band in pairs)
+            if later.points != first.points and not includes_first:
                 problems.add(
-                    "W333", later, key=True, related=related, counted=first.points, points=row.points,
-                    value=in_words([(values, values)], columns),
-                )  # fmt: skip
+                    CONTRADICTING_ROWS,
+                    later_path,
+                    key=True,
+                    related=(problems.places.of(first_path, key=True),),
+                    counted=first.points,
+                    points=later.points,
+                    value=ranges_text([(values, values)], columns),
+                )
                 return
 
 
@@ -98,9 +123,10 @@ def _cell(
     if gives is None or gives.unit not in UNITS_IN_WORDS or isinstance(value, dict | list):
         before = len(problems.found)
         number = problems.number(value, path)
-        is_doubted = len(problems.found) > before
-        if number is not None and is_doubted and undone("table-keeps-doubted-number"):
-            del problems.found[before:]  # That warning says that the number counts.
+        has_warning = len(problems.found) > before
+        if number is not None and has_warning and undone("table-keeps-doubted-number"):
+            # For an old record, a number such as 1.000 leaves its table out, and the warning must say so.
+            del problems.found[before:]
             problems.add(TABLE_LEFT_OUT, path, decimal=unambiguous_text(number))
         return number
     with problems.collecting_errors(path):
@@ -108,67 +134,81 @@ def _cell(
     return None
 
 
-def _bands(
+def _read_bands(
     value: Plain, path: PathKey, columns: Columns, problems: Problems, gives: Quantity | None
 ) -> Written:
-    """Read bands over the first column: each gives points, or bands over the columns that are left."""
-    (_, quantity), *others = columns.items()
-    rows: list[tuple[Row, PathKey]] = []
+    """Return the rows and the `otherwise` of a table of bands; each band of the first column may nest the others."""
+    (_, quantity), *further_columns = columns.items()
+    rows: Rows = []
     otherwise: Fraction | None = None
     if not isinstance(value, dict):
-        problems.add("E339", path)
+        problems.add(MALFORMED_TABLE, path)
         return rows, otherwise
-    for key, given in value.items():
-        here = (*path, key)
+    for key, entry in value.items():
+        entry_path = (*path, key)
         if key == OTHERWISE:
-            otherwise = _cell(given, here, problems, gives)
-        elif others:
-            band = _band(key, here, quantity, problems)
-            inner, rest = _bands(given, here, dict(others), problems, gives)
-            if rest is not None:
-                problems.add("E335", (*here, OTHERWISE), key=True)
+            otherwise = _cell(entry, entry_path, problems, gives)
+        elif further_columns:
+            band = _band(key, entry_path, quantity, problems)
+            inner_rows, inner_otherwise = _read_bands(
+                entry, entry_path, dict(further_columns), problems, gives
+            )
+            if inner_otherwise is not None:
+                problems.add(NESTED_OTHERWISE, (*entry_path, OTHERWISE), key=True)
             if band is not None:
-                rows += [(evolve(row, bands=(band, *row.bands)), place) for row, place in inner]
-        elif (points := _cell(given, here, problems, gives)) is not None:
-            band = _band(key, here, quantity, problems)
-            rows += [] if band is None else [(Row((band,), points), here)]
+                rows += [(evolve(row, bands=(band, *row.bands)), at) for row, at in inner_rows]
+        elif (points := _cell(entry, entry_path, problems, gives)) is not None:
+            band = _band(key, entry_path, quantity, problems)
+            if band is not None:
+                rows.append((Row((band,), points), entry_path))
     return rows, otherwise
 
 
-def _decision(
+def _read_decision_table(
     value: Plain, path: PathKey, columns: Columns, problems: Problems, gives: Quantity | None
 ) -> Written:
-    result = "points" if gives is None else "value"
-    malformed = "E337" if gives is None else "E272"
-    rows: list[tuple[Row, PathKey]] = []
+    """Return the rows of a decision table, and its `otherwise`, which only the last row may be."""
+    result_key = "points" if gives is None else "value"
+    malformed = MALFORMED_ROW if gives is None else MALFORMED_VALUE_ROW
+    rows: Rows = []
     otherwise: Fraction | None = None
     if not isinstance(value, list):
         problems.add(malformed, path)
         return rows, otherwise
-    for position, given in enumerate(value):
-        here, row = (*path, position), given if isinstance(given, dict) else {}
+    for position, entry in enumerate(value):
+        row_path = (*path, position)
+        row = entry if isinstance(entry, dict) else {}
         conditions = row.get("when")
         if set(row) == {OTHERWISE} and position == len(value) - 1:
-            otherwise = _cell(row[OTHERWISE], (*here, OTHERWISE), problems, gives)
-        elif set(row) != {"when", result} or not isinstance(conditions, dict):
-            problems.add(malformed, here)
+            otherwise = _cell(row[OTHERWISE], (*row_path, OTHERWISE), problems, gives)
+        elif set(row) != {"when", result_key} or not isinstance(conditions, dict):
+            problems.add(malformed, row_path)
         else:
-            points = _cell(row[result], (*here, result), problems, gives)
-            bands = dict.fromkeys(columns, EVERYTHING)
-            for column, band in conditions.items():
-                place = (*here, "when", column)
-                if column in columns:
-                    written = getattr(band, "text", "")
-                    bands[column] = _band(written, place, columns[column], problems) or EVERYTHING
-                else:
-                    names = ", ".join(columns)
-                    problems.add("E338", place, key=True, column=column, columns=names)
+            points = _cell(row[result_key], (*row_path, result_key), problems, gives)
+            bands = _read_conditions(conditions, (*row_path, "when"), columns, problems)
             if points is not None:
-                rows.append((Row(tuple(bands.values()), points), here))
+                rows.append((Row(bands, points), row_path))
     return rows, otherwise
 
 
+def _read_conditions(
+    conditions: Mapping[str, Plain], path: PathKey, columns: Columns, problems: Problems
+) -> tuple[Band, ...]:
+    """Return the band of each column under a row's `when`; a column that it leaves out may have any value."""
+    bands = dict.fromkeys(columns, EVERYTHING)
+    for column, written in conditions.items():
+        at = (*path, column)
+        if column in columns:
+            text = getattr(written, "text", "")
+            bands[column] = _band(text, at, columns[column], problems) or EVERYTHING
+        else:
+            problems.add(UNKNOWN_COLUMN, at, key=True, column=column, columns=", ".join(columns))
+    return tuple(bands.values())
+
+
 def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> Band | None:
+    """Return the band that *text* writes, such as `>= 90`, in values of *quantity*; None with the problem added."""
+
     def read_limit(limit: str) -> Fraction:
         number = quantity.read(limit)
         problems.warn_of_thousands(limit, number, quantity, path, key=True)
@@ -181,20 +221,26 @@ def _band(text: str, path: PathKey, quantity: Quantity, problems: Problems) -> B
     return None
 
 
-def in_words(gaps: Iterable[tuple[Values, Values]], columns: Columns) -> Text:
-    """Return the first few runs of values, such as `0..69.99; 90` or `monthly 1, quarterly 0`."""
-    # Between the probes of a quantity without a grain lies more than they show.
-    grained = all(quantity.grain is not None for quantity in columns.values())
+def ranges_text(ranges: Iterable[tuple[Values, Values]], columns: Columns) -> Text:
+    """Return the first few *ranges*, each a first and a last value: `0..69.99; 90` or `monthly 1, quarterly 0`."""
+    # A figure without a smallest step has more values than the samples show, so only first values are named.
+    has_steps = all(quantity.grain is not None for quantity in columns.values())
 
-    def one(values: Values, language: Language) -> str:
-        shown = map(Quantity.format, columns.values(), values, repeat(language))
+    def values_text(values: Values, language: Language) -> str:
+        texts = map(Quantity.format, columns.values(), values, repeat(language))
         if len(columns) == 1:
-            return next(shown)
-        return ", ".join(f"{name} {value}" for name, value in zip(columns, shown, strict=True))
+            return next(texts)
+        return ", ".join(f"{name} {text}" for name, text in zip(columns, texts, strict=True))
 
-    def every(language: Language) -> str:
-        runs = [(a, b) if grained and a != b else (a,) for a, b in gaps]
-        shown = dict.fromkeys("..".join(one(end, language) for end in run) for run in runs)
-        return "; ".join([*list(shown)[:MAX_NAMED], *["…"][: len(shown) > MAX_NAMED]])
+    def range_text(first: Values, last: Values, language: Language) -> str:
+        if has_steps and first != last:
+            return f"{values_text(first, language)}..{values_text(last, language)}"
+        return values_text(first, language)
 
-    return Text.each(every)
+    def whole_text(language: Language) -> str:
+        texts = list(dict.fromkeys(range_text(first, last, language) for first, last in ranges))
+        if len(texts) > MAX_NAMED:
+            texts = [*texts[:MAX_NAMED], "…"]
+        return "; ".join(texts)
+
+    return Text.each(whole_text)

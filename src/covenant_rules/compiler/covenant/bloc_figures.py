@@ -1,4 +1,8 @@
-"""Figures of the whole bloc: the highest, the mean or a rank of what each unit reports or the covenant computes."""
+"""Figures of the whole bloc: an *aggregate*, such as the maximum, the mean or a rank, of one figure of all units.
+
+In a unit's formula, an aggregate is a variable that the engine sets. A `Source` is a figure's formula with its
+*quantity*: its unit of measure and its limits. What fails returns None, and adds its diagnostic to `scope.problems`.
+"""
 
 from __future__ import annotations
 
@@ -26,12 +30,15 @@ UNNAMED = "figure/"  # before a number; no measure of a file can have such an id
 HIGHEST_RATE = 10**9  # per cent of a target
 
 
-def of_measure(aggregate: str, name: str, path: PathKey, scope: LineScope) -> Source | None:
+def aggregate_of_measure(
+    aggregate: str, name: str, path: PathKey, scope: LineScope
+) -> Source | None:
     """Return the *aggregate* of a measure over the units, or None with the problem added."""
     measure = scope.source(name, path)
     if measure is None:
         return None
-    if any(split_variable_name(symbol.name)[0] is Role.BLOC for symbol in symbols(measure.node)):
+    roles = [split_variable_name(symbol.name)[0] for symbol in symbols(measure.node)]
+    if Role.BLOC in roles:  # the measure is itself computed from an aggregate
         scope.problems.add(COMPARED_TWICE, path, measure=scope.computed[name].title)
         return None
     quantity = measure.quantity
@@ -49,7 +56,7 @@ def of_measure(aggregate: str, name: str, path: PathKey, scope: LineScope) -> So
     return Source(switch_symbol(Role.BLOC, aggregate, name, quantity=quantity), quantity)
 
 
-def of_unnamed(
+def aggregate_of_figure(
     aggregate: str, figure: Source, path: PathKey, scope: LineScope, title: Text | None = None
 ) -> Source | None:
     """Return the *aggregate* of a *figure* that has no id: it becomes a computed measure of the covenant."""
@@ -58,6 +65,7 @@ def of_unnamed(
         return None
     number = 1 + sum(name.startswith(UNNAMED) for name in scope.computed)
     new = Computed(f"{UNNAMED}{number}", title or _title_of(figure, scope), figure)
+    # A figure that was added before keeps its id.
     same = (
         known
         for known in scope.computed.values()
@@ -65,10 +73,11 @@ def of_unnamed(
     )
     computed = next(same, new)
     scope.computed[computed.id] = computed
-    return of_measure(aggregate, computed.id, path, scope)
+    return aggregate_of_measure(aggregate, computed.id, path, scope)
 
 
 def _title_of(figure: Source, scope: LineScope) -> Text:
+    """Return a title for a figure without an id: that of its line, or else one made from its measures' titles."""
     if scope.line_title is not None:
         return scope.line_title
     names = (symbol.name for symbol in symbols(figure.node))
@@ -81,14 +90,19 @@ def is_left_to_the_bloc(rule_id: str, setting: str) -> bool:
     return rule_id == LEADER_RULE and setting in LEADER_SETTINGS
 
 
-def of_the_leader(
+def leader_setting(
     setting: str, actual: Source, target: object, path: PathKey, scope: LineScope
 ) -> Node | None:
-    """Return the highest result over its target, or the highest result among the units that have no target."""
-    # Without its target, or in a slot, the line has its problem already.
-    if not isinstance(target, Node) or (scope.is_in_slot and setting != LEADER_SETTINGS[0]):
+    """Return a setting that the bloc gives to the rule which compares a unit's *actual* result with the leader's.
+
+    `best_rate` is the highest result in per cent of its *target*, among the units with a target above 0.
+    `best_result` is the highest result among the other units.
+    """
+    if not isinstance(target, Node):  # the faulty target has its error already
         return None
-    if scope.indicator is not None:
+    if scope.is_in_slot and setting != LEADER_SETTINGS[0]:  # the first setting was refused already
+        return None
+    if scope.indicator is not None:  # a unit without work must not lead
         actual = worst_if_no_work(actual, scope.indicator.better)
     has_target = tree.apply(Op.MORE, target, tree.ZERO)
     if setting == "best_rate":
@@ -103,5 +117,5 @@ def of_the_leader(
         quantity = actual.quantity.within(limits.low, limits.high)
     figure = Source(node, quantity, is_capped=True, making=Making(setting, ()))
     title = word(f"ready.{setting}").filled(_title_of(actual, scope))
-    best = of_unnamed("maximum", figure, path, scope, title)
+    best = aggregate_of_figure("maximum", figure, path, scope, title)
     return None if best is None else best.node

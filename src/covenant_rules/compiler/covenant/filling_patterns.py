@@ -1,4 +1,7 @@
-"""A written filling, parted into a unit's own title and numbers and the pattern that others may share."""
+"""Split a *filling*, what a unit wrote for a slot, into its own title and numbers and a pattern that others may share.
+
+Two units with `{use: police.clearance, with: {target: …}}` have one pattern, whatever their targets are.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ class Pattern:
 
 
 def pattern_of(shape: shapes.Filling) -> Pattern:
-    """Return the parts of *shape*."""
+    """Split a written filling into its pattern's key, its title and its numbers."""
     numbers: dict[PathKey, str] = {}
     title = shape.title
     # The name of a ready criterion stands for its title.
@@ -47,10 +50,11 @@ def _key(value: Any, path: PathKey, numbers: dict[PathKey, str]) -> Hashable:
     """Return *value* as nested tuples without its numbers, and add those to *numbers*."""
     if isinstance(value, Scalar):
         number = NUMBER.fullmatch(value.text)
-        if number is None or path[-2:-1] != ("with",):
+        is_setting = path[-2:-1] == ("with",)  # it stands directly under a `with`
+        if number is None or not is_setting:
             return value
         numbers[path] = value.text
-        return number.groups()
+        return number.groups()  # its sign and its unit
     parts: list[tuple[str | int, Any]]
     if isinstance(value, dict):
         parts = list(value.items())
@@ -76,6 +80,6 @@ def with_registered(value: Any, path: PathKey) -> Any:
         return [*value[:name], with_registered(value[name], path[1:]), *value[name + 1 :]]
     if isinstance(value, dict):
         return {**value, name: with_registered(value[name], path[1:])}
-    if name in ("with", "from"):
+    if name in ("with", "from"):  # keywords of Python, whose fields end in an underscore
         name += "_"
     return evolve(value, **{name: with_registered(getattr(value, name), path[1:])})

@@ -1,6 +1,8 @@
 """Changes to the lines of an indicator that depend on its figure, its slot or the rules at hand.
 
-`with_indicator_lines` cannot make them: the fingerprints of plugins' profiles hold its lines.
+`Ready` holds those lines as plain data: its `definition`, and under `optional["each"]` the bonus for exceeding the
+target, which gives `each` points `per` step. `with_indicator_lines` builds them, but cannot make these changes:
+the fingerprints of plugins' profiles hold its lines.
 """
 
 from __future__ import annotations
@@ -39,7 +41,11 @@ RELATIVE_FROM_ZERO = "core.exceed_relative@2"
 def with_bonus_rule(
     ready: Ready, figure: Plain, settings: Mapping[str, Plain], scope: LineScope
 ) -> Ready:
-    """Return *ready* with a bonus for which `per: 1%` is one per cent, and whose target may be 0."""
+    """Return *ready* with the right rule for a bonus that counts the excess in per cent of the target.
+
+    That is so if its rule says so, or if `per: 1%` is set for a figure that is no rate. The second edition of that
+    rule is taken, since it allows a target of 0.
+    """
     bonus = ready.optional.get(EACH, {})
     is_relative = bonus.get("bonus") == RELATIVE_EXCESS_RULE
     if bonus.get("bonus") == EXCESS_RULE and has_percent_sign(_text(settings.get("per"))):
@@ -59,7 +65,7 @@ def with_bonus_rule(
 def with_one_award(
     filling: shapes.Filling, indicator: Indicator, slot: str, path: PathKey, scope: LineScope
 ) -> shapes.Filling:
-    """Return *filling* without the further awards that would share the points of a *slot* with its indicator."""
+    """Return *filling* without the other scoring lines that would share the points of a *slot* with its indicator."""
     lines = filling.lines or ()
     if sum(line.award is not None for line in lines) == 1 or undone("slot-scores-one-indicator"):
         return filling
@@ -67,17 +73,18 @@ def with_one_award(
     kept: list[shapes.Line] = []
     for number, line in enumerate(lines):
         if number == indicator.line or line.award is None:
+            # Diagnostics about its settings point to the unit's `with`.
             scope.problems.places.aliases[*path, "lines", len(kept), "with"] = (*path, "with")
             kept.append(evolve(line, id=line.id or f"{slot}/{number + 1}"))
         else:
             for name in measures_in(list((line.from_ or {}).values())):
                 if scope.knows(name):
-                    scope.source(name, path)
+                    scope.source(name, path)  # this adds a sector's measure to the covenant
     return evolve(filling, lines=kept, combine=None)
 
 
 def with_plain_leader(ready: Ready, indicator: Indicator) -> Ready:
-    """Return *ready* with the figure as it is declared, where it is held against the leader's."""
+    """Return *ready* with the indicator's declared figure in its scoring line, if that compares with the leader."""
     lines: list[Any] = list(ready.definition["lines"])
     line = lines[indicator.line]
     if line.get("award") != AGAINST_LEADER:
@@ -91,7 +98,7 @@ def _text(value: Plain | None) -> str:
 
 
 def _is_amount(figure: Plain, scope: LineScope) -> bool:
-    """Say whether *figure* is a number but no rate. Its problems are told when its lines are read."""
+    """Say whether *figure* is a number but no rate. Its problems are reported when its lines are compiled."""
     quiet = evolve(scope, problems=Problems(scope.problems.places), ratios=[], failed=set())
-    found = compile_source(figure, (), quiet)
-    return found is not None and found.quantity.unit not in (*RATE_UNITS, *UNITS_IN_WORDS)
+    source = compile_source(figure, (), quiet)
+    return source is not None and source.quantity.unit not in (*RATE_UNITS, *UNITS_IN_WORDS)

@@ -1,4 +1,8 @@
-"""The mark of a jury: one formula that leaves out the jurors who are absent or judge their own unit."""
+"""The mark of a jury: one formula that leaves out the jurors who are absent or judge their own unit.
+
+Who is present is known only when a unit is scored. So each juror has a variable that is 1 or 0, and even the sorting
+of the marks is a formula of minima and maxima.
+"""
 
 from __future__ import annotations
 
@@ -14,12 +18,16 @@ from covenant_rules.formula.tree import ONE, ZERO, Node, Op, Symbol
 from covenant_rules.formula.words import Summary
 from covenant_rules.text.language import word
 
-VERDICTS = ("mean", "median", "mean_without_extremes", "least", "greatest")
+JURY_METHODS = ("mean", "median", "mean_without_extremes", "least", "greatest")
 FEWEST_TO_TRIM = 3
 
 
-def jury_source(verdict: str, marks: Sequence[Source], jurors: Container[str]) -> Source:
-    """Return the *verdict* over those *marks* that have a say; all of them have both limits."""
+def jury_source(method: str, marks: Sequence[Source], jurors: Container[str]) -> Source:
+    """Return the formula for the mean, median or other *method* over the *marks* of those who are present.
+
+    All marks have both limits. One that is no juror's always counts.
+    With nobody present, the result is the lower limit.
+    """
     limits = hull(mark.quantity.range for mark in marks)
     low = tree.constant(limits.low or Fraction(0))
     high = tree.constant(limits.high or Fraction(0))
@@ -31,48 +39,55 @@ def jury_source(verdict: str, marks: Sequence[Source], jurors: Container[str]) -
         for node in nodes
     ]
 
-    def marks_or(neutral: Node) -> list[Node]:
-        return [tree.when(on, node, neutral) for on, node in zip(present, nodes, strict=True)]
+    def with_absent_as(stand_in: Node) -> list[Node]:
+        pairs = zip(present, nodes, strict=True)
+        return [tree.when(is_present, node, stand_in) for is_present, node in pairs]
 
-    decimals = None
-    if verdict in ("least", "greatest"):
-        value = (
-            tree.minimum(*marks_or(high)) if verdict == "least" else tree.maximum(*marks_or(low))
-        )
-        if len({mark.quantity.decimals for mark in marks}) == 1:
-            decimals = marks[0].quantity.decimals
-    elif verdict == "mean":
+    if method == "least":
+        value = tree.minimum(*with_absent_as(high))
+    elif method == "greatest":
+        value = tree.maximum(*with_absent_as(low))
+    elif method == "mean":
         value = _mean(nodes, present)
-    else:
+    else:  # the median, or the mean without extremes
         count = tree.add(*present)
-        kept = [_is_kept(verdict, place, count) for place in range(len(nodes))]
-        value = _mean(_sorted(marks_or(high)), kept)  # the absent go to the end
-    # The limits never bite; they keep the range of the formula provable.
+        kept = [_is_kept(method, place, count) for place in range(len(nodes))]
+        value = _mean(_sorted(with_absent_as(high)), kept)  # the absent go to the end
+    # These limits change no value; they keep the range of the formula provable.
     value = tree.minimum(tree.maximum(value, low), high)
-    like = marks[0].quantity
-    quantity = Quantity(like.unit, limits.low, limits.high, decimals=decimals, names=like.names)
     value = tree.when(tree.any_of(*present), value, low)
-    name = word(f"standings.jury_{verdict}")
+
+    first = marks[0].quantity
+    picks_one_mark = method in ("least", "greatest")
+    have_same_decimals = len({mark.quantity.decimals for mark in marks}) == 1
+    decimals = first.decimals if picks_one_mark and have_same_decimals else None
+    quantity = Quantity(first.unit, limits.low, limits.high, decimals=decimals, names=first.names)
+    name = word(f"standings.jury_{method}")
     return Source(tree.apply(Op.LABEL, value, data=Summary(vi=name.vi, en=name.en)), quantity)
 
 
 def _mean(values: Sequence[Node], counted: Sequence[Node]) -> Node:
+    """Return the mean of the *values* whose condition in *counted* holds; 0 if there are none."""
     terms = [tree.when(on, value, ZERO) for on, value in zip(counted, values, strict=True)]
     return tree.apply(Op.DIVIDE, tree.add(*terms), tree.maximum(tree.add(*counted), ONE))
 
 
-def _is_kept(verdict: str, place: int, count: Node) -> Node:
-    """Return the condition that the mark at *place*, from 0, counts among *count* sorted marks."""
+def _is_kept(method: str, place: int, count: Node) -> Node:
+    """Return the condition that the mark at *place*, from 0, goes into the mean of *count* sorted marks.
 
-    def between(least: int, most: int) -> Node:
+    The median keeps the middle one or two: place 1 among 2, 3 or 4 marks. The mean without extremes keeps all but
+    the first and the last, or all where there are too few to trim.
+    """
+
+    def count_between(least: int, most: int) -> Node:
         return tree.all_of(
             tree.at_least(count, tree.constant(least)), tree.at_least(tree.constant(most), count)
         )
 
-    if verdict == "median":
-        return between(2 * place, 2 * place + 2)
+    if method == "median":
+        return count_between(2 * place, 2 * place + 2)
     is_inner = tree.at_least(count, tree.constant(place + 2)) if place else ZERO
-    return tree.any_of(is_inner, between(place + 1, FEWEST_TO_TRIM - 1))
+    return tree.any_of(is_inner, count_between(place + 1, FEWEST_TO_TRIM - 1))
 
 
 def _sorted(values: Sequence[Node]) -> list[Node]:
@@ -86,7 +101,14 @@ def _sorted(values: Sequence[Node]) -> list[Node]:
 
 
 def _comparisons(size: int) -> Iterator[tuple[int, int]]:
-    """Yield the pairs of a bitonic sorting network, which stays shallow for large juries."""
+    """Yield the pairs of positions that a bitonic sorting network compares; it stays shallow for large juries.
+
+    Each level merges sorted blocks into blocks of twice the size. A mask gives each position its partner by XOR:
+    first its mirror image in the block, then partners at halving distances.
+
+    >>> list(_comparisons(4))
+    [(0, 1), (2, 3), (0, 3), (1, 2), (0, 1), (2, 3)]
+    """
     for level in range(1, (size - 1).bit_length() + 1):
         for mask in (2**level - 1, *(2**bit for bit in reversed(range(level - 1)))):
             for left in range(size):

@@ -1,7 +1,8 @@
-"""The compiled lines that a ready criterion keeps, for every bloc that names it with `use`.
+"""A cache of the compiled lines of ready criteria, which serves every bloc that names one with `use`.
 
-They depend on neither the bloc, the id and points of the criterion or slot, nor the target. A later use reads its
-target, binds the rules and proves their limits. A use about which there is anything to say is compiled by itself.
+A *way* to use a ready criterion is a set of settings, without the target's number. Its lines are compiled once, in an
+empty scope and under a stand-in id and path. *Placing* them gives them the id, the points and the target of one use,
+and proves their limits again. A use that would get any diagnostic is left to the ordinary compiler, which reports it.
 """
 
 from __future__ import annotations
@@ -67,11 +68,11 @@ class _KeptLine:
     def placed(
         self, of: shapes.Criterion | Criterion, title: Text, target: Scalar | None, scope: LineScope
     ) -> Line | None:
-        """Return the line for the criterion or slot *of*, or None with the problem added."""
+        """Return the line with the id and points of the criterion or slot *of*; None if *target* is no valid number."""
         line = self.line
         line_id = line.id.replace(_ANY_ID, of.id)
         bound = dict(line.bound)
-        del bound[POINTS_SETTING]
+        del bound[POINTS_SETTING]  # it does not count among the fixed settings, and is added below
         for name, node in line.bound.items():
             if name in self.targets and target is not None and target.text != REGISTERED:
                 assert isinstance(node, Constant | Symbol)
@@ -81,6 +82,7 @@ class _KeptLine:
                     return None
                 bound[name] = Constant(number, node.quantity)
             elif name in self.targets or _is_registered(node):
+                # A target that units register is a variable, which is named after its line.
                 assert isinstance(node, Constant | Symbol)
                 bound[name] = switch_symbol(Role.TARGET, line_id, name, quantity=node.quantity)
         fixed = {name: node.value for name, node in bound.items() if isinstance(node, Constant)}
@@ -120,7 +122,7 @@ class _KeptLines:
     scope: LineScope
 
     def suits(self, scope: LineScope) -> bool:
-        """Say whether the bloc of *scope* gives the figures of the lines no meaning of its own."""
+        """Say whether these lines fit the covenant of *scope*: it must not define any of their figures itself."""
         for name in self.scope.used:
             measure = self.scope.measures.get(name)
             if scope.measures.get(name, measure) is not measure:
@@ -135,17 +137,18 @@ class _KeptLines:
         return [source for kept in self.lines for source in kept.line.sources.values()]
 
     def placed(self, use: _Use, target: Scalar | None) -> Filling | None:
-        """Return the lines for *use*, and note in its scope what they use; None if there is anything to say."""
+        """Return the lines for *use*, and note in its scope what they use; None if that would give a diagnostic."""
         problems = Problems(self.scope.problems.places)
         quiet = evolve(self.scope, problems=problems)
         title = title_of(use.shape, self.ready)
         lines = [kept.placed(use.of, title or use.of.title, target, quiet) for kept in self.lines]
         if problems.found:
             return None
-        self._note(use)
+        self._copy_to_scope(use)
         return Filling(tuple(filter(None, lines)), title, self.combine, self.ready)
 
-    def _note(self, use: _Use) -> None:
+    def _copy_to_scope(self, use: _Use) -> None:
+        """Add to the scope of *use* what compiling the lines there would have added: measures, rules and places."""
         scope = use.scope
         path = use.path
         find_ready(self.ready.id, Kind.CRITERION, (*path, "use"), scope)
@@ -155,6 +158,7 @@ class _KeptLines:
         scope.rules_and_profiles.update(self.scope.rules_and_profiles)
         places = scope.problems.places
         kept_places = self.scope.problems.places
+        # The first step of each kept path is the stand-in, which the real path replaces.
         for line_id, place in kept_places.items.items():
             places.items[line_id.replace(_ANY_ID, use.of.id)] = path + place[1:]
         for place, written in kept_places.aliases.items():
@@ -163,7 +167,7 @@ class _KeptLines:
 
 @frozen
 class _Way:
-    """What was learnt of one way to use a ready criterion with these *sectors*; not all *lines* can be kept."""
+    """An entry of the cache, valid for these *sectors*; *lines* is None if this way cannot be cached."""
 
     lines: _KeptLines | None
     sectors: Mapping[str, LoadedSector | None]
@@ -172,34 +176,36 @@ class _Way:
 def kept_lines(
     shape: Shape, of: shapes.Criterion | Criterion, path: PathKey, scope: LineScope
 ) -> Filling | None:
-    """Return the lines that *shape* takes from a sector for the criterion or slot *of*.
+    """Return the lines of the ready criterion that *shape* uses, from the cache, for the criterion or slot *of*.
 
     None means that *shape* must be compiled by itself, and that nothing was added to *scope*.
     """
     ready = _ready_named(shape, scope)
     if ready is None or of.points.numerator < 0 or is_replay():
         return None
-    rule = of.slot.with_ if isinstance(of, Criterion) and of.slot else None
-    use = _Use(shape, of, rule, path, scope)
-    settings = {name: one for name, one in (shape.with_ or {}).items() if isinstance(one, Scalar)}
-    if len(settings) < len(shape.with_ or ()):
+    slot_rule = of.slot.with_ if isinstance(of, Criterion) and of.slot else None
+    use = _Use(shape, of, slot_rule, path, scope)
+    written = shape.with_ or {}
+    settings = {name: value for name, value in written.items() if isinstance(value, Scalar)}
+    if len(settings) < len(written):  # a table or a figure among the settings
         return None
-    target = _key_of_target(settings, ready, rule)
-    key = _key(use, ready, {**settings, target: None})
-    ways = _ways(ready)
-    way = ways.get(key)
+    target_key = _key_of_target(settings, ready, slot_rule)
+    cache_key = _cache_key(use, ready, {**settings, target_key: None})
+    cache = _ways(ready)
+    way = cache.get(cache_key)
+    # Another registry may hold other sectors under the same names.
     if way is None or any(
-        scope.registry.sector(name) is not way.sectors[name] for name in way.sectors
+        scope.registry.sector(name) is not sector for name, sector in way.sectors.items()
     ):
-        way = _compile(use, ready, target)
+        way = _compile(use, ready, target_key)
         if way is None:
             return None
-        if len(ways) >= MAX_WAYS:
-            ways.clear()
-        ways[key] = way
+        if len(cache) >= MAX_WAYS:
+            cache.clear()
+        cache[cache_key] = way
     if way.lines is None or not way.lines.suits(scope):
         return None
-    return way.lines.placed(use, settings.get(target))
+    return way.lines.placed(use, settings.get(target_key))
 
 
 @once_per_value
@@ -223,7 +229,10 @@ def _ready_named(shape: Shape, scope: LineScope) -> Ready | None:
 
 
 def _key_of_target(settings: Mapping[str, Scalar], ready: Ready, rule: SlotRule | None) -> str:
-    """Return the key under which the target is written; "" if there is none, or its number may shape the lines."""
+    """Return the name of the setting that is the target, such as `target` or `ceiling`, or "".
+
+    It is "" too if the slot's *rule* fixes the target, or for a target of 0, which may need other lines.
+    """
     if rule is not None and rule.get(TARGET, REGISTERED) != REGISTERED:
         return ""
     for name, value in settings.items():
@@ -232,7 +241,7 @@ def _key_of_target(settings: Mapping[str, Scalar], ready: Ready, rule: SlotRule 
     return ""
 
 
-def _key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -> Hashable:
+def _cache_key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -> Hashable:
     """Return all that the lines of *ready* depend on."""
     return (
         type(use.shape),
@@ -245,8 +254,8 @@ def _key(use: _Use, ready: Ready, settings: Mapping[str, Scalar | None]) -> Hash
     )
 
 
-def _compile(use: _Use, ready: Ready, target: str) -> _Way | None:
-    """Compile *use* apart from its bloc; None if that finds a problem, which another target may not have."""
+def _compile(use: _Use, ready: Ready, target_key: str) -> _Way | None:
+    """Compile *use* in an empty scope, for the cache; None if that finds a problem that another target may not have."""
     scope = LineScope(
         use.scope.registry,
         Problems(Places("", ())),
@@ -255,38 +264,40 @@ def _compile(use: _Use, ready: Ready, target: str) -> _Way | None:
         when_invalid=use.scope.when_invalid,
     )
     settings = dict(use.shape.with_ or {})
-    if target:
-        # Equal values of a file are one object, and a new one shows where the target ends up.
-        settings[target] = evolve(settings[target])
+    if target_key:
+        # Equal values of a file are one object. A fresh copy lets `is` find where the target ends up.
+        settings[target_key] = evolve(settings[target_key])
     shape = evolve(use.shape, with_=settings)
     of = Criterion(_ANY_ID, use.of.title, use.of.points, not_applicable=use.of.not_applicable)
     expanded = expand(shape, of.points, _ANY_PATH, scope, use.rule, of.id)  # type: ignore[type-var]
     if expanded is None:
         return None
-    shape, fitted = expanded
+    shape, fitted_ready = expanded
     items = scope.lines(shape, of, _ANY_PATH)
-    if scope.problems.found or fitted is None:
+    if scope.problems.found or fitted_ready is None:
         return None
 
     names = {"core", *scope.used, *scope.rules_and_profiles}
     sector_ids = {name.partition(".")[0] for name in names}
     sectors = {sector: scope.registry.sector(sector) for sector in sector_ids}
+    not_cacheable = _Way(None, sectors)
+    target = settings.get(target_key)
     lines = []
     for line, written in zip(items, shape.lines or (), strict=True):
         if not isinstance(line, Line) or not _can_be_placed(line):
-            return _Way(None, sectors)
-        given = (written.with_ or {}).items()
-        targets = frozenset(name for name, value in given if value is settings.get(target))
-        lines.append(_KeptLine(line, written, targets))
-    # The target may also stand in a table, a cap or a figure.
-    uses = list(scope.problems.places.aliases.values()).count((*_ANY_PATH, "with", target))
-    if scope.computed or uses != sum(len(line.targets) for line in lines):
-        return _Way(None, sectors)
-    return _Way(_KeptLines(lines, shape.combine or Combine.SUM, fitted, scope), sectors)
+            return not_cacheable
+        takers = frozenset(name for name, value in (written.with_ or {}).items() if value is target)
+        lines.append(_KeptLine(line, written, takers))
+    # Each use of the target left an alias. One in a table, a cap or a figure could not be replaced later.
+    aliases = list(scope.problems.places.aliases.values())
+    target_uses = aliases.count((*_ANY_PATH, "with", target_key))
+    if scope.computed or target_uses != sum(len(line.targets) for line in lines):
+        return not_cacheable
+    return _Way(_KeptLines(lines, shape.combine or Combine.SUM, fitted_ready, scope), sectors)
 
 
 def _can_be_placed(line: Line) -> bool:
-    """Say whether the points and the settings of *line* go into its formula alone, and shape no step."""
+    """Say whether *line* can take other points and targets: not with `round_to`, nor if they limit what is reported."""
     return line.round_to is None and not any(figure.within for figure in line.rule.evidence)
 
 

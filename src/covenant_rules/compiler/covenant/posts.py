@@ -27,7 +27,10 @@ def check_posts(covenant: Covenant, problems: Problems) -> None:
 def read_posts(
     written: Plain | None, covenant: Covenant, path: PathKey, problems: Problems
 ) -> dict[str | None, str]:
-    """Return a unit's post by period, from one post or from a mapping of the periods in which posts begin."""
+    """Return a person's post in each period, from one post or from a mapping of the periods in which posts begin.
+
+    With `{q1: clerk, q3: head}`, the person is a clerk in q1 and q2, and the head from q3 on.
+    """
     if written is None:
         return {}
     if not isinstance(written, dict):

@@ -1,4 +1,8 @@
-"""The indicator and target in a slot of a profile, which sectors and records hold written out as lines."""
+"""Recover the indicator and the target from a profile's entry for a slot.
+
+A *profile* is a sector's list of fillings for slots. Sectors and records hold each entry written out as lines.
+But a slot with one rule for all units takes only an indicator and its target, so these must be found again.
+"""
 
 from __future__ import annotations
 
@@ -21,40 +25,46 @@ if TYPE_CHECKING:
     from covenant_rules.rules.registry import Registry
 
 
-def as_indicator(written: Any, rule: SlotRule, registry: Registry) -> Any:
-    """Return a slot of a profile as a unit would register it under *rule*; as *written* if it is no indicator."""
+def as_indicator(entry: Any, rule: SlotRule, registry: Registry) -> Any:
+    """Return a profile's *entry* as a unit would register it under a slot's *rule*; unchanged if it is no indicator.
+
+    An entry with the title and the figures of a ready indicator becomes `{use: ID, with: SETTINGS}`.
+    """
     for sector in registry.sectors.values():
         for ready in sector.ready.values():
             title = {"vi": ready.title.vi, "en": ready.title.en}
-            if ready.kind is not Kind.CRITERION or written.get("title") != title:
+            if ready.kind is not Kind.CRITERION or entry.get("title") != title:
                 continue
             indicator = indicator_of(ready)
             if indicator is None:
                 continue
-            for way in (ready, with_indicator_lines(ready, {})):
-                if _sources(way.definition) != _sources(written):
+            # The entry holds either the criterion's own lines or the standard lines of its indicator.
+            standard = with_indicator_lines(ready, {})
+            for variant in (ready, standard):
+                if _first_sources(variant.definition) != _first_sources(entry):
                     continue
                 allowed = left_to_units(rule, ready)
                 settings = {
                     common_setting_name(ready, name): value
-                    for form in (with_indicator_lines(ready, {}), way)
-                    for name, value in _settings(form.definition, written)
+                    for template in (standard, variant)  # where both have a setting, the later wins
+                    for name, value in _placeholder_values(template.definition, entry)
                     if common_setting_name(ready, name) in allowed
                 }
                 if TARGET in settings:
                     settings[TARGET] = _target_under(rule, settings[TARGET], indicator)
                 return {"use": ready.id, "with": settings}
-    return _of_one_rule(written, rule)
+    return _as_own_indicator(entry, rule)
 
 
-def _of_one_rule(written: Any, rule: SlotRule) -> Any:
-    line = {key: written[key] for key in ("with", "from") if key in written}
-    indicator = Indicator.of_line({"award": written.get("rule"), **line})
+def _as_own_indicator(entry: Any, rule: SlotRule) -> Any:
+    """Return an entry whose one `rule` compares a figure with a target as an `indicator`; any other is unchanged."""
+    line = {key: entry[key] for key in ("with", "from") if key in entry}
+    indicator = Indicator.of_line({"award": entry.get("rule"), **line})
     if indicator is None or TARGET not in indicator.defaults:
-        return written
-    filling = {key: value for key, value in written.items() if key not in ("rule", *line)}
+        return entry
+    filling = {key: value for key, value in entry.items() if key not in ("rule", *line)}
     filling["indicator"] = {"figure": indicator.figure, "better": indicator.better}
-    if TARGET not in rule:
+    if TARGET not in rule:  # the slot's rule leaves the target to each unit
         filling["with"] = {TARGET: _target_under(rule, indicator.defaults[TARGET], indicator)}
     return filling
 
@@ -65,20 +75,24 @@ def _target_under(rule: SlotRule, target: object, indicator: Indicator) -> objec
     return REGISTERED if is_relative and str(target) == "0" else target
 
 
-def _sources(filling: Mapping[str, Any]) -> object:
+def _first_sources(filling: Mapping[str, Any]) -> object:
     """Return what the first line reads: two sectors may give one title to different figures."""
     first, *_ = filling.get("lines") or [{}]
     return to_plain(first.get("from"))
 
 
-def _settings(template: object, written: object) -> Iterator[tuple[str, object]]:
-    """Yield what is *written* in the place of each setting of *template*."""
+def _placeholder_values(template: object, written: object) -> Iterator[tuple[str, object]]:
+    """Yield the name of each placeholder in *template*, with what is *written* in its place.
+
+    >>> list(_placeholder_values({"with": {"target": "$target"}}, {"with": {"target": 75}}))
+    [('target', 75)]
+    """
     if isinstance(template, Mapping) and isinstance(written, Mapping):
         for key in template:
             if key in written:
-                yield from _settings(template[key], written[key])
+                yield from _placeholder_values(template[key], written[key])
     elif isinstance(template, list | tuple) and isinstance(written, list | tuple):
         for part, filled in zip(template, written, strict=False):
-            yield from _settings(part, filled)
+            yield from _placeholder_values(part, filled)
     elif isinstance(template, str) and template.startswith(PLACEHOLDER):
         yield template.removeprefix(PLACEHOLDER), written

@@ -1,4 +1,7 @@
-"""A figure that is a hundred or a thousand times too large or too small, judged by those of the other units."""
+"""Warn of a *slip of scale*: a figure that is a hundred or a thousand times too large or too small.
+
+It is judged by the same figure of the other units. A figure's *key* is its measure's id, with its period if any.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.formula.quantity import UNITS_IN_WORDS, Quantity, Unit
 
 SLIP_OF_SCALE = "W421"
-TOLD_ON_READING = ("W503", "W504", "W655")
+WARNINGS_ON_READING = ("W503", "W504", "W655")
 FEWEST_OTHERS = 2
 # How many times a slip lies beyond the nearest other figure, and beyond the middle one.
 BEYOND_NEAREST = Fraction(15)
@@ -20,10 +23,13 @@ NEARER_A_THOUSAND = 316  # than a hundred, as a factor
 
 
 def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
-    """Name the likely slips of a stage, at the first criterion that uses each figure."""
+    """Warn if the least or the greatest report of a figure seems a slip, at the first criterion that uses it."""
     reports = bloc.at(stage).values()
+    # A figure whose scale was questioned when the reports were read gets no second warning.
     seen = {
-        warning.values["measure"].vi for warning in bloc.warnings if warning.code in TOLD_ON_READING
+        warning.values["measure"].vi
+        for warning in bloc.warnings
+        if warning.code in WARNINGS_ON_READING
     }
     for criterion, key, quantity in _scored_numbers(bloc):
         if key in seen:
@@ -37,9 +43,10 @@ def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
         figures.sort(key=_by_size)
         if len(figures) <= FEWEST_OTHERS:
             continue
-        usual, usual_unit = figures[len(figures) // 2]
+        median, median_unit = figures[len(figures) // 2]
         values = [value for value, _ in figures]
-        for (value, unit), others in ((figures[0], values[1:]), (figures[-1], values[:-1])):
+        least, greatest = figures[0], figures[-1]
+        for (value, unit), others in ((least, values[1:]), (greatest, values[:-1])):
             if _is_slip(value, others, quantity):
                 # Pickled warnings fix the names of these values: `most` is the unit that stands apart.
                 problems.add(
@@ -48,8 +55,8 @@ def check_scales(bloc: Bloc, stage: str, problems: Problems) -> None:
                     node=key,
                     most=unit,
                     at_most=value,
-                    least=usual_unit,
-                    at_least=usual,
+                    least=median_unit,
+                    at_least=median,
                 )
 
 
@@ -71,14 +78,18 @@ def _scored_numbers(bloc: Bloc) -> Iterator[tuple[str, str, Quantity]]:
 
 
 def _is_slip(value: Fraction, others: Sequence[Fraction], quantity: Quantity) -> bool:
-    """Say whether *value* lies further outside the sorted *others* than their own spread explains."""
+    """Say whether *value* lies further outside the sorted *others* than their own spread explains.
+
+    All distances are factors, since all values are above zero.
+    """
     quarter = len(others) // 4
-    spread = others[-1 - quarter] / others[quarter]
-    middle = others[len(others) // 2]
-    gap = max(value / others[-1], others[0] / value)
-    factor = max(value / middle, middle / value)
-    if gap < max(BEYOND_NEAREST, spread * spread) or factor < BEYOND_MIDDLE:
+    spread = others[-1 - quarter] / others[quarter]  # between the upper and the lower quartile
+    median = others[len(others) // 2]
+    from_nearest = max(value / others[-1], others[0] / value)
+    from_median = max(value / median, median / value)
+    if from_nearest < max(BEYOND_NEAREST, spread * spread) or from_median < BEYOND_MIDDLE:
         return False
     if quantity.unit is Unit.COUNT and value % 100:
-        return factor > NEARER_A_THOUSAND  # one case beside sixty is no slip
-    return value > middle or quantity.range.contains(value * 100)
+        return from_median > NEARER_A_THOUSAND  # one case beside sixty is no slip
+    # A value that seems too small is a slip only if a hundred times as much could be reported.
+    return value > median or quantity.range.contains(value * 100)

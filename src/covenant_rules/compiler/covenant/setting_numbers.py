@@ -1,4 +1,8 @@
-"""The number of a setting: a plain one as files write it, and any other as a figure is typed."""
+"""Read the number of a setting, such as a target.
+
+A *plain* number is written as in files: `82.5`. Any other is read as people type a figure: `4,5 tỷ` (4.5 billion).
+A *computed* number, such as 66.6666666666667 from a spreadsheet, is *fitted*: taken for the value that it stands for.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +45,7 @@ def read_setting(
         if number is not None and undone("computed-number-is-its-fraction"):
             return _former_quotient(number, quantity)
         is_short = len(text) <= RELIABLE_FLOAT_DIGITS and _USUAL.fullmatch(text)
-        if number is None or rounded_as is None or is_short:
+        if number is None or rounded_as is None or is_short:  # a short number is not computed
             return number
         # Fitting *number* again would round twice, and the figure is rounded once.
         like_figure = fit_to_quantity(
@@ -53,19 +57,20 @@ def read_setting(
         problems.warn_of_thousands(text, number, quantity, path)
         # A target may lie between the values that a report can give, so only its range counts.
         if not quantity.range.contains(number):
-            quantity.check(number)
+            quantity.check(number)  # raises the error that names the limits
         return number
     return None
 
 
 def _former_quotient(number: Fraction, quantity: Quantity) -> Fraction:
-    """Return 200/3 for 66.6666666666667 in just those targets for which 0.7.0 did so."""
-    if 10**TYPED_DECIMALS % number.denominator == 0:
+    """Return 200/3 for 66.6666666666667 in just those targets for which 0.7.0 did so, to replay its records."""
+    if 10**TYPED_DECIMALS % number.denominator == 0:  # it has so few decimals that it was typed
         return number
     is_exact_rate = quantity.unit is Unit.PERCENT and quantity.decimals is None
     if not is_exact_rate or undone("computed-rate-fits-its-measure"):
         return number
     quotient = number.limit_denominator(MAX_RATE_DIVISOR)
+    # The quotient is taken if it agrees with the number in all digits that a float keeps.
     if abs(quotient - number) * 10 ** (RELIABLE_FLOAT_DIGITS - 1) <= abs(number):
         return quotient
     return number

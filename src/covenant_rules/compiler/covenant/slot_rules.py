@@ -1,4 +1,8 @@
-"""A slot's `with`: the one rule by which the indicator of every unit becomes points."""
+"""A slot's *rule*: the settings under its `with`, by which the indicator of every unit becomes points.
+
+They are kept as text, such as `{"each": "0.5", "per": "1%"}` for a bonus of half a point for each per cent above the
+target. A setting that is `registered` is left to the units, as the target is by default. `Ready` is a unit's indicator.
+"""
 
 from __future__ import annotations
 
@@ -37,9 +41,11 @@ if TYPE_CHECKING:
     from covenant_rules.compiled.covenant import Covenant
     from covenant_rules.compiler.documents.problems import PathKey, Problems
 
+UNKNOWN_CHOICE = "E216"
 UNKNOWN_SETTING = "E275"
 MISSING_SETTING = "E276"
 NOT_ABOVE_ZERO = "E277"
+COMPARED_IN_A_SLOT = "E382"
 OWN_SETTING = "E412"
 NO_INDICATOR = "E413"
 SCORED_DIFFERENTLY = "W414"
@@ -48,50 +54,55 @@ SlotRule = Mapping[str, str]
 
 
 def checked_rule(rule: SlotRule | None, path: PathKey, problems: Problems) -> SlotRule | None:
-    """Return the sound settings of a slot; the others are told here, and not again for each unit."""
+    """Return the valid settings of a slot; the others are reported here, and not again for each unit."""
     if rule is None:
         return None
     known = [name for name in SETTINGS if name != AGAINST]
-    sound = {}
+    valid = {}
     for name, text in rule.items():
-        here = (*path, name)
-        if name == AGAINST:
-            problems.add("E382", here, key=True)
+        at = (*path, name)
+        if name == AGAINST:  # units register different figures, so the bloc has no best one
+            problems.add(COMPARED_IN_A_SLOT, at, key=True)
         elif name not in known:
-            problems.unknown(UNKNOWN_SETTING, here, key=True, setting=name, settings=known)
-        elif name in BONUS_SETTINGS and EACH not in rule:
-            problems.add(MISSING_SETTING, here, key=True, setting=EACH)
+            problems.unknown(UNKNOWN_SETTING, at, key=True, setting=name, settings=known)
+        elif name in BONUS_SETTINGS and EACH not in rule:  # without `each` there is no bonus
+            problems.add(MISSING_SETTING, at, key=True, setting=EACH)
         elif text == REGISTERED or text in CHOICES.get(name, ()):
-            sound[name] = text
+            valid[name] = text
         elif name in CHOICES:
-            problems.unknown("E216", here, word=text, words=CHOICES[name])
-        elif (number := _checked_number(name, text, here, problems)) is not None:
-            sound[name] = number
-    return FrozenDict(sound)
+            problems.unknown(UNKNOWN_CHOICE, at, word=text, words=CHOICES[name])
+        elif (number := _checked_number(name, text, at, problems)) is not None:
+            valid[name] = number
+    return FrozenDict(valid)
 
 
 def _checked_number(name: str, text: str, path: PathKey, problems: Problems) -> str | None:
-    """Return a number of the rule, spelt so that it is the same number for every unit's figure."""
-    quantity = ANY if name in (TARGET, "per") else STATED_POINTS
+    """Return a number of the rule, spelt so that it is the same number for every unit's figure; None if it is faulty.
+
+    The target and the step `per` are amounts of the figure, and keep a unit of measure. Other numbers are points.
+    """
+    is_amount = name in (TARGET, "per")
+    quantity = ANY if is_amount else STATED_POINTS
     digits, unit = split_amount(text)
-    if quantity is not ANY or not is_unit_of_measure(unit):
+    if not is_amount or not is_unit_of_measure(unit):
         digits = text
         unit = ""
-    if quantity is ANY and compound_amount(text):
+    if is_amount and compound_amount(text):  # such as "1 giờ 30 phút" (1 hour 30 minutes)
         return text
-    before = len(problems.found)
+    problems_before = len(problems.found)
     number = read_setting(
         digits, quantity, path, problems, partial(parse_typed_number, quantity=quantity)
     )
     if number is not None and name != TARGET and number <= 0:
         problems.add(NOT_ABOVE_ZERO, path, setting=name)
         return None
-    if number is None or (len(problems.found) > before and undone("slot-keeps-doubted-number")):
+    has_warning = len(problems.found) > problems_before
+    if number is None or (has_warning and undone("slot-keeps-doubted-number")):
         return None
+    # An endless decimal that was not typed as a fraction stays a decimal: a fraction could take no unit,
+    # and each figure finds the quotient again.
     if "/" not in digits and decimal_places(number) is None:
-        number = round_to_float_precision(
-            number
-        )  # a quotient takes no unit, and each figure finds it again
+        number = round_to_float_precision(number)
     if has_percent_sign(text):
         return f"{unambiguous_text(number)}%"
     return f"{unambiguous_text(number)} {unit}".strip()
@@ -103,13 +114,18 @@ def rule_text(rule: SlotRule) -> str:
 
 
 def left_to_units(rule: SlotRule, ready: Ready) -> list[str]:
-    """Return the settings that a unit gives, among them those that a further condition of *ready* needs."""
-    names = [name for name, text in {TARGET: REGISTERED, **rule}.items() if text == REGISTERED]
-    return [*names, *(name for name in under_slot(ready, {}).required if name not in SETTINGS)]
+    """Return the settings that a unit gives: the `registered` ones, and those that further lines of *ready* need."""
+    with_default_target = {TARGET: REGISTERED, **rule}
+    registered = [name for name, text in with_default_target.items() if text == REGISTERED]
+    further = [name for name in under_slot(ready, {}).required if name not in SETTINGS]
+    return [*registered, *further]
 
 
 def under_slot(ready: Ready, words: Mapping[str, str]) -> Ready:
-    """Return `with_indicator_lines` without the criterion's own bonus; it is made once for all numbers in *words*."""
+    """Return *ready* with the standard lines that the settings in *words* need, and without the sector's own bonus.
+
+    Numbers do not change the lines, so they are blanked, and one cached result serves all of them.
+    """
     choices = [(name, text if name in CHOICES else "") for name, text in words.items()]
     return _with_choices(ready, frozenset(choices))
 
@@ -122,7 +138,10 @@ def _with_choices(ready: Ready, choices: frozenset[tuple[str, str]]) -> Ready:
 def settings_under(
     rule: SlotRule, ready: Ready, written: Mapping[str, Plain], path: PathKey, problems: Problems
 ) -> dict[str, Plain] | None:
-    """Return the settings of a slot with those that a unit has *written*, or None with the problems added."""
+    """Return the settings of a slot with those that a unit has *written*, or None with the problems added.
+
+    A unit may write what the slot leaves to it, and may repeat what the slot has fixed.
+    """
     before = len(problems.found)
     fixed = with_default_settings(rule)
     allowed = left_to_units(rule, ready)
@@ -136,9 +155,9 @@ def settings_under(
             )
         elif name == TARGET and isinstance(value, Scalar) and value.is_null:
             settings[key] = Scalar(REGISTERED)  # it is still awaited
-    given = {common_setting_name(ready, key) for key in written}
+    written_names = {common_setting_name(ready, key) for key in written}
     for name, text in fixed.items():
-        if name in given:
+        if name in written_names:
             continue
         # These choose the lines, so they cannot wait as a target can.
         if text == REGISTERED and name in (*CHOICES, "most"):
@@ -151,25 +170,26 @@ def _is_same(text: str, fixed: str) -> bool:
     """Say whether a unit's *text* only repeats a setting that the slot has *fixed*."""
     digits, unit = split_amount(text)
     fixed_digits, fixed_unit = split_amount(fixed)
-    if not fixed_digits:
+    if not fixed_digits:  # a word
         return text == fixed
+    # The sets of possible readings are compared, so that "0,5" repeats "0.5".
     numbers = set(numbers_by_decimal_mark(digits).values())
     return unit == fixed_unit and numbers == set(numbers_by_decimal_mark(fixed_digits).values())
 
 
-def doubt_unequal_slots(
+def warn_of_unequal_slots(
     covenant: Covenant, units: Sequence[Registration], problems: Problems
 ) -> None:
-    """Warn of each slot whose words give one rule while its units have signed several."""
+    """Warn of each slot that has one `wording` but no rule, where units have registered different rules."""
     for criterion in covenant.criteria:
         if criterion.slot is None or criterion.slot.with_ is not None or not criterion.wording:
             continue
-        first_with: dict[object, int] = {}
+        first_unit_by_rule: dict[object, int] = {}
         for number, unit in enumerate(units):
             if criterion.id in unit.slots:
-                first_with.setdefault(_scoring(unit.slots[criterion.id]), number)
-        if len(first_with) > 1:
-            first, second, *_ = first_with.values()
+                first_unit_by_rule.setdefault(_scoring_key(unit.slots[criterion.id]), number)
+        if len(first_unit_by_rule) > 1:
+            first, second, *_ = first_unit_by_rule.values()
             problems.add(
                 SCORED_DIFFERENTLY,
                 ("units", second, "slots", criterion.id),
@@ -179,16 +199,21 @@ def doubt_unequal_slots(
             )
 
 
-def _scoring(filling: Filling) -> object:
-    """Return how a filling gives points, without what it measures and aims at."""
+def _scoring_key(filling: Filling) -> object:
+    """Return a key that is equal for fillings that give points alike, whatever their figures and targets are."""
     lines = set()
     for line in filling.shared.lines:
-        own = {name: value for (of, name), value in filling.arguments.items() if of == line.id}
+        # A line's settings are its fixed numbers, the unit's own numbers, and its choices among words.
+        own = {
+            name: value
+            for (line_id, name), value in filling.arguments.items()
+            if line_id == line.id
+        }
         choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
-        rates = frozenset(
+        settings = frozenset(
             (name, value)
             for name, value in (*line.settings.items(), *own.items(), *choices.items())
             if OTHER_NAMES.get(name, name) not in (TARGET, "better")
         )
-        lines.add((line.effect, line.rule.id, rates, line.at_most))
+        lines.add((line.effect, line.rule.id, settings, line.at_most))
     return frozenset(lines)

@@ -46,6 +46,10 @@ def _check_content(content: Content, problems: Problems) -> None:
 
 
 def _check_scale(covenant: Covenant, problems: Problems) -> None:
+    """Warn if the contents do not come to the covenant's `scale`, which may include its bonuses.
+
+    Without a scale, a mean of the contents is compared with the largest of them.
+    """
     reached = _combined(covenant.contents, covenant.combine, lambda content: content.points)
     scale = covenant.scale
     if scale is None:
@@ -77,7 +81,11 @@ def _combined(
 
 
 def _bonuses_in_scale(covenant: Covenant) -> list[Fraction]:
-    """Return the bonuses that a scale may include: the caps of contents, also of criteria, or also of lines."""
+    """Return the totals of bonus that a scale may include.
+
+    That is the covenant's own cap. Without one, offices may count the caps of contents only, those of criteria too,
+    or also those of lines.
+    """
     if covenant.limits.bonus is not None:
         return [covenant.limits.bonus]
     return [
@@ -90,6 +98,8 @@ def _bonuses_in_scale(covenant: Covenant) -> list[Fraction]:
 def _bonus_of_contents(
     covenant: Covenant, of_criterion: Callable[[Criterion], Fraction]
 ) -> Fraction:
+    """Return the total bonus of the contents: each one's cap, or else what *of_criterion* gives for its criteria."""
+
     def of_content(content: Content) -> Fraction:
         if content.limits.bonus is not None:
             return content.limits.bonus

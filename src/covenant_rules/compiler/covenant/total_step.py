@@ -22,9 +22,11 @@ def check_total_step(covenant: Covenant, problems: Problems) -> None:
     if rounds_total(covenant.rounding):
         return
     total = build_whole_formula(covenant, usual_slots=True).total
-    slots = {
-        one.name: ZERO for one in symbols(total) if split_variable_name(one.name)[0] is Role.SLOT
-    }
+    slots = {}  # what units will fill in is not known yet, and so counts as 0
+    for symbol in symbols(total):
+        role, _ = split_variable_name(symbol.name)
+        if role is Role.SLOT:
+            slots[symbol.name] = ZERO
     decimals = decimals_of(substitute(total, slots))
     if decimals is None or decimals > covenant.rounding.decimals:
         problems.add(OFF_STEP, ("rounding", "at"), decimals=covenant.rounding.decimals)

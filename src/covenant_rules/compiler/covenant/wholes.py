@@ -1,4 +1,7 @@
-"""`part_of:` in a measure, and the pairs of part and whole that the reports of a covenant must keep to."""
+"""`part_of:` in a measure, and the pairs of part and whole that the reports of a covenant must keep to.
+
+A *part* may not exceed its *whole*, as solved offences may not exceed offences. The covenant or a sector declares that.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ if TYPE_CHECKING:
 
 
 def declare_wholes(measures: Mapping[str, shapes.Measure], scope: LineScope) -> None:
-    """Add what *measures*, which are declared already, say they are part of."""
+    """Add to *scope* the wholes that *measures* name under `part_of`, and report unlike units and cycles."""
     problems = scope.problems
     for part, shape in measures.items():
         quantity = _quantity_of(part, scope)
@@ -49,22 +52,29 @@ def _each(written: Plain, path: PathKey) -> list[tuple[PathKey, Plain]]:
 def part_whole_pairs(scope: LineScope) -> Iterator[PartOf]:
     """Yield each measure of the covenant with each of its measures that it lies within, directly or not."""
     for part in (*scope.measures, *scope.computed):
-        below = wholes_above(part, partial(_wholes_of, scope))
-        if not below:
+        wholes = wholes_above(part, partial(_wholes_of, scope))
+        if not wholes:
             continue
-        own = wholes_above(part, lambda name: scope.wholes.get(name, ()))
-        for whole in below:
+        # What the covenant declares itself is binding; what only a sector declares gives a warning.
+        binding = wholes_above(part, lambda name: scope.wholes.get(name, ()))
+        for whole in wholes:
             if whole != part and _are_alike(part, whole, scope):
-                is_own = whole in own
-                yield PartOf(part, whole, _between(part, whole, own if is_own else below), is_own)
+                is_binding = whole in binding
+                between = _between(part, whole, binding if is_binding else wholes)
+                yield PartOf(part, whole, between, is_binding)
 
 
-def _between(part: str, whole: str, below: Mapping[str, str]) -> tuple[str, ...]:
+def _between(part: str, whole: str, next_inside: Mapping[str, str]) -> tuple[str, ...]:
+    """Return the measures through which *part* lies within *whole*, from the outside in.
+
+    >>> _between("good", "assigned", {"assigned": "done", "done": "good"})
+    ('done',)
+    """
     between = []
-    name = below[whole]
+    name = next_inside[whole]
     while name != part:
         between.append(name)
-        name = below[name]
+        name = next_inside[name]
     return tuple(between)
 
 

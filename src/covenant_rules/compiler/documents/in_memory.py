@@ -28,6 +28,7 @@ from covenant_rules.text.memo import MemoizedFunction
 from covenant_rules.text.names import key_text
 
 _SCALARS = (str, Integral, float, Decimal, Fraction, date, type(None))
+_YES_OR_NO = {True: "yes", False: "no"}
 
 
 class Readable(Protocol):
@@ -70,20 +71,20 @@ class Given:
     @property
     def data(self) -> bytes:
         """Its bytes; those of plain values are the YAML that says the same."""
-        given = self.content
+        content = self.content
         try:
-            if isinstance(given, Mapping):
+            if isinstance(content, Mapping):
                 limit = MAX_UNIT_VALUES if self.name in PARTS_WITH_UNITS else MAX_YAML_VALUES
                 return to_yaml_text(
-                    given, shown=self.name, limit=limit, default=self.default
+                    content, shown=self.name, limit=limit, default=self.default
                 ).encode()
-            found = given.read() if hasattr(given, "read") else given
-            if isinstance(found, bytes | str):
-                return found.encode() if isinstance(found, str) else found
-        except UnicodeEncodeError as error:  # JSON may hold half a character
+            text = content.read() if hasattr(content, "read") else content
+            if isinstance(text, bytes | str):
+                return text.encode() if isinstance(text, str) else text
+        except UnicodeEncodeError as error:  # JSON may hold half a character, a lone surrogate
             half = f"U+{ord(error.object[error.start]):04X}"
             raise SpecError(diagnostic("E105", Span(self.name, 1, 1), character=half)) from error
-        raise TypeError(f"{self.name} is neither a mapping nor text: {type(found).__name__}")
+        raise TypeError(f"{self.name} is neither a mapping nor text: {type(text).__name__}")
 
     @property
     def in_paths(self) -> bool:
@@ -119,8 +120,8 @@ def to_yaml_text(
         yaml.StreamEndEvent(),
     )
     emitter = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
-    found: str = yaml.emit(stream, Dumper=emitter, allow_unicode=True, width=1_000_000)
-    return found
+    text: str = yaml.emit(stream, Dumper=emitter, allow_unicode=True, width=1_000_000)
+    return text
 
 
 class _Events:
@@ -138,8 +139,8 @@ class _Events:
         self._scalars = {kind: MemoizedFunction(_scalar) for kind in (str, int, float)}
 
     def add(self, value: Any, depth: int) -> None:
-        """Add the events of *value*."""
-        if type(value) in self._scalars:
+        """Add the events of *value*, which lies inside *depth* lists and mappings."""
+        if type(value) in self._scalars:  # the common types, whose events are cached
             self._add_node(self._scalars[type(value)][value])
         elif isinstance(value, _SCALARS):
             self._add_node(_scalar(value))
@@ -150,7 +151,7 @@ class _Events:
             self._add_node(self._mapping)
             for key, inner in value.items():
                 # Other readers of YAML make true of the setting `yes`, which the files write as a word.
-                name = ("no", "yes")[key] if isinstance(key, bool) else key_text(key)
+                name = _YES_OR_NO[key] if isinstance(key, bool) else key_text(key)
                 self.add(name, depth)
                 self.add(inner, depth + 1)
             self.events.append(yaml.MappingEndEvent())
@@ -172,6 +173,8 @@ class _Events:
 
 
 def _scalar(value: Any) -> yaml.Event:
+    """Return the event of a single value; a text that YAML would read as null is put in quotes."""
     text = scalar_text(value)
-    is_null = value is not None and text in ("", "~", "null")
-    return yaml.ScalarEvent(None, None, (not is_null, True), text, style='"' if is_null else None)
+    needs_quotes = value is not None and text in ("", "~", "null")
+    style = '"' if needs_quotes else None
+    return yaml.ScalarEvent(None, None, (not needs_quotes, True), text, style=style)

@@ -1,7 +1,8 @@
-"""The document of a program's dicts and lists, made in one pass.
+"""A shortcut that turns a program's dicts and lists into a `Document` in one pass, without parsing YAML.
 
-Its text, values and places are those that `parse_yaml` makes of what `to_yaml_text` gives. Unusual values are left to
-those two, which also tell what is wrong with them.
+Its text, values and places are those that `parse_yaml` makes of what `to_yaml_text` gives. A *place* is a line and
+a column, both from 1, and a length; it is noted under the *path* of its key or value. Unusual values raise
+`_UnusualError`, and are left to those two functions, which also report what is wrong with them.
 """
 
 from __future__ import annotations
@@ -68,6 +69,7 @@ def _spelling(value: Any) -> tuple[str, Scalar]:
         raise _UnusualError
     if _BARE.fullmatch(text):
         return text, Scalar(text)
+    # The real writer decides whether and how any other text is quoted.
     spelt = to_yaml_text({"key": text}).removeprefix("key: ").removesuffix("\n")
     if "\n" in spelt:
         raise _UnusualError
@@ -100,41 +102,42 @@ class _Writer:
         self._key_spellings = MemoizedFunction(_key_spelling)
 
     def mapping(self, values: dict[Any, Any], path: PathKey, start: str) -> Plain:
-        """Write a mapping that is not empty, and return it as it is read."""
+        """Write a mapping that is not empty, and return it as the parser would read it."""
         self._check_size(values, path)
         indent = " " * len(start)
-        read: dict[str, Plain] = {}
-        for key, given in values.items():
-            value = given if type(given) in _PLAIN_TYPES else self._plain(given)
+        parsed: dict[str, Plain] = {}
+        for key, item in values.items():
+            value = item if type(item) in _PLAIN_TYPES else self._plain(item)
             if type(key) is not str:
                 raise _UnusualError
             spelt = self._key_spellings[key]
-            inner = (*path, key)
-            self.keys[inner] = (len(self.lines) + 1, len(start) + 1, len(spelt))
-            if not read:  # a mapping is shown by its first key
-                self.values[path] = self.keys[inner]
+            key_path = (*path, key)
+            self.keys[key_path] = (len(self.lines) + 1, len(start) + 1, len(spelt))
+            if not parsed:  # the place of a mapping is that of its first key
+                self.values[path] = self.keys[key_path]
             if type(value) is dict:
                 self.lines.append(f"{start}{spelt}:")
-                read[key] = self.mapping(value, inner, indent + " " * _INDENT)
+                parsed[key] = self.mapping(value, key_path, indent + " " * _INDENT)
             elif type(value) is list:
                 self.lines.append(f"{start}{spelt}:")
-                read[key] = self._list(value, inner, indent)
+                parsed[key] = self._list(value, key_path, indent)
             else:
-                read[key] = self._single(value, inner, f"{start}{spelt}: ")
-            start = indent
-        return read
+                parsed[key] = self._single(value, key_path, f"{start}{spelt}: ")
+            start = indent  # only the first line has the dash of a list item
+        return parsed
 
     def _list(self, values: list[Any], path: PathKey, start: str) -> Plain:
+        """Write a list of mappings and single values, and return it as the parser would read it."""
         self._check_size(values, path)
-        self.values[path] = (len(self.lines) + 1, len(start) + 1, 1)
-        read = []
-        for number, given in enumerate(values):
-            value = given if type(given) in _PLAIN_TYPES else self._plain(given)
+        self.values[path] = (len(self.lines) + 1, len(start) + 1, 1)  # its first dash
+        parsed = []
+        for number, item in enumerate(values):
+            value = item if type(item) in _PLAIN_TYPES else self._plain(item)
             if type(value) is dict:
-                read.append(self.mapping(value, (*path, number), f"{start}- "))
+                parsed.append(self.mapping(value, (*path, number), f"{start}- "))
             else:
-                read.append(self._single(value, (*path, number), f"{start}- "))
-        return read
+                parsed.append(self._single(value, (*path, number), f"{start}- "))
+        return parsed
 
     def _plain(self, value: Any) -> Any:
         """Return an object of the model, or one of its frozen mappings and lists, as a plain value."""
@@ -155,6 +158,7 @@ class _Writer:
         return scalar
 
     def _check_size(self, values: dict[Any, Any] | list[Any], path: PathKey) -> None:
+        """Give up on a list or mapping that is empty, is nested too deeply, or may pass the limit of values."""
         if (
             not values
             or len(path) >= DEEPEST - 1

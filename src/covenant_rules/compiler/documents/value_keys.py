@@ -58,6 +58,10 @@ def _key_of_covenant(covenant: _Same) -> Hashable | None:
 
 
 def _flattened(root: object) -> Hashable | None:
+    """Return a flat tuple of all that *root* holds; None if it holds an unknown type, or is too large.
+
+    Each value comes with its type, so that True differs from 1, and each container with its length.
+    """
     key: list[Hashable] = []
     waiting: list[Any] = [root]
     while waiting:
@@ -79,7 +83,7 @@ def _flattened(root: object) -> Hashable | None:
             key.append(_Same(value))
         elif has(kind) and kind.__module__.startswith("covenant_rules."):
             key.append(kind)
-            waiting += [getattr(value, own.name) for own in fields(kind)]
+            waiting += [getattr(value, attribute.name) for attribute in fields(kind)]
         else:
             return None
         if len(key) > 2 * MAX_YAML_VALUES:  # a list may hold itself

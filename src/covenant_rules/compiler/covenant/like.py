@@ -1,0 +1,113 @@
+"""`like:` in a criterion: it is scored as an earlier criterion is, from measures of its own.
+
+With `like: "1.1"` and `from: {late: late_q2}`, it gets the rules of 1.1, which read `late_q2` in place of `late`.
+Everything here works on criteria as they were written, before they are compiled.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, Any
+
+from attrs import evolve, field, fields, frozen
+
+from covenant_rules.compiler.covenant.figures import measures_in
+from covenant_rules.model import covenant as shapes
+from covenant_rules.model.terms import Combine
+from covenant_rules.model.values import Plain, Scalar
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.documents.problems import PathKey, Problems
+
+UNKNOWN_MEASURE = "E230"
+
+
+def copy_criterion(
+    original: shapes.Criterion, shape: shapes.Criterion, path: PathKey, problems: Problems
+) -> shapes.Criterion:
+    """Return a copy of *original* with the measures of *shape*, and with every other key that *shape* writes."""
+    new_names = {old: getattr(new, "text", "") for old, new in (shape.from_ or {}).items()}
+    renamer = _Renamer(new_names, _evidence_measures(original))
+    # The wording and the documents speak of the original's subject.
+    copy = evolve(renamer.criterion(original), wording=None, documents=None)
+    if shape.rule or shape.lines:  # its own rule does not rest on the original's source
+        copy = evolve(copy, use=None, indicator=None)
+    for old in new_names.keys() - renamer.replaced:
+        problems.add(UNKNOWN_MEASURE, (*path, "from", old), key=True, measure=old)
+    own_values = {
+        attribute.name: value
+        for attribute in fields(shapes.Criterion)
+        if (value := getattr(shape, attribute.name)) != attribute.default
+        and attribute.name not in ("like", "from_")
+    }
+    return evolve(copy, **own_values)
+
+
+def _evidence_measures(criterion: shapes.Criterion) -> set[str]:
+    """Return the measures that *criterion* and its lines name under `from`."""
+    mappings = [criterion.from_, *(line.from_ for line in _walk_lines(criterion.lines))]
+    return set(measures_in([source for mapping in mappings for source in (mapping or {}).values()]))
+
+
+def _walk_lines(lines: Sequence[shapes.Line] | None) -> Iterator[shapes.Line]:
+    for line in lines or ():
+        yield line
+        for group in map(str, Combine):
+            yield from _walk_lines(getattr(line, group))
+
+
+@frozen
+class _Renamer:
+    """Replaces the measures of a criterion by their *new_names*, and notes the old ones that it has *replaced*.
+
+    *evidence* holds the measures that the criterion names under `from`.
+    """
+
+    new_names: dict[str, str]
+    evidence: set[str]
+    replaced: set[str] = field(factory=set)
+
+    def criterion(self, criterion: shapes.Criterion) -> shapes.Criterion:
+        indicator = criterion.indicator
+        return evolve(
+            criterion,
+            lines=None if criterion.lines is None else tuple(map(self._line, criterion.lines)),
+            from_=self._sources(criterion.from_),
+            with_=self._settings(criterion.with_),
+            indicator=indicator and evolve(indicator, figure=self._source(indicator.figure)),
+        )
+
+    def _line(self, line: shapes.Line) -> shapes.Line:
+        groups: dict[str, Any] = {
+            group: tuple(map(self._line, getattr(line, group) or ())) or None
+            for group in map(str, Combine)
+        }
+        from_, with_ = self._sources(line.from_), self._settings(line.with_)
+        return evolve(line, from_=from_, with_=with_, **groups)
+
+    def _sources(self, sources: dict[str, Plain] | None) -> dict[str, Plain] | None:
+        return sources and {name: self._source(value) for name, value in sources.items()}
+
+    def _settings(self, settings: dict[str, Plain] | None) -> dict[str, Plain] | None:
+        return settings and {name: self._setting(value) for name, value in settings.items()}
+
+    def _setting(self, value: Plain) -> Plain:
+        """Rename the measure in a setting such as `{from: planned}`, unless that measure is evidence too."""
+        if not isinstance(value, dict) or list(value) != ["from"]:
+            return value
+        # Covenants of earlier releases rely on such a setting keeping the original's measure.
+        is_evidence = isinstance(value["from"], Scalar) and value["from"].text in self.evidence
+        return value if is_evidence else self._source(value)
+
+    def _source(self, value: Plain) -> Plain:
+        if isinstance(value, Scalar):
+            self.replaced.update({value.text} & self.new_names.keys())
+            return Scalar(self.new_names.get(value.text, value.text))
+        if isinstance(value, list):
+            return [self._source(item) for item in value]
+        renamed = {key: self._source(inner) for key, inner in value.items()}
+        weights = value.get("sum")
+        if isinstance(weights, dict):  # the keys of a weighted sum are measures
+            self.replaced.update(weights.keys() & self.new_names.keys())
+            renamed["sum"] = {self.new_names.get(name, name): weights[name] for name in weights}
+        return renamed

@@ -1,0 +1,222 @@
+"""Warnings about a line whose points go the wrong way, or whose table seems to have a mistake.
+
+A line's figures are tried at *samples*: the limits in its formula or table, their neighbours, and the ends of each
+figure's range. A table has a column for each figure, and rows of *bands*, such as `>= 90`, with their points.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+from itertools import pairwise, product
+from typing import TYPE_CHECKING, NamedTuple
+
+from attrs import evolve
+
+from covenant_rules.compiled.covenant import Covenant, Effect, Line, Source
+from covenant_rules.compiler.covenant.band_tables import OTHERWISE, ranges_text
+from covenant_rules.formula.direction import Direction, direction
+from covenant_rules.formula.quantity import Quantity
+from covenant_rules.formula.reading import Shape
+from covenant_rules.formula.table import Table, Values
+from covenant_rules.formula.tree import (
+    Apply,
+    Constant,
+    Node,
+    Symbol,
+    arrange,
+    evaluate,
+    rewrite,
+    symbols,
+)
+from covenant_rules.rules.rule import Better
+from covenant_rules.text.language import decimal_places
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.documents.problems import PathKey, Problems
+
+FAVOURS_WORSE_RESULT = "W310"
+TABLE_OUT_OF_ORDER = "W331"
+GAP_BETWEEN_BANDS = "W332"
+
+MOST_SHOWN_DECIMALS = 9
+MAX_SAMPLES = 60
+
+
+class _Sample(NamedTuple):
+    """A value of a figure, and the points that it gets."""
+
+    value: Fraction
+    points: Fraction
+
+
+_Pair = tuple[_Sample, _Sample]  # the lower value first
+
+
+def check_lines(covenant: Covenant, problems: Problems) -> None:
+    """Warn of each line that favours what its rule calls the worse result, and check the tables in its formula."""
+    places = problems.places
+    for line in covenant.lines:
+        path = places.items[line.id]
+        if pair := _find_reversed_pair(line):
+            at = places.part(path, str(line.effect), "rule")
+            first_evidence = next(iter(line.sources))
+            _warn_of_pair(FAVOURS_WORSE_RESULT, pair, at, line, first_evidence, problems)
+        for node in arrange([line.formula]):
+            if type(node) is Apply and isinstance(node.data, Table):
+                _check_table(node.data, line, path, problems)
+
+
+def _check_table(table: Table, line: Line, path: PathKey, problems: Problems) -> None:
+    """Warn if the points of a table rise and fall again, or if `otherwise` decides between two of its bands."""
+    if not set(table.columns) <= set(line.sources):  # a column is none of the line's figures
+        return
+    columns = {name: line.sources[name].quantity for name in table.columns}
+    axes = [
+        _sample_values(
+            quantity, [limit for row in table.rows for limit in row.bands[column].limits]
+        )
+        for column, quantity in enumerate(columns.values())
+    ]
+    if len(axes) == 1 and (pair := _find_pair_out_of_order(table, axes[0])):
+        at = problems.places.part((*path, "with"), "table", "levels", "rows")
+        _warn_of_pair(TABLE_OUT_OF_ORDER, pair, at, line, table.columns[0], problems)
+    kinds = (setting.table.shape for setting in line.rule.settings if setting.table is not None)
+    has_bands = next(kinds, None) in (Shape.BANDS, Shape.GRID)
+    if has_bands and table.otherwise is not None:
+        gaps = [(values, values) for values in _gaps_between_bands(table, axes)]
+        if gaps:
+            at = (*path, "with", "table", OTHERWISE)
+            text = ranges_text(gaps, columns)
+            problems.add(GAP_BETWEEN_BANDS, at, key=True, points=table.otherwise, value=text)
+
+
+def _sample_values(quantity: Quantity, limits: list[Fraction]) -> list[Fraction]:
+    """Return the values of a figure at and beside *limits*, in rising order.
+
+    An undeclared figure has 15 decimals, which would only be noise in a message. It is sampled with one decimal more
+    than the limits have, and at least two.
+    """
+    if quantity.step is None and (quantity.decimals or 0) > MOST_SHOWN_DECIMALS:
+        decimals = [
+            decimal_places(limit) or 0 for limit in (*limits, quantity.low, quantity.high) if limit
+        ]
+        if max(decimals, default=0) < MOST_SHOWN_DECIMALS:
+            quantity = evolve(quantity, decimals=max([1, *decimals]) + 1)
+    return quantity.probes(limits)
+
+
+def _warn_of_pair(
+    code: str, pair: _Pair, path: PathKey, line: Line, evidence: str, problems: Problems
+) -> None:
+    """Add a warning that shows two values of the figure *evidence* with their points."""
+    lower, higher = pair
+    quantity = line.sources[evidence].quantity
+    problems.add(
+        code,
+        path,
+        key=True,
+        line=line.id,
+        rule=line.rule.id,
+        low=quantity.text(lower.value),
+        high=quantity.text(higher.value),
+        at_low=lower.points,
+        at_high=higher.points,
+    )
+
+
+def _find_reversed_pair(line: Line) -> _Pair | None:
+    """Return two samples of the line's first figure where the better result is worth less to the unit, or None.
+
+    For a rule that gives 8 points at 90 % but 6 at 95 %, this is `((90, 8), (95, 6))`.
+    """
+    better = line.rule.better
+    source = next(iter(line.sources.values()), None)
+    if better is None or source is None:
+        return None
+    formula, figure = _with_figure_as_variable(line.formula, source)
+    # A penalty or a veto should shrink as the result gets better.
+    should_rise = (better is Better.HIGHER) == (line.effect in (Effect.AWARD, Effect.BONUS))
+    expected = Direction.RISING if should_rise else Direction.FALLING
+    if direction(formula, figure.name) in (Direction.STEADY, expected):  # proved, so no search
+        return None
+    if source.quantity.low is None or source.quantity.high is None:
+        return None
+    values = _sample_values(source.quantity, _limits_in(formula))
+    stride = math.ceil(len(values) / MAX_SAMPLES)
+    values = [*values[::stride], values[-1]]
+    # All other figures are tried at their lowest, and then at their highest.
+    for end in ("low", "high"):
+        others = {symbol.name: getattr(symbol.quantity, end) for symbol in symbols(formula)}
+        if None in others.values():
+            continue
+        for lower, higher in pairwise(values):
+            at_lower = evaluate([formula], {**others, figure.name: lower})[0]
+            at_higher = evaluate([formula], {**others, figure.name: higher})[0]
+            if at_lower != at_higher and (at_higher > at_lower) != should_rise:
+                return _Sample(lower, at_lower), _Sample(higher, at_higher)
+    return None
+
+
+def _with_figure_as_variable(formula: Node, source: Source) -> tuple[Node, Symbol]:
+    """Return *formula* and its variable for *source*; a computed figure, such as a ratio, is replaced by a new one."""
+    if isinstance(source.node, Symbol) and source.node.quantity is source.quantity:
+        return formula, source.node
+    variable = Symbol("", source.quantity)
+    computed = {source.clamped, source.node}
+    return rewrite(formula, lambda node: variable if node in computed else node), variable
+
+
+def _limits_in(formula: Node) -> list[Fraction]:
+    """Return the numbers at which the points of *formula* may turn: its constants and the limits of its tables."""
+    nodes = arrange([formula])
+    limits = [node.value for node in nodes if isinstance(node, Constant)]
+    for node in nodes:
+        if isinstance(node, Apply) and isinstance(node.data, Table):
+            limits += [
+                limit for row in node.data.rows for band in row.bands for limit in band.limits
+            ]
+    return limits
+
+
+def _find_pair_out_of_order(table: Table, values: Sequence[Fraction]) -> _Pair | None:
+    """Return the first neighbouring samples whose points go against the trend of a one-column table, or None.
+
+    With the points 2, 4, 3, 6, that is the step from 4 to 3. A value between two rows that `otherwise` decides is
+    a gap, not a step of the table.
+    """
+    rows = [(value, table.find([value])) for value in values]
+    covered = [value for value, row in rows if row is not None]
+    samples = [
+        _Sample(value, table.points([value]))
+        for value, row in rows
+        if row is not None or not covered or not covered[0] < value < covered[-1]
+    ]
+    rising = [(left, right) for left, right in pairwise(samples) if left.points < right.points]
+    falling = [(left, right) for left, right in pairwise(samples) if left.points > right.points]
+    if not rising or not falling:
+        return None
+    if len(rising) != len(falling):
+        return min(rising, falling, key=len)[0]
+    # With as many steps up as down, the two ends tell which way the table goes.
+    if samples[0].points < samples[-1].points:
+        return falling[0]
+    return rising[0]
+
+
+def _gaps_between_bands(table: Table, axes: Sequence[Sequence[Fraction]]) -> Iterator[Values]:
+    """Yield the first values of every gap that has, along some column, bands before and after it.
+
+    *axes* holds the samples of each column. Each column is walked for every combination of the others' samples.
+    """
+    for column, axis in enumerate(axes):
+        for before, after in product(product(*axes[:column]), product(*axes[column + 1 :])):
+            cells = [(*before, value, *after) for value in axis]
+            is_covered = [table.find(cell) is not None for cell in cells]
+            last_covered = max(
+                (index for index, covered in enumerate(is_covered) if covered), default=0
+            )
+            for index in range(1, last_covered):
+                if is_covered[index - 1] and not is_covered[index]:
+                    yield cells[index]
