@@ -1,4 +1,7 @@
-"""The warning of definitions that a plugin changed after it committed their fingerprints."""
+"""Warn of definitions that a plugin changed after it committed their fingerprints in its `fingerprints.json`.
+
+A definition is a rule, measure, profile or ready criterion, and goes by the name that it has in that file.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ def check_plugins(scope: LineScope, scorecard: str | None) -> None:
     names_by_sector: dict[str, list[str]] = {}
     for name in _names_in_use(scope, scorecard):
         sector_id, dot, _ = definition_id(name).partition(".")
-        if dot:
+        if dot:  # an id without a dot is the covenant's own
             names_by_sector.setdefault(sector_id, []).append(name)
     for plugin in scope.registry.plugins:
         names = names_by_sector.get(plugin.sector)
@@ -62,7 +65,10 @@ def _names_in_use(scope: LineScope, scorecard: str | None) -> Iterator[str]:
 
 @lru_cache(maxsize=4096)  # thousands of covenants use the same definitions; no replay gets here
 def _has_changed(name: str, sector_id: str, committed: Committed, registry: Registry) -> bool:
-    """Say whether *name* differs from its entry. A damaged one vouches for nothing, but locks no year."""
+    """Say whether the definition *name* differs from its committed fingerprint.
+
+    A damaged file or entry counts as a change. It never raises, since that would keep a year from loading.
+    """
     if committed.entries is None:
         return True
     sector = registry.sector(sector_id)

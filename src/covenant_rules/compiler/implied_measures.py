@@ -1,4 +1,8 @@
-"""The measures that a program need not declare, since its rules say which values they take."""
+"""Declare the measures that a program need not declare itself, since its rules say which values they take.
+
+A *quantity* is such a set of values: a unit of measure with limits. A *leaf* is a criterion or line that may have
+a rule. The covenant has not been checked yet, so whatever is faulty is passed over here and left for loading to report.
+"""
 
 from __future__ import annotations
 
@@ -76,21 +80,22 @@ def with_reported_settings(covenant: model.Covenant, registry: Registry) -> mode
     for content in covenant.contents:
         for criterion in _scored(content.criteria):
             own_id = key_text(criterion.id)
-            criteria[own_id] = _unliked(criterion, criteria)
+            criteria[own_id] = _resolve_like(criterion, criteria)
             for name, quantity in _named_figures(criteria[own_id], declared, registry):
                 if _is_new_figure(name, own_id, [*declared, *added]):
                     title = Text.same("{} ({})").filled(criterion.title, name)
                     added[name] = evolve(measure_for(name, quantity), title=title)
-    if not added or not added.keys().isdisjoint(criteria):
+    names_a_criterion = not added.keys().isdisjoint(criteria)
+    if not added or names_a_criterion:
         return covenant
-    named = set(_words([evolve(covenant, measures=None), *declared.values()]))
-    if not declared.keys() <= named:
+    words_in_use = set(_words([evolve(covenant, measures=None), *declared.values()]))
+    if not declared.keys() <= words_in_use:
         return covenant
     return evolve(covenant, measures={**declared, **added})
 
 
 def _is_new_figure(name: str, criterion_id: str, known: Collection[str]) -> bool:
-    """Say whether *name* is no known figure, and no mistake that loading must tell."""
+    """Say whether *name* is a new figure: neither known, nor a likely mistake that loading must report."""
     if name in known or name in BUILT_IN_MEASURES or name == REGISTERED or name.isdecimal():
         return False
     if "." in name.removeprefix(criterion_id):  # a sector's figure
@@ -118,8 +123,10 @@ def _scored(criteria: Iterable[model.Criterion]) -> Iterator[model.Criterion]:
             yield from _scored(criterion.criteria)
 
 
-def _unliked(criterion: model.Criterion, earlier: Mapping[str, model.Criterion]) -> model.Criterion:
-    """Return the criterion whose rule takes the settings of *criterion*, with these settings."""
+def _resolve_like(
+    criterion: model.Criterion, earlier: Mapping[str, model.Criterion]
+) -> model.Criterion:
+    """Return the earlier criterion that *criterion* is `like`, with the settings of *criterion*; else itself."""
     if criterion.like is None or key_text(criterion.like) not in earlier:
         return criterion
     return evolve(earlier[key_text(criterion.like)], with_=criterion.with_)
@@ -128,7 +135,7 @@ def _unliked(criterion: model.Criterion, earlier: Mapping[str, model.Criterion])
 def _named_figures(
     leaf: model.Criterion | model.Line, measures: Mapping[str, model.Measure], registry: Registry
 ) -> Iterator[tuple[str, Quantity]]:
-    """Yield each figure that a setting of *leaf* or of its lines names, with the values that it may take."""
+    """Yield the figure in each setting `{"from": NAME}` of *leaf* or its lines, with the values that it may take."""
     for line in _lines_of(leaf):
         yield from _named_figures(line, measures, registry)
     if not isinstance(leaf.with_, Mapping):
@@ -156,22 +163,24 @@ def _setting_quantity(
     registry: Registry,
 ) -> Quantity | None:
     """Return the values that a *setting* may take, or None where only loading can tell them."""
-    if isinstance(leaf, model.Line):
+    if isinstance(leaf, model.Line):  # its rule stands under `award`, `bonus`, `penalty` or `veto`
         rule_name = next(filter(None, (getattr(leaf, effect) for effect in Effect)), None)
     elif isinstance(leaf.use, str):
         return _ready_quantity(registry.ready(leaf.use), setting, measures, registry)
     elif leaf.indicator is not None and setting == TARGET:
-        return _like(ANY, leaf.indicator.figure, measures, registry)
+        return _narrowed_to_source(ANY, leaf.indicator.figure, measures, registry)
     else:
         rule_name = leaf.rule
     if not isinstance(rule_name, str):
         return None
     for parameter in registry[rule_name].settings:
-        if parameter.name == setting and parameter.table is None and not parameter.choices:
+        is_number = parameter.table is None and not parameter.choices
+        if parameter.name == setting and is_number:
             if parameter.like is None:
                 return parameter.quantity
+            # It has the unit of one of the rule's figures, as a target has that of its result.
             source = dict(leaf.from_ or {}).get(parameter.like)
-            return _like(parameter.quantity, source, measures, registry)
+            return _narrowed_to_source(parameter.quantity, source, measures, registry)
     return None
 
 
@@ -181,19 +190,19 @@ def _ready_quantity(
     """Return the values of a ready criterion's *setting*: those of its own rule, or else of its indicator."""
     for line in ready.definition.get("lines", ()):
         for parameter, value in line.get("with", {}).items():
-            if value == f"${setting}" and "award" in line:
+            if value == f"${setting}" and "award" in line:  # its placeholder, in a scoring line
                 award = model.Line(award=line["award"], from_=line.get("from"))
                 return _setting_quantity(award, parameter, measures, registry)
     indicator = indicator_of(ready)
     if indicator is None or setting != TARGET:
         return None
-    return _like(ANY, indicator.figure, measures, registry)
+    return _narrowed_to_source(ANY, indicator.figure, measures, registry)
 
 
-def _like(
+def _narrowed_to_source(
     allowed: Quantity, source: Any, measures: Mapping[str, model.Measure], registry: Registry
 ) -> Quantity | None:
-    """Return the values of the result in *source* that are *allowed* for a setting."""
+    """Return the values that are *allowed* for a setting and that the figure *source* can have too, or None."""
     result = _source_quantity(python_values(to_plain(source)), measures, registry)
     shared = None if result is None else intersect_quantities(allowed, result)
     if shared is None or shared.low is None or shared.decimals is None:
@@ -216,6 +225,7 @@ def _source_quantity(
         return None
     if _is_rate(measure.from_):
         return _RATE
+    # A faulty unit or number of decimals is left for loading to report.
     if not isinstance(measure.unit, Unit) or not isinstance(measure.decimals, int | None):
         return None
     quantity = Quantity(measure.unit, decimals=measure.decimals or 0, names=tuple(measure.names))

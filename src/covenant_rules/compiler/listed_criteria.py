@@ -84,7 +84,7 @@ def _check_keywords(terms: Mapping[str, Any]) -> None:
     """Refuse a keyword that is no term of a covenant.
 
     Raises:
-        TypeError: with the keywords, and the places of what people look for among them.
+        TypeError: it lists the keywords, and says where bonuses, awards and reports go instead.
     """
     if "contents" in terms:
         raise TypeError("pass the contents as the second argument of `covenant_of`")
@@ -119,6 +119,7 @@ def _readable_points(criteria: Iterable[model.Criterion]) -> Iterator[Fraction]:
 
 
 def _standard_points(criteria: Iterable[model.Criterion], combine: str | None) -> Fraction:
+    """Return the points of a content of *criteria*: their sum, or for a mean or the best the points that all share."""
     points = list(_readable_points(criteria))
     if combine not in (model.Combine.MEAN, model.Combine.BEST_OF):
         return sum(points, Fraction(0))

@@ -1,4 +1,8 @@
-"""The smallest covenant that holds one criterion, so that the criterion can be scored alone."""
+"""Build a covenant around criteria that a program gives without their measures, such as one that is scored alone.
+
+A rule's *parameters* take figures, and `from_` gives the *source* of each: usually the id of a measure. What a program
+leaves out is named and declared here from the rule. Whatever is faulty is left for loading to report, with its place.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +37,8 @@ def single_criterion_covenant(
     declarer = Declarer(registry_for(criterion, given=registry), dict(measures))
     _check_types(criterion)
     criterion = declarer.criterion(criterion)
-    if not measures and len(declarer.measures) == 1:  # a sentence then need not call it `value`
+    # An only figure gets the criterion's title, so that the account need not call it `value`.
+    if not measures and len(declarer.measures) == 1:
         ((name, measure),) = declarer.measures.items()
         declarer.measures[name] = evolve(measure, title=criterion.title)
     content = model.Content("_", criterion.title, criterion.points, [criterion])
@@ -76,13 +81,17 @@ class Declarer:
         return with_reported_settings(covenant, self.registry)
 
     def with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
-        """Name the figures after *criterion*, so that two criteria with one rule do not share them."""
+        """Return *criterion* with figures that are named after it, so that two criteria with one rule share none.
+
+        An only figure gets the criterion's id, and several get `ID_PARAMETER`. They are added to the measures.
+        """
         _check_types(criterion)
-        if criterion.criteria is not None:
+        if criterion.criteria is not None:  # a heading
             parts = [self.with_own_figures(part) for part in criterion.criteria]
             return evolve(criterion, criteria=parts)
         if criterion.like is not None:
             return self._like_with_own_figures(criterion)
+        # A trial run finds the parameters that have no source, and how many figures there are.
         trial = Declarer(self.registry, {})
         trial.criterion(criterion)
         own_id = key_text(criterion.id)
@@ -92,6 +101,7 @@ class Declarer:
         self.own_figures[own_id] = list(names.values())
 
         earlier = set(self.measures)
+        # This copy of the declarer shares its measures, and so adds to them.
         criterion = evolve(self, default_names=names).criterion(criterion)
         added = [name for name in self.measures if name not in earlier]
         for name in added:
@@ -102,14 +112,15 @@ class Declarer:
         return criterion
 
     def criterion(self, criterion: model.Criterion) -> model.Criterion:
-        """Return *criterion* with a source for each figure that its rules take."""
+        """Return *criterion* with a source for each figure that its rules take, and declare the new measures."""
         if criterion.criteria is not None:
             return evolve(criterion, criteria=[self.criterion(part) for part in criterion.criteria])
         if criterion.lines is not None:
             return evolve(criterion, lines=[self._line(line) for line in criterion.lines])
         if criterion.indicator is not None:
             self._declare(criterion.indicator.figure, Quantity(Unit.ANY, decimals=None))
-        if not criterion.with_ and str(criterion.rule).partition("@")[0] == YES_NO:
+        rule_without_edition = str(criterion.rule).partition("@")[0]
+        if rule_without_edition == YES_NO and not criterion.with_:
             criterion = self._with_all_or_none(criterion)
         return self._with_sources(criterion, criterion.rule)
 
@@ -118,24 +129,28 @@ class Declarer:
         return evolve(criterion, with_={"yes": criterion.points, "no": 0})
 
     def _like_with_own_figures(self, criterion: model.Criterion) -> model.Criterion:
-        """Give *criterion* a copy of each figure that is named after the one that it is like."""
+        """Give a criterion that is `like` another a copy of each figure that is named after that one.
+
+        If `b` is like `a`, it reads `b_actual` in place of `a_actual`, unless its own `from_` replaces that.
+        """
         own_id = key_text(criterion.id)
-        other = key_text(criterion.like)
-        if other in self.all_or_none and not (criterion.with_ or criterion.rule or criterion.lines):
+        original_id = key_text(criterion.like)
+        has_own_rule = criterion.with_ or criterion.rule or criterion.lines
+        if original_id in self.all_or_none and not has_own_rule:
             criterion = self._with_all_or_none(criterion)  # its points may differ from the other's
-        sources = dict(criterion.from_ or {})
-        for name in self.own_figures.get(other, ()):
-            if name in sources:
+        replacements = dict(criterion.from_ or {})
+        for name in self.own_figures.get(original_id, ()):
+            if name in replacements:
                 continue
-            suffix = name.removeprefix(other)
-            own_name = f"{own_id}{suffix}"
-            sources[name] = own_name
+            own_name = own_id + name.removeprefix(original_id)
+            replacements[name] = own_name
             title = _title_among_several(criterion, own_name)
             self.measures.setdefault(own_name, evolve(self.measures[name], title=title))
             self.own_figures.setdefault(own_id, []).append(own_name)
-        return evolve(criterion, from_=sources or None)
+        return evolve(criterion, from_=replacements or None)
 
     def _line(self, line: model.Line) -> model.Line:
+        """Return a line, or a group with all its lines, with a source for each figure that its rule takes."""
         for group in GROUPS:
             members = getattr(line, group)
             if members is not None:
@@ -145,15 +160,17 @@ class Declarer:
         return line
 
     def _with_sources(self, leaf: Leaf, rule_name: str | None) -> Leaf:
-        if not isinstance(rule_name, str):  # loading names any other value, with its place
+        """Return a criterion or line with a source for each parameter of its rule, and declare the new measures."""
+        if not isinstance(rule_name, str):
             return leaf
         try:
             rule = self.registry[rule_name]
         except UnknownRuleError:
-            return leaf  # loading names it, with its place
-        own_names = [] if rule.takes_every_evidence else [p.name for p in rule.evidence]
-        sources: dict[str, Any] = dict.fromkeys(own_names)
-        for parameter in own_names:
+            return leaf  # loading reports it, with its place
+        # A rule that takes any figures has no parameters of its own to fill.
+        parameters = [] if rule.takes_every_evidence else [figure.name for figure in rule.evidence]
+        sources: dict[str, Any] = dict.fromkeys(parameters)  # in the order of the rule
+        for parameter in parameters:
             if parameter not in (leaf.from_ or {}):
                 sources[parameter] = self.default_names.setdefault(parameter, parameter)
         sources.update(leaf.from_ or {})
@@ -167,9 +184,9 @@ class Declarer:
             self.measures[name] = measure_for(name, quantity)
 
     def _is_known(self, name: str) -> bool:
-        if name in self.default_names.values():
+        if name in self.default_names.values():  # it may have a dot, as the id `1.2` has
             return name in self.measures
-        # A name with a dot is a sector's, whose misspelling must be told.
+        # A name with a dot is a sector's, whose misspelling must be reported.
         return name in self.measures or name in BUILT_IN_MEASURES or "." in name
 
 
@@ -198,6 +215,7 @@ def _check_types(item: model.Criterion | model.Line) -> None:
 
 
 def _title_among_several(criterion: model.Criterion, figure: str) -> Text:
+    """Return a figure's title, such as "Revenue (actual)"; one with its criterion's id has just that one's title."""
     own_id = key_text(criterion.id)
     if figure == own_id:
         return criterion.title
@@ -205,7 +223,7 @@ def _title_among_several(criterion: model.Criterion, figure: str) -> Text:
 
 
 def _quantity(rule: Rule, parameter: str, leaf: model.Criterion | model.Line) -> Quantity:
-    """Return the values that a rule takes; levels without names are those of its table."""
+    """Return the values that a rule's *parameter* takes; where it names no levels, the table of *leaf* gives them."""
     quantities = {evidence.name: evidence.quantity for evidence in rule.evidence}
     quantity = quantities.get(parameter) or Quantity(Unit.ANY, decimals=None)
     if quantity.unit is Unit.LEVEL and not quantity.names:

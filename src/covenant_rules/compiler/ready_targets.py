@@ -24,6 +24,7 @@ def describe_indicator(ready: Ready, registry: Registry) -> TargetDescription | 
     indicator = indicator_of(ready)
     if indicator is None:
         return None
+    # Only a compiled line can be described, so the indicator is put into a covenant of one criterion.
     criterion = model.Criterion(
         "1",
         ready.title,

@@ -1,4 +1,8 @@
-"""Per cents that were likely written as fractions, in thresholds, targets and reported figures."""
+"""Warn of per cents that were likely written as fractions, such as 0.95 for 95 %, in targets and reported figures.
+
+A *threshold* is a target or a table's limit with which the covenant compares a figure. A figure's *key* is its
+measure's id, with its period if any. A `Share` is a per cent with the id of its unit and its place in a file.
+"""
 
 from __future__ import annotations
 
@@ -15,15 +19,19 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.language import Text
 
 MAX_RELATED = 5
-FAR = 12  # times: what is this far below all others is nearer to them as a fraction
-MOSTLY = Fraction(7, 10)  # a covenant hardly asks for so much of one per cent, and no more
+# A value that is so many times below all others is nearer to them if it is read as a fraction.
+FAR = 12
+# A highest limit from this up to 1 is taken for a fraction: a covenant hardly asks for 0.7 % and no more.
+LEAST_SUSPECT_FRACTION = Fraction(7, 10)
+FRACTION_ALONE = "W503"
+FRACTION_AMONG_PERCENTS = "W504"
 WHOLE = Fraction(100)
 
 Share = tuple[Fraction, str, Span]  # a per cent, whose it is, and where it stands
 
 
 def highest_threshold(covenant: Covenant, key: str, unit: Registration | None = None) -> Fraction:
-    """Return the highest per cent that the lines hold a figure against; a hundred where one of them names none."""
+    """Return the highest threshold of the figure *key*, with the targets of *unit*; a line without one counts 100."""
     registered: Targets = {}
     if unit is not None:
         covenant = shared_covenant(covenant, unit)
@@ -32,14 +40,15 @@ def highest_threshold(covenant: Covenant, key: str, unit: Registration | None = 
     lines = [line for line in covenant.lines if measure in line.measures]
     highest = [max(_thresholds(line, measure, registered), default=WHOLE) for line in lines]
     if not highest or min(highest) <= 0:
-        return WHOLE  # a threshold of nothing tells no scale
+        return WHOLE  # a threshold of 0 says nothing about the scale
     return max(highest)
 
 
 def _thresholds(line: Line, measure: str, registered: Targets) -> Iterator[Fraction]:
+    """Yield the targets and the limits of tables with which *line* compares *measure* alone."""
     for target in targets_of(line):
         value = target.value(registered)
-        names = [] if target.figure is None else [one.name for one in symbols(target.figure)]
+        names = [] if target.figure is None else [symbol.name for symbol in symbols(target.figure)]
         if value is not None and names == [measure]:
             yield value
     if len(set(line.measures)) > 1:
@@ -67,30 +76,38 @@ def fraction_scale_warnings(
     large: Iterable[Fraction],
     threshold: Fraction = WHOLE,
 ) -> Iterator[Diagnostic]:
-    """Name per cents of a measure that are likely held as fractions: 0.95 for 95 %.
+    """Yield one warning if per cents of a measure are likely fractions: 0.95 for 95 %.
 
-    Such a cell lies far below all others, and times a hundred among them; or all cells lie
-    below one and some reach a half.
+    Such a value lies far below all others, and times a hundred among them. Without others, it lies far below the
+    threshold, and the greatest such value reaches a half.
 
     Args:
         measure: its id.
         high: its greatest value.
-        small: its per cents between nothing and one, those written with a sign left out.
-        large: its values above one.
-        threshold: the highest that the covenant holds it against; a value near that is as meant.
+        small: its per cents between 0 and 1, without those that were written with a per cent sign.
+        large: its values above 1.
+        threshold: the highest that the covenant compares it with; a value near that is as meant.
     """
     others = sorted(set(large)) if small else []
-    least = others[0] if others else Fraction(100)
-    usual = least
-    if not others:
-        usual = min(least, threshold)
-    cells = [(value, unit, at) for value, unit, at in small if value * FAR < usual]
-    meant = max((value * 100 for value, _, _ in cells), default=Fraction(0))
-    most = min(100 if high is None else high, 2 * others[-1] if others else 100)
-    if cells and least / 2 <= meant <= most:
-        (value, unit, at), *rest = cells
-        related = tuple(place for _, _, place in rest[:MAX_RELATED])
+    if others:
+        usual = others[0]
+        least_plausible, most_plausible = others[0] / 2, 2 * others[-1]
+    else:
+        usual = min(WHOLE, threshold)
+        least_plausible, most_plausible = WHOLE / 2, WHOLE
+    suspects = [(value, unit, span) for value, unit, span in small if value * FAR < usual]
+    if not suspects:
+        return
+    greatest_meant = max(value * 100 for value, _, _ in suspects)
+    if least_plausible <= greatest_meant <= min(most_plausible, WHOLE if high is None else high):
+        (value, unit, span), *rest = suspects
         yield diagnostic(
-            "W504" if others else "W503", at, related=related, measure=measure, unit=unit, value=value,
-            meant=value * 100, most=max(others, default=value),
-        )  # fmt: skip
+            FRACTION_AMONG_PERCENTS if others else FRACTION_ALONE,
+            span,
+            related=tuple(other_span for _, _, other_span in rest[:MAX_RELATED]),
+            measure=measure,
+            unit=unit,
+            value=value,
+            meant=value * 100,
+            most=max(others, default=value),
+        )

@@ -39,6 +39,7 @@ def _size_at_year_end(bloc: Bloc) -> int:
 
 
 def _sizes_at_year_start(bloc: Bloc) -> Iterator[int]:
+    """Yield the numbers of units that the bloc may have had on its first day, with those that merged away since."""
     first_day = bloc.covenant.year.first
     existing = [unit for unit in bloc.registrations if not unit.active.after(first_day)]
     units = {unit.unit for unit in existing}.union(roster_of(bloc).successors)
@@ -48,15 +49,16 @@ def _sizes_at_year_start(bloc: Bloc) -> Iterator[int]:
 
 
 def _sizes_before_one_change(bloc: Bloc, size: int) -> Iterator[int]:
-    """Yield the sizes of a ballot that was adjusted for every new or merged unit but one."""
+    """Yield the sizes that a ballot has if it was adjusted to today's *size* for every change but one."""
     for unit in bloc.registrations:
-        if len(unit.merged_from) > 1 and not unit.shares:
+        if len(unit.merged_from) > 1 and not unit.shares:  # a merger of whole units
             yield size + len(unit.merged_from) - 1
-        elif not unit.merged_from and unit.active.after(bloc.covenant.year.first):
+        elif not unit.merged_from and unit.active.after(bloc.covenant.year.first):  # a new unit
             yield size - 1
 
 
 def _sizes_of_last_year(bloc: Bloc) -> Iterator[int]:
+    """Yield the numbers of units in the earlier years that `links.yaml` names: all of them, and those at the end."""
     links = bloc.links
     if not links.shape:
         return

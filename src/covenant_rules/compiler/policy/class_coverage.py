@@ -1,7 +1,8 @@
-"""Whether the classes of a policy leave nobody out: each kind of unit that there can be is put into one.
+"""Find units that the classes of a policy leave out: they have a class's points, miss its conditions, and get no other.
 
-Points, measures and what is on record are tried with values that stand for all others. A unit that a veto
-strikes is not looked at, since a policy says what becomes of it.
+The search tries made-up units. A *variable* is something that conditions look at: a number, such as the points or
+a measure, or a fact, such as a violation. A number is tried at the limits that conditions name and beside them, and
+a fact as yes and no. A vetoed unit is not looked at, since a policy says what becomes of it.
 """
 
 from __future__ import annotations
@@ -22,127 +23,166 @@ from covenant_rules.model.conditions import AllOf, AnyOf, Condition, Marked, Mea
 if TYPE_CHECKING:
     from covenant_rules.model.policy import ClassRule, Policy
 
-MOST_TRIED = (
-    10_000  # kinds of units, of all classes together; those with more conditions are not looked at
-)
+# Made-up units, for all classes together. A class that would need more is not looked at.
+MOST_TRIED = 10_000
 YES, NO = Fraction(1), Fraction(0)
 SHARE = Quantity(Unit.PERCENT, low=0, high=100, decimals=None)
 
-Atom = Condition  # one that stands for itself: a figure with the band of all its values, or something on record
-Unit_ = Mapping[Atom, Fraction]
+Variable = Condition  # a condition on a fact, or one on a number with a band of all values
+TrialUnit = Mapping[Variable, Fraction]
 
 
 @frozen
 class Gap:
-    """A class whose points a unit has, and what the unit is like that falls out of it into none."""
+    """A made-up *unit*, described by conditions, that has the points of the class at *number* but gets no class."""
 
     number: int
     unit: tuple[Condition, ...]
 
 
-def _plain(policy: Policy, asked: Condition) -> Condition:
-    """Return a condition with what named ones stand for."""
-    match asked:
+def find_gaps(policy: Policy, ranked: int) -> Iterator[Gap]:
+    """Yield for each class the simplest unit that has its points, misses its conditions, and gets no other class.
+
+    Where units fall through several classes into the same gap, only the lowest of them is named.
+    *ranked* is the number of units that have a rank.
+    """
+    vetoes = [
+        _expanded(policy, AllOf(rule.when)) for rule in (*policy.vetoes, *policy.unclassified)
+    ]
+    conditions_by_class = {
+        rule.id: [_expanded(policy, condition) for condition in rule.asks]
+        for rule in policy.classes
+    }
+    classes_with_gap: set[str] = set()
+    tries_left = MOST_TRIED
+    for number, rule in reversed([*enumerate(policy.classes)]):
+        chain = _fallback_chain(policy, rule)
+        if not classes_with_gap.isdisjoint(link.id for link in chain):
+            continue
+        requirements = [conditions_by_class[link.id] for link in chain]
+        chain_conditions = [condition for required in requirements for condition in required]
+        has_points = Measured("points", rule.points)
+        in_higher_class = [Measured("points", higher.points) for higher in policy.classes[:number]]
+        excluded = (*in_higher_class, *vetoes)
+        samples = _sample_values([has_points, *excluded, *chain_conditions], policy, ranked)
+        tries = prod(map(len, samples.values()))
+        if not chain_conditions or tries > tries_left:
+            continue
+        tries_left -= tries
+        unit = _simplest_unit_missing_all(requirements, has_points, AnyOf(excluded), samples)
+        if unit is not None:
+            classes_with_gap.add(rule.id)
+            yield Gap(number, unit)
+
+
+def _simplest_unit_missing_all(
+    requirements: Sequence[Sequence[Condition]],
+    has_points: Condition,
+    excluded: Condition,
+    samples: Mapping[Variable, Sequence[Fraction]],
+) -> tuple[Condition, ...] | None:
+    """Describe a unit that *has_points*, is not *excluded*, and misses a condition in each of the *requirements*.
+
+    Of all combinations of *samples*, it is the one whose missed conditions have the fewest variables; None if none is.
+    """
+    simplest = None
+    fewest_variables = 0
+    for values in product(*samples.values()):
+        unit = dict(zip(samples, values, strict=True))
+        if not _holds(has_points, unit) or _holds(excluded, unit):
+            continue
+        missed_by_class = [
+            [condition for condition in required if not _holds(condition, unit)]
+            for required in requirements
+        ]
+        if not all(missed_by_class):  # it meets all conditions of some class
+            continue
+        missed = (condition for conditions in missed_by_class for condition in conditions)
+        variables = dict.fromkeys(
+            _variable_of(part) for condition in missed for part in _simple_parts(condition)
+        )
+        if simplest is None or len(variables) < fewest_variables:
+            fewest_variables = len(variables)
+            simplest = tuple(
+                _describe(variable, unit[variable])
+                for variable in (_variable_of(has_points), *variables)
+                if not _is_veto_line(variable)
+            )
+    return simplest
+
+
+def _expanded(policy: Policy, condition: Condition) -> Condition:
+    """Return *condition* with each named condition or veto in it replaced by its definition."""
+    match condition:
         case Marked("holds" | "veto"):
-            found = expand_named_conditions(policy, asked)
-            return found if found == asked else _plain(policy, found)
+            definition = expand_named_conditions(policy, condition)
+            return definition if definition == condition else _expanded(policy, definition)
         case Not(inner):
-            return Not(_plain(policy, inner))
+            return Not(_expanded(policy, inner))
         case AllOf(parts):
-            return AllOf(tuple(_plain(policy, part) for part in parts))
+            return AllOf(tuple(_expanded(policy, part) for part in parts))
         case AnyOf(parts):
-            return AnyOf(tuple(_plain(policy, part) for part in parts))
-    return asked
+            return AnyOf(tuple(_expanded(policy, part) for part in parts))
+    return condition
 
 
-def _atom(asked: Condition) -> Atom:
-    return Measured(asked.what, Band(), asked.node) if isinstance(asked, Measured) else asked
+def _variable_of(condition: Condition) -> Variable:
+    """Return what a simple condition looks at; `points >= 90` and `points < 70` have the same variable."""
+    if isinstance(condition, Measured):
+        return Measured(condition.what, Band(), condition.node)
+    return condition
 
 
-def _atoms(asked: Condition) -> Iterator[Condition]:
-    match asked:
+def _simple_parts(condition: Condition) -> Iterator[Condition]:
+    """Yield the conditions inside every `not`, `all` and `any` of *condition*."""
+    match condition:
         case Not(inner):
-            yield from _atoms(inner)
+            yield from _simple_parts(inner)
         case AllOf(parts) | AnyOf(parts):
             for part in parts:
-                yield from _atoms(part)
+                yield from _simple_parts(part)
         case _:
-            yield asked
+            yield condition
 
 
-def _holds(asked: Condition, unit: Unit_) -> bool:
-    match asked:
+def _holds(condition: Condition, unit: TrialUnit) -> bool:
+    match condition:
         case Measured(_, band, _):
-            return band.holds(unit[_atom(asked)])
+            return band.holds(unit[_variable_of(condition)])
         case Not(inner):
             return not _holds(inner, unit)
         case AllOf(parts):
             return all(_holds(part, unit) for part in parts)
         case AnyOf(parts):
             return any(_holds(part, unit) for part in parts)
-    return unit[asked] == YES
+    return unit[condition] == YES
 
 
-def gaps(policy: Policy, ranked: int) -> Iterator[Gap]:
-    """Yield for each class the plainest unit that has its points, misses its conditions, and gets no other class.
-
-    Where units fall through several classes into the same gap, it is told once, of the last of them.
-    """
-    vetoes = [_plain(policy, AllOf(one.when)) for one in (*policy.vetoes, *policy.unclassified)]
-    asks = {one.id: [_plain(policy, part) for part in one.asks] for one in policy.classes}
-    told, left = set[str](), MOST_TRIED
-    for number, rule in reversed([*enumerate(policy.classes)]):
-        chain = _chain(policy, rule)
-        if not told.isdisjoint(one.id for one in chain):
-            continue
-        asked = [part for one in chain for part in asks[one.id]]
-        own = Measured("points", rule.points)
-        taken = [Measured("points", one.points) for one in policy.classes[:number]]
-        values = _values([own, *taken, *vetoes, *asked], policy, ranked)
-        tries = prod(map(len, values.values()))
-        if not asked or tries > left:
-            continue
-        left -= tries
-        outside = Not(AnyOf((*taken, *vetoes)))
-        found: list[tuple[int, tuple[Condition, ...]]] = []
-        for tried in product(*values.values()):
-            unit = dict(zip(values, tried, strict=True))
-            if not (_holds(own, unit) and _holds(outside, unit)):
-                continue
-            missed = [[part for part in asks[one.id] if not _holds(part, unit)] for one in chain]
-            if all(missed):
-                parts = (part for several in missed for part in several)
-                wrong = dict.fromkeys(_atom(atom) for part in parts for atom in _atoms(part))
-                shown = [one for one in (_atom(own), *wrong) if not _is_struck(one)]
-                found.append((len(wrong), tuple(_said(atom, unit[atom]) for atom in shown)))
-        if found:
-            told.add(rule.id)
-            yield Gap(number, min(found, key=lambda one: one[0])[1])
-
-
-def _chain(policy: Policy, rule: ClassRule) -> Sequence[ClassRule]:
+def _fallback_chain(policy: Policy, rule: ClassRule) -> Sequence[ClassRule]:
     """Return a class and those into which a unit falls from it, one after the other."""
-    by_id, chain = {str(one.id): one for one in policy.classes}, [rule]
+    by_id = {str(other.id): other for other in policy.classes}
+    chain = [rule]
     while chain[-1].otherwise is not None:
-        below = by_id.get(policy.below(chain[-1]) or "")  # an unknown name is told elsewhere
+        below = by_id.get(policy.below(chain[-1]) or "")  # an unknown name is reported elsewhere
         if below is None or below in chain:
             break
         chain.append(below)
     return chain
 
 
-def _values(
-    asked: Iterable[Condition], policy: Policy, ranked: int
-) -> dict[Atom, Sequence[Fraction]]:
-    """Return the values to try of everything that conditions look at."""
-    limits: dict[Atom, list[Fraction]] = {}
-    for one in (atom for part in asked for atom in _atoms(part)):
-        limits.setdefault(_atom(one), []).extend(
-            one.band.limits if isinstance(one, Measured) else ()
-        )
-    found: dict[Atom, Sequence[Fraction]] = {}
-    for atom, ends in limits.items():
-        match atom:
+def _sample_values(
+    conditions: Iterable[Condition], policy: Policy, ranked: int
+) -> dict[Variable, Sequence[Fraction]]:
+    """Return the values to try for each variable that *conditions* look at."""
+    limits_by_variable: dict[Variable, list[Fraction]] = {}
+    for condition in conditions:
+        for part in _simple_parts(condition):
+            limits = limits_by_variable.setdefault(_variable_of(part), [])
+            if isinstance(part, Measured):
+                limits.extend(part.band.limits)
+    samples: dict[Variable, Sequence[Fraction]] = {}
+    for variable, limits in limits_by_variable.items():
+        match variable:
             case Measured("measure", _, str(name)):
                 quantity = policy.measures[name].quantity
             case Measured("rank"):
@@ -151,20 +191,20 @@ def _values(
                 quantity = SHARE
             case Measured():
                 quantity = ANY
-            case _:
-                found[atom] = (NO,) if _is_struck(atom) else (NO, YES)
+            case _:  # a fact
+                samples[variable] = (NO,) if _is_veto_line(variable) else (NO, YES)
                 continue
-        found[atom] = quantity.probes(ends)
-    return found
+        samples[variable] = quantity.probes(limits)
+    return samples
 
 
-def _is_struck(atom: Atom) -> bool:
-    """Say whether a condition is that a veto of the covenant strikes, as it does none of the units tried."""
-    return isinstance(atom, Marked) and atom.what == "struck"
+def _is_veto_line(variable: Variable) -> bool:
+    """Say whether a variable is that a veto line of the covenant applies, which it does to no unit that is tried."""
+    return isinstance(variable, Marked) and variable.what == "struck"
 
 
-def _said(atom: Atom, value: Fraction) -> Condition:
-    """Return what a unit is like, as a condition that holds of it."""
-    if isinstance(atom, Measured):
-        return Measured(atom.what, Band(value, value), atom.node)
-    return atom if value == YES else Not(atom)
+def _describe(variable: Variable, value: Fraction) -> Condition:
+    """Return the condition that *variable* has just this *value*."""
+    if isinstance(variable, Measured):
+        return Measured(variable.what, Band(value, value), variable.node)
+    return variable if value == YES else Not(variable)

@@ -1,4 +1,8 @@
-"""The limits of conditions on levels, answers and days, read in the words of their measure as a table reads them."""
+"""Turn the words in a condition's limits into numbers, as in `measure: {of: grade, is: ">= khá"}` (at least "fair").
+
+Levels, answers and dates are read by their measure, as in a table. A level's number is its *position* among
+the measure's levels, counted from 0.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +50,7 @@ class _Reader:
     problems: Problems
 
     def rewrite(self, value: Plain, path: PathKey) -> Plain:
+        """Return a part of the file with each `measure` condition in it rewritten; the facts have no conditions."""
         if isinstance(value, list):
             return [self.rewrite(item, (*path, number)) for number, item in enumerate(value)]
         if not isinstance(value, dict) or path == ("facts",):
@@ -55,35 +60,40 @@ class _Reader:
         return {key: self.rewrite(inner, (*path, key)) for key, inner in value.items()}
 
     def _comparison(self, comparison: dict[str, Plain], path: PathKey) -> dict[str, Plain]:
+        """Return a condition `{of: MEASURE, is: LIMITS}` with numbers as its limits; a malformed one is unchanged."""
         name = comparison.get("of")
         limits = comparison.get("is")
         if not isinstance(name, Scalar) or not isinstance(limits, Scalar):
             return comparison
-        measure = self.measures.get(name.text.partition("@")[0])
+        measure = self.measures.get(name.text.partition("@")[0])  # without its period
         if measure is None or limits.is_null or not limits.text.strip():
             return comparison
-        way = comparison.get("over")
-        is_sum = isinstance(way, Scalar) and way.text == "sum"  # a sum of levels is no level
+        over = comparison.get("over")  # how the periods of the year are combined
+        is_sum = isinstance(over, Scalar) and over.text == "sum"  # a sum of levels is no level
         with self.problems.collecting_errors(path):
             if measure.quantity.unit in UNITS_IN_WORDS and not is_sum:
                 band = Band.parse(limits.text, partial(self._limit, measure.quantity, path))
                 return comparison | {"is": Scalar(band.written(unambiguous_text))}
-            to_band(limits.text)  # no words are allowed here
+            to_band(limits.text)  # raises for words, which this measure does not have
         return comparison
 
     def _limit(self, quantity: Quantity, path: PathKey, text: str) -> Fraction:
-        """Return the number of a limit. A level's name comes first; any other number is a position."""
+        """Return the number of a limit that is a level, an answer or a date.
+
+        A level may be named by a number, such as "2". The name then wins, and any other number is a position.
+        """
         try:
             number = read_limit(text)
-        except NumberError:
+        except NumberError:  # words or a date
             return quantity.read(text)
         if quantity.unit is not Unit.LEVEL or undone("levels-by-name"):
             return number
         try:
             level = quantity.read(text)
-        except NumberError:
+        except NumberError:  # no level has this name
             self._check_position(quantity, path, text.strip(), number)
             return number
+        # The number names one level, and is also the position of another.
         if level != number and number in range(len(quantity.names)):
             other = quantity.names[int(number)]
             self.problems.add(NAME_AND_POSITION, path, name=text.strip(), other=other)
@@ -92,7 +102,7 @@ class _Reader:
     def _check_position(
         self, quantity: Quantity, path: PathKey, text: str, position: Fraction
     ) -> None:
-        """Warn of a position that is the number in another level's name, as 2 is in `mức 2`."""
+        """Warn of a position that is the number in another level's name, as 2 is in `mức 2` (level 2)."""
         named = {
             index: name
             for index, name in enumerate(quantity.names)

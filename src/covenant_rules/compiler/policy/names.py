@@ -1,4 +1,7 @@
-"""The facts of a year may call units, people, awards and ballots by their names."""
+"""Replace names by ids in the facts of `awards.yaml`, which may call units, people, awards and ballots by their titles.
+
+A field's type says what it names by a *mark*, as in `Annotated[str, "award"]`. A *path* is a place in the file.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +26,7 @@ MAX_PIECES = 6  # into which commas may cut one name
 
 def with_ids(shape: Awards, bloc: Bloc, problems: Problems) -> Awards:
     """Return *shape* with ids where its facts have names; an unknown name stays, to be reported as such."""
+    # The policy is not compiled yet, and this stand-in only serves to look up titles.
     policy = Policy(
         shape.covenant,
         rounded=True,
@@ -77,24 +81,29 @@ class _Resolver:
 
     def resolve(self, value: Any, kind: Any, path: PathKey) -> Any:
         """Return *value*, an object of the type *kind* or its plain values, with ids in place of names."""
-        inner = [argument for argument in get_args(kind) if argument is not type(None)]
         if value is None:
             return None
-        if len(inner) < len(get_args(kind)):
-            return self.resolve(value, inner[0], path)
-        if get_origin(kind) is Annotated:
-            return self._id_for(value, kind.__metadata__[0], path)
+        arguments = [argument for argument in get_args(kind) if argument is not type(None)]
+        is_optional = len(arguments) < len(get_args(kind))
+        if is_optional:
+            return self.resolve(value, arguments[0], path)
+        if get_origin(kind) is Annotated:  # a name
+            mark = kind.__metadata__[0]
+            return self._id_for(value, mark, path)
         if isinstance(value, tuple | list):
-            listed = self._whole_names(value, path) if inner[0] == Who else value
-            items = (self.resolve(item, inner[0], (*path, n)) for n, item in enumerate(listed))
-            return type(value)(items)
-        if kind is Text:
+            item_kind = arguments[0]
+            items = self._whole_names(value, path) if item_kind == Who else value
+            return type(value)(
+                self.resolve(item, item_kind, (*path, number)) for number, item in enumerate(items)
+            )
+        if kind is Text:  # a title, which names nothing
             return value
-        if isinstance(value, Mapping) and attrs.has(kind):
+        if isinstance(value, Mapping) and attrs.has(kind):  # an object as plain values
             fields = fields_by_key(kind)
             return {key: self.resolve(value[key], fields[key].type, (*path, key)) for key in value}
         if isinstance(value, Mapping):
-            return self._resolve_mapping(value, inner[0], inner[1], path)
+            key_kind, value_kind = arguments[0], arguments[1]
+            return self._resolve_mapping(value, key_kind, value_kind, path)
         if attrs.has(type(value)):
             changes = {
                 field.name: self.resolve(getattr(value, field.name), field.type, (*path, key))
@@ -119,6 +128,7 @@ class _Resolver:
     def _resolve_mapping(
         self, mapping: Mapping[str, Any], key_kind: Any, value_kind: Any, path: PathKey
     ) -> dict[str, Any]:
+        """Return *mapping* with ids in its keys and values, and report two keys that name the same thing."""
         resolved = {}
         for name, value in mapping.items():
             key = self.resolve(name, key_kind, (*path, name))
@@ -131,7 +141,10 @@ class _Resolver:
         return resolved
 
     def _keep_places(self, written: PathKey, resolved: PathKey, *, is_nested: bool) -> None:
-        """Let later checks, which know only the id, point to where the name stands."""
+        """Copy the place of the path *written* to the path *resolved*, and if *is_nested* all places under it.
+
+        Later checks know only the id, and can then still point to where the name stands.
+        """
         places = self.problems.places
         for marks in (places.keys, places.values):
             for path in list(marks) if is_nested else [written]:
@@ -139,6 +152,7 @@ class _Resolver:
                     marks.setdefault((*resolved, *path[len(written) :]), marks[path])
 
     def _id_for(self, name: str, mark: str, path: PathKey) -> str:
+        """Return the id that *name* stands for; an unknown name stays, and an ambiguous one is reported."""
         if mark == "earlier" and is_earlier_id(name):
             return name
         ids = self.names[mark].matches(name)
@@ -154,11 +168,13 @@ def _first_name(pieces: Sequence[str], known: UnitNames) -> tuple[str, int]:
     “Sở Văn hóa” and “Thể thao và Du lịch” are one name if a unit has it. Pieces that each name somebody stay apart.
     """
     ids = [known.matches(piece) for piece in pieces]
-    for count in range(len(pieces), 1, -1):
+    for count in range(len(pieces), 1, -1):  # the longest name first
         if all(len(matches) == 1 for matches in ids[:count]):
             break
         # A workbook has already put an id for a piece that is another unit's whole title.
-        titles = [known.titles[p].vi if p in known.titles else p for p in pieces[:count]]
+        titles = [
+            known.titles[piece].vi if piece in known.titles else piece for piece in pieces[:count]
+        ]
         name = ", ".join(titles)
         if known.matches(name):
             return name, count

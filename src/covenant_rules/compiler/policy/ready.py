@@ -1,4 +1,8 @@
-"""The ready conditions and quotas of sectors that an `awards.yaml` names, written out as ordinary ones."""
+"""Write out the ready conditions and quotas of sectors that an `awards.yaml` names, as if the file had them itself.
+
+A rule names a ready condition by `holds: SECTOR.NAME`, and a ready quota by `use`. This works on the file's plain
+values, before they are checked. An *alias* leads from the path of what is added to where the file names it.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from covenant_rules.compiler.covenant.measures import compile_source as read_source
+from covenant_rules.compiler.covenant.measures import compile_source
 from covenant_rules.compiler.covenant.ready import find_ready
 from covenant_rules.model.plain_converters import to_plain
 from covenant_rules.model.values import Plain, Scalar
@@ -33,8 +37,8 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
     own = awards.get("conditions", [])
     if not isinstance(own, list):
         return document
-    defined = {getattr(one.get("id"), "text", "") for one in own if isinstance(one, dict)}
-    taken: dict[str, PathKey] = {}
+    defined = {getattr(entry.get("id"), "text", "") for entry in own if isinstance(entry, dict)}
+    taken: dict[str, PathKey] = {}  # the ready conditions in use, with where each is first named
     for section in SECTIONS:
         rules = awards.get(section)
         if isinstance(rules, list):
@@ -42,6 +46,7 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
                 _expand_rule(rule, (section, number), defined, taken, scope)
                 for number, rule in enumerate(rules)
             ]
+    # Each of them becomes a named condition of the file.
     conditions = awards.get("conditions", [])
     assert isinstance(conditions, list)
     for name, path in taken.items():
@@ -57,13 +62,17 @@ def expand_awards(document: Document, scope: LineScope) -> Document:
 def _expand_rule(
     rule: Plain, path: PathKey, defined: set[str], taken: dict[str, PathKey], scope: LineScope
 ) -> Plain:
-    """Return a class or an award with its quota written out; the conditions that it names are *taken*."""
+    """Return a rule, such as a class or an award, with its ready quota written out and its legal sources cited.
+
+    The ready conditions that it names are added to *taken*, unless the file has *defined* that name itself.
+    """
     if not isinstance(rule, dict):
         return rule
     rule = dict(rule)
     _use_measures(rule.get("when"), (*path, "when"), scope)
     cited: list[Ready] = []
     for name, at in _held_conditions(rule.get("when"), (*path, "when")):
+        # A name without an installed sector is left to the ordinary check of names.
         if name in defined or "." not in name or scope.registry.sector_missing(name):
             continue
         ready = find_ready(name, Kind.CONDITION, at, scope)
@@ -85,6 +94,7 @@ def _expand_rule(
 
 
 def _expand_quota(quota: dict[str, Plain], ready: Ready, path: PathKey, scope: LineScope) -> Plain:
+    """Return *quota* with the keys of a ready quota; it may write neither those nor an amount itself."""
     for key in quota:
         if key in ready.definition or key in AMOUNTS:
             scope.problems.add(FIXED_BY_SOURCE, (*path, key), key=True, name=ready.id, setting=key)
@@ -98,10 +108,11 @@ def _use_measures(when: Plain | None, path: PathKey, scope: LineScope) -> None:
         name = name.partition("@")[0]
         is_new = name not in scope.measures and name not in scope.computed
         if is_new and scope.registry.measure(name) is not None:
-            read_source(Scalar(name), path, scope)
+            compile_source(Scalar(name), path, scope)  # this adds it to the scope
 
 
 def _held_conditions(when: Plain | None, path: PathKey) -> Iterator[tuple[str, PathKey]]:
+    """Yield each name under a `holds` in the conditions *when*, with the path of that key."""
     for value, at in _under("holds", when, path):
         if isinstance(value, Scalar):
             yield value.text, at

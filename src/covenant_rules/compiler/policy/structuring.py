@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 
@@ -30,15 +31,16 @@ def register_awards_hooks(converter: Converter) -> None:
     converter.register_structure_hook(policy.Places, lambda value, _: _places(value))
     converter.register_structure_hook(policy.Portion, lambda value, _: _portion(value))
     converter.register_structure_hook(Band, lambda value, _: _band(value))
-    quota = shape_hook(policy.Quota, converter)
+    structure_quota = shape_hook(policy.Quota, converter)
 
-    def limited(value: Plain, kind: Any) -> Any:
+    def quota_or_none(value: Plain, kind: Any) -> Any:
+        """Return a quota, or None for `{at_most: none}`, which means no limit."""
         match value:
             case {"at_most": Scalar(policy.NONE), **others} if not others:  # in quotes or not
                 return None
-        return quota(value, kind)
+        return structure_quota(value, kind)
 
-    converter.register_structure_hook(policy.Quota, limited)
+    converter.register_structure_hook(policy.Quota, quota_or_none)
 
 
 MEASURED_CONDITIONS = ("rank", "points", "percent", "weakest", "measure", "months", "without_bonus")
@@ -57,7 +59,7 @@ CONDITION_KINDS = (
 )
 
 
-def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (one case for each kind)
+def _condition(value: Plain) -> conditions.Condition:  # noqa: C901  (one case for each kind)
     """Return the condition that *value* writes, a pair of a kind and what it asks for.
 
     ```yaml
@@ -79,23 +81,14 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (o
         case "unit", part:
             return conditions.OfUnit(_condition(part))
         case "any" | "all", [_, *_] as parts:
-            read = tuple(map(_condition, parts))
-            return conditions.AnyOf(read) if kind == "any" else conditions.AllOf(read)
-        case "leader", Scalar("true" | "false" as said):
-            leads = conditions.Marked("leader", (conditions.ANY,))
-            return leads if said == "true" else conditions.Not(leads)
-        case "earlier", {"award": Scalar(award), **ways} if len(ways) == 1:
-            ((way, years),) = ways.items()
-            if way in ("running", "within") and re.fullmatch("[1-9]", _text(years)):
-                return conditions.Held(award, int(_text(years)), every=way == "running")
-        case "earlier", {"award": Scalar(award), "within": years, "times": times, **more}:
-            counts = (_text(times), _text(years))
-            if (
-                not more
-                and re.fullmatch("[1-9] [1-9]", " ".join(counts))
-                and counts[0] <= counts[1]
-            ):
-                return conditions.Held(award, int(counts[1]), every=False, times=int(counts[0]))
+            members = tuple(map(_condition, parts))
+            return conditions.AnyOf(members) if kind == "any" else conditions.AllOf(members)
+        case "leader", Scalar("true" | "false" as answer):
+            is_leader = conditions.Marked("leader", (conditions.ANY,))
+            return is_leader if answer == "true" else conditions.Not(is_leader)
+        case "earlier", {"award": Scalar(award), **counts}:
+            if (earlier := _earlier_award(award, counts)) is not None:
+                return earlier
         case "rank" | "points" | "months" | "without_bonus", Scalar() as band:
             return conditions.Measured(kind, _band(band))
         case "measure", {"of": Scalar(name), "over": Scalar(way), "is": band, **more} if not more:
@@ -106,18 +99,40 @@ def _condition(value: Plain) -> conditions.Condition:  # noqa: C901, PLR0912  (o
             **more,
         } if not more:
             return conditions.Measured(kind, text_of(band), node)
-        case _, named if kind in NAMED_CONDITIONS:
-            names = named if isinstance(named, list) else [named]
-            texts = tuple(
-                text for one in names if (text := _text(one).strip()) not in ("", "…", "null")
-            )
-            if texts and len(texts) == len(names):
-                return conditions.Marked(kind, texts)
-    near = did_you_mean(kind, CONDITION_KINDS)
-    raise SpecError(diagnostic("E877", kinds=", ".join(CONDITION_KINDS), suggestion=near))
+        case _, written if kind in NAMED_CONDITIONS:
+            if names := _names(written):
+                return conditions.Marked(kind, names)
+    nearest = did_you_mean(kind, CONDITION_KINDS)
+    raise SpecError(diagnostic("E877", kinds=", ".join(CONDITION_KINDS), suggestion=nearest))
+
+
+def _earlier_award(award: str, counts: Mapping[object, object]) -> conditions.Held | None:
+    """Return the condition that somebody had *award* in earlier years, or None if *counts* is malformed.
+
+    `{running: 3}` asks for it in each of the last three years, `{within: 3}` in one of them, and
+    `{within: 3, times: 2}` in two. Each number goes from 1 to 9.
+    """
+    if not all(re.fullmatch("[1-9]", _text(count)) for count in counts.values()):
+        return None
+    numbers = {key: int(_text(count)) for key, count in counts.items()}
+    if numbers.keys() == {"running"}:
+        return conditions.Held(award, numbers["running"], every=True)
+    if numbers.keys() == {"within"}:
+        return conditions.Held(award, numbers["within"], every=False)
+    if numbers.keys() == {"within", "times"} and numbers["times"] <= numbers["within"]:
+        return conditions.Held(award, numbers["within"], every=False, times=numbers["times"])
+    return None
+
+
+def _names(written: Plain) -> tuple[str, ...]:
+    """Return one name or a list of them as a tuple; it is empty if any of them is blank or no text."""
+    items = written if isinstance(written, list) else [written]
+    names = tuple(_text(item).strip() for item in items)
+    return () if any(name in ("", "…", "null") for name in names) else names
 
 
 def _over_the_year(measure: str, way: str) -> str:
+    """Return the name of a measure that is combined over the year's periods, such as `late@:sum`."""
     if way not in conditions.WAYS_OVER_THE_YEAR:
         raise SpecError(
             unknown_name_diagnostic("E216", None, word=way, words=conditions.WAYS_OVER_THE_YEAR)

@@ -1,0 +1,96 @@
+"""Check the classes of `awards.yaml`: every total should lead to one class, and every class should be reachable.
+
+Each class has a *band* of points, such as `70 ..< 90`; its *limits* are the numbers at the ends. Classes are tried
+in their order, so the first one that holds a total counts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+from typing import TYPE_CHECKING
+
+from covenant_rules.awards.top_class import ABOVE_EVERY_CLASS, top_of_classes
+from covenant_rules.awards.words import condition_text
+from covenant_rules.compiler.policy.class_coverage import find_gaps
+from covenant_rules.compiler.policy.context import Context
+from covenant_rules.formula.quantity import ANY
+from covenant_rules.formula.table import Band, Coverage, Row, Table, coverage
+from covenant_rules.model.conditions import AllOf
+from covenant_rules.model.policy import ClassRule
+from covenant_rules.scoring.possible_points import can_exceed
+from covenant_rules.text.language import exact_text
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.documents.problems import Problems
+
+POINTS_WITHOUT_CLASS = "E874"
+UNREACHABLE_CLASS = "E875"
+UNIT_WITHOUT_CLASS = "W874"
+OVERLAPPING_CLASSES = "W875"
+
+
+def check_classes(context: Context) -> None:
+    """Report classes that nobody can reach, points that belong to no class or to two, and units that get no class."""
+    policy, problems = context.policy, context.problems
+    classes = policy.classes
+    limits = sorted({limit for rule in classes for limit in rule.points.limits})
+    if not limits:
+        return
+    # As the rows of a table, the classes can be checked like the bands of a rule.
+    table = Table(("points",), tuple(Row((rule.points,), Fraction(0)) for rule in classes))
+    covered = coverage(table, {"points": ANY}, in_order=True)
+    reached_otherwise = {policy.vetoed, *map(policy.below, classes)}  # by a veto, or by moving down
+    for number in covered.idle:
+        if classes[number].id not in reached_otherwise:
+            problems.add(UNREACHABLE_CLASS, ("classes", number, "points"), name=classes[number].id)
+    _check_uncovered_points(classes, limits, covered, problems)
+    _check_overlaps(classes, problems)
+    top = top_of_classes(policy)
+    if top is not None and can_exceed(context.bloc, top.limit):
+        problems.add(ABOVE_EVERY_CLASS, top.path, points=top.limit)
+
+    # The search for units without a class needs a policy without errors, such as a cycle.
+    if any(problem.code.startswith("E") for problem in problems.found):
+        return
+    ranked = sum(registration.ranked for registration in context.bloc.registrations)
+    for gap in find_gaps(policy, ranked):
+        description = condition_text(policy, AllOf(gap.unit))
+        problems.add(UNIT_WITHOUT_CLASS, ("classes", gap.number, "points"), unit=description)
+
+
+def _check_uncovered_points(
+    classes: Sequence[ClassRule], limits: Sequence[Fraction], covered: Coverage, problems: Problems
+) -> None:
+    """Report the first range of points that no class holds, at the class that ends just below it, else the last."""
+    # Points above the highest limit need no class, nor do those under a lowest limit of 0 or less.
+    needed = Band(None if limits[0] > 0 else limits[0], limits[-1])
+    uncovered = next((points for (points,) in covered.uncovered if needed.holds(points)), None)
+    if uncovered is None:
+        return
+    low = max((limit for limit in limits if limit <= uncovered), default=None)
+    high = min(limit for limit in limits if limit >= uncovered)
+    gap = Band(low, high, low == uncovered, high == uncovered)
+    ending_below = (number for number, rule in enumerate(classes) if rule.points.high == low)
+    path = ("classes", next(ending_below, len(classes) - 1), "points")
+    problems.add(POINTS_WITHOUT_CLASS, path, points=gap.written(exact_text))
+
+
+def _check_overlaps(classes: Sequence[ClassRule], problems: Problems) -> None:
+    """Warn of points that two classes claim; a class without an upper limit is meant to take what is left."""
+    for number, rule in enumerate(classes):
+        for above in classes[:number]:
+            if rule.points.high is None or above.points.low is None:
+                continue
+            samples = ANY.probes([*rule.points.limits, *above.points.limits])
+            shared = [
+                value for value in samples if rule.points.holds(value) and above.points.holds(value)
+            ]
+            if shared:
+                problems.add(
+                    OVERLAPPING_CLASSES,
+                    ("classes", number, "points"),
+                    points=exact_text(shared[0]),
+                    first=above.id,
+                    second=rule.id,
+                )

@@ -1,0 +1,79 @@
+"""The references in `awards.yaml`: names that stand for something else, such as an award, a ballot or a unit.
+
+The *sort* of a reference says what it must name. In the model it is the annotation of a field's type, as in
+`Annotated[str, "award"]`; in a condition it follows from the condition's kind.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, Annotated, Any, get_args, get_origin
+
+import attrs
+from attrs import frozen
+
+from covenant_rules.compiler.structuring import fields_by_key
+from covenant_rules.model import conditions
+from covenant_rules.model.policy import Base
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.documents.problems import PathKey
+
+# The sort that a kind of condition refers to, where it is not called like the kind itself.
+_SORT_BY_CONDITION = {"reported": "report", "passed": "ballot", "holds": "condition"}
+# What `of` names in a condition on a number; for the other kinds it is a "node", a content or criterion.
+_SORT_BY_NUMBER = {"weakest": "level", "measure": "measure"}
+
+
+@frozen
+class Reference:
+    """A *name* that must stand for something of a *sort*.
+
+    It is written at *path*. In a condition, *path* is that of the whole condition, and *key* the name's key inside it.
+    """
+
+    sort: str
+    name: str
+    path: PathKey
+    key: str = ""
+
+
+def references_in(value: Any, value_type: Any, path: PathKey) -> Iterator[Reference]:
+    """Yield every reference in *value*, a part of the model, by walking it together with its declared type."""
+    if value is None:
+        return
+    arguments = [argument for argument in get_args(value_type) if argument is not type(None)]
+    is_optional = len(arguments) < len(get_args(value_type))
+    is_stated = getattr(value_type, "__metadata__", ()) == ("stated",)  # `Stated[…]` is no sort
+    if isinstance(value, conditions.Condition):
+        yield from _references_in_condition(value, path)
+    elif isinstance(value, Base):  # the base of a quota, such as `class tot, kha`
+        yield from (Reference(value.kind, name, path) for name in value.names)
+    elif is_optional or is_stated:
+        yield from references_in(value, arguments[0], path)
+    elif get_origin(value_type) is Annotated:
+        yield Reference(value_type.__metadata__[0], value, path)
+    elif isinstance(value, tuple):
+        for number, item in enumerate(value):
+            yield from references_in(item, arguments[0], (*path, number))
+    elif isinstance(value, Mapping):
+        for key, item in value.items():
+            yield from references_in(key, arguments[0], (*path, key))
+            yield from references_in(item, arguments[1], (*path, key))
+    elif attrs.has(type(value)):
+        for key, field in fields_by_key(type(value)).items():
+            yield from references_in(getattr(value, field.name), field.type, (*path, key))
+
+
+def _references_in_condition(condition: conditions.Condition, path: PathKey) -> Iterator[Reference]:
+    for part in conditions.walk_condition(condition):
+        match part:
+            case conditions.Marked(kind, names) if kind != "leader":  # `leader` names nothing
+                sort = _SORT_BY_CONDITION.get(kind, kind)
+                yield from (Reference(sort, name, path, kind) for name in names)
+            case conditions.Held(award):  # an award of earlier years
+                yield Reference("earlier", award, path, "award")
+            case conditions.Measured("months"):  # it has no name, but needs the dates of the year
+                yield Reference("months", "", path)
+            case conditions.Measured(kind, _, str(name)):
+                yield Reference(_SORT_BY_NUMBER.get(kind, "node"), name, path, "of")
