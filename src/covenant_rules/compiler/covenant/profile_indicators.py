@@ -2,6 +2,7 @@
 
 A *profile* is a sector's list of fillings for slots. Sectors and records hold each entry written out as lines.
 But a slot with one rule for all units takes only an indicator and its target, so these must be found again.
+`Indicator.of_line` reads a figure, its direction and its settings (`defaults`) from a line, if that has such a form.
 """
 
 from __future__ import annotations
