@@ -3,12 +3,13 @@
 In the covenant's formula, what the party has signed becomes a constant, and the rest stays *open*:
 
 - *figures*, named `measure` or `measure@period`;
-- *supposed* values, which a registration has yet to give, such as a target or one of its `BUILT_IN_MEASURES`, like the days late;
+- *supposed* values, which a registration has yet to give, such as a target or one of its `BUILT_IN_MEASURES`,
+  like the days late;
 - *aggregates* over the bloc, such as `bloc:mean:late`; the unit's own value in one is its *share*;
 - *marks*, the special rows of a report, such as an exemption or a rejection. Each is a symbol that is 1 or 0.
 
-`split_variable_name` splits a symbol's name into its role and its key; a plain figure has the role None. A line is *absent* if a
-missing or rejected figure makes it give and take nothing.
+`split_variable_name` splits a symbol's name into its role and its key; a plain figure has the role None.
+A line is *absent* if a missing or rejected figure makes it give and take nothing.
 """
 
 from __future__ import annotations
