@@ -138,7 +138,7 @@ def test_a_unit_that_left_stays_in_the_log_only(bloc):
     assert [result.unit for result in head.verified()] == ["xa-b", "xa-c"]
     assert head.get("votes").form()[1]["xa-b:suy-ton"] == "2"
     assert clerk.get().url.startswith("/welcome")
-    assert "xa-a, Số cây đã trồng: 1500" in head.get("history").text
+    assert "xa-a, Số cây đã trồng: 1.500" in head.get("history").text
     head.submit(head.submit("setup/units", {"names": "Xã A"}))
     assert (bloc.total("xa-a"), Figure.objects.count()) == (None, figures)
 

@@ -46,7 +46,9 @@ def test_a_province_ranks_the_units_of_its_blocs(board, tmp_path):
     assert province.awards() == {"van-phong": "co", "van-phong-khoi-2": "co"}
     assert "đến từ một khối khác" in board.submit("setup/units/so-a", {"remove": "on"}).text
     publish(board, province)
-    assert board.get("/board").text.count("1. Văn phòng (80)") == 2
+    leaders = board.get("/board").text
+    assert "1. Văn phòng (80,00)" in leaders
+    assert "1. Văn phòng (80,0000)" in leaders, "the province rounds to four decimals"
     assert board.get("/board?paper=1").status == 200
     board.export().extractall(tmp_path / "export")
     assert cr.score(cr.load(tmp_path / "export"))["so-b"].total == 60

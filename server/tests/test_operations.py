@@ -151,7 +151,7 @@ def test_the_data_of_version_0_1_migrate_whole(installation):
     public = Remote(server.url)
     published = tuple(public.get(f"results/1/{part}").content for part in ("record", "page", "minutes"))
     assert published == before["publication"][0][1:4]
-    assert "Xã B 91,5 Xuất sắc Cờ thi đua" in public.get("results/1").text
+    assert "Xã B 91,50 Xuất sắc Cờ thi đua" in public.get("results/1").text
     server.enter("xa-c").fill("xa-c", {"models": "2"}, "bổ sung")
     head = server.enter("@head")
     head.approve("xa-c")
