@@ -1,4 +1,4 @@
-"""A large table of Arrow, turned into text a block at a time."""
+"""Give a large Arrow table to `LongTable` as blocks of text cells, just as `csv_blocks` gives a CSV file."""
 
 from __future__ import annotations
 
@@ -43,35 +43,45 @@ class ArrowBlocks:
             yield Block(lines, [_texts(column) for column in rows.columns], {})
 
     def grid(self, numbers: Iterable[int]) -> Grid:
-        """Return the table of some rows, as `read_arrow` would have them."""
+        """Return a grid of the header and the rows with these *numbers*, as `read_arrow` would read them."""
         rows = {0: self._table.column_names}
-        for number in sorted(filter(None, numbers)):
+        for number in sorted(number for number in numbers if number != 0):
             rows[number] = [column[number - 1].as_py() for column in self._table.columns]
         return Grid(self.shown, rows)
 
 
 def _texts(column: Any) -> Sequence[str]:
-    """Return the cells of a column as text; each distinct one is converted once."""
+    """Return the cells of an Arrow column as text, converting each distinct value once."""
     try:
         encoded = column.combine_chunks().dictionary_encode()
     except (NotImplementedError, ValueError) as error:
         raise IrregularError from error
+    # Each cell is now an index into the dictionary of distinct values, or None if it is empty.
     indexes = encoded.indices.to_pylist()
-    distinct = {None: ""}
-    for index in set(indexes) - {None}:  # a dictionary from before may be that of the whole table
-        distinct[index] = _text(encoded.dictionary[index].as_py())
-    return list(map(distinct.__getitem__, indexes))
+    text_by_index = {None: ""}
+    # A column that was encoded already may bring the dictionary of the whole table, so only used values are taken.
+    for index in set(indexes) - {None}:
+        text_by_index[index] = _text(encoded.dictionary[index].as_py())
+    return list(map(text_by_index.__getitem__, indexes))
 
 
 def _text(value: object) -> str:
+    """Return a cell as text that is read back as the same value.
+
+    A number never gets exactly three decimals, since its point could then be taken for a separator of thousands.
+
+    >>> _text(2.125), _text(Decimal("2.500")), _text(Decimal("3.00")), _text(None)
+    ('2.1250', '2.5', '3', '')
+    """
     if value is None or isinstance(value, str):
         return value or ""
     text = f"{value:f}" if isinstance(value, Decimal) else plain_text(value)
     if text is None:
         raise IrregularError
     whole, _, decimals = text.partition(".")
-    if isinstance(value, Decimal) or len(decimals) == DIGITS_PER_GROUP:
-        # A point before three digits could be taken for a separator of thousands.
-        decimals = decimals.rstrip("0")
-        return f"{whole}.{decimals}{'0' * (len(decimals) == DIGITS_PER_GROUP)}".removesuffix(".")
-    return text
+    if not isinstance(value, Decimal) and len(decimals) != DIGITS_PER_GROUP:
+        return text
+    decimals = decimals.rstrip("0")
+    if len(decimals) == DIGITS_PER_GROUP:
+        decimals += "0"
+    return f"{whole}.{decimals}" if decimals else whole

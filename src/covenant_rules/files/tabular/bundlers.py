@@ -1,6 +1,12 @@
-"""The rows of one unit, read a column at a time into one `Bundle`: its figures, or the sums of its tasks.
+"""Gather the rows of one unit in a long table into one `Bundle`: its figures, or the sums of its tasks.
 
-Only what is plain is taken here. Anything else raises `NotPlainError`, and the ordinary reader gets the unit's rows.
+This is a shortcut for large files. It works on whole slices of columns, and parses each distinct text once.
+It takes only *plain* cells, which are valid and need no warning. Any other raises `NotPlainError`, and then
+the ordinary reader gets all rows of that unit. A *key* is a measure's id with its period, such as `ho_so@h1`.
+
+A list of tasks comes to five `SUMS`: assigned, done, undone, good and timely. They are *packed* into one integer,
+`SUM_BITS` bits for each and the first sum lowest, so that a task costs one addition. A task's *weight* is what it
+adds to that integer.
 """
 
 from __future__ import annotations
@@ -36,9 +42,9 @@ from covenant_rules.model.terms import TaskList
 from covenant_rules.text.diagnostics import NumberError
 from covenant_rules.text.memo import MemoizedFunction
 
-WEIGHT_SCALE = 10**6  # of coefficients
-# The five sums of a list are parts of one integer, so that a task costs one addition.
+WEIGHT_SCALE = 10**6  # makes a whole number of a coefficient with up to six decimals
 SUM_BITS = 128
+_MAX_ROWS_BITS = 32  # no file has 2**32 rows
 
 
 class NotPlainError(Exception):
@@ -47,19 +53,27 @@ class NotPlainError(Exception):
 
 @define
 class UnitRows:
-    """What the rows of one unit at one stage have given so far."""
+    """What the rows of one unit at one stage have given so far.
+
+    Attributes:
+        lines: the line of each row in the file.
+        values, notes: the figures and their notes, by key.
+        sums: the packed sums of each list of tasks.
+        first_lines: the line of the first task of each list in *sums*.
+        tasks: a hash of each task, to notice one that stands twice.
+    """
 
     lines: array[int] = field(factory=partial(array, "I"))
     is_plain: bool = True
     values: dict[str, Fraction] = field(factory=dict)
     notes: dict[str, str] = field(factory=dict)
     sums: dict[_List, int] = field(factory=dict)
-    first_lines: array[int] = field(factory=partial(array, "I"))  # of each list in *sums*
-    tasks: array[int] = field(factory=partial(array, "q"))  # a hash of each
+    first_lines: array[int] = field(factory=partial(array, "I"))
+    tasks: array[int] = field(factory=partial(array, "q"))
 
 
 class FigureBundler:
-    """Takes rows with a measure and its value."""
+    """Bundles rows that each hold one figure, such as `an-binh,ho_so,95`."""
 
     lists_tasks = False
 
@@ -74,29 +88,31 @@ class FigureBundler:
         self._notes = MemoizedFunction(_plain_note)
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, _line: int) -> None:
-        """Take neighbouring *rows* of *unit*."""
+        """Add the figures and notes in neighbouring *rows* to *unit*."""
         try:
             keys = list(map(self._keys.__getitem__, columns[self._measure_column - 1][rows]))
-        except KeyError as error:
+        except KeyError as error:  # a title, a special row or a typo instead of a key
             raise NotPlainError from error
         parsers = map(self._parsers.__getitem__, keys)
         numbers = list(map(call, parsers, columns[self.column - 1][rows]))
+        # A parser gives None for a value that is not plain. Types compare faster than fractions.
         if NoneType in set(map(type, numbers)):
             raise NotPlainError
         unit.values.update(zip(keys, numbers, strict=True))  # type: ignore[arg-type]
         if self._note_column is not None:
             notes = map(self._notes.__getitem__, columns[self._note_column - 1][rows])
-            unit.notes.update(filter(itemgetter(1), zip(keys, notes, strict=True)))
+            filled_notes = filter(itemgetter(1), zip(keys, notes, strict=True))
+            unit.notes.update(filled_notes)
 
     def finish(self, unit: UnitRows) -> Callable[[], Iterable[FigurePosition]]:
-        """Complete the values of *unit*, and return what gives their positions."""
-        if len(unit.values) < len(unit.lines):  # a figure stands twice
+        """Check that *unit* gave each figure once, and return a function that yields where they stand."""
+        if len(unit.values) < len(unit.lines):
             raise NotPlainError
         return partial(_positions, tuple(unit.values), unit.lines, self.column)
 
 
 def _plain_note(text: str) -> str:
-    if text.strip().isdigit():  # a decimal comma may have parted a number
+    if text.strip().isdigit():  # `95,5` may have been split into the value 95 and the note 5
         raise NotPlainError
     return cell_text(text)
 
@@ -107,7 +123,13 @@ def _positions(keys: Sequence[str], lines: Iterable[int], column: int) -> Iterat
 
 @define(eq=False)
 class _List:
-    """One list in one period: the keys of its sums, what a task adds to them, and what makes a figure of each."""
+    """One list of tasks in one period.
+
+    Attributes:
+        keys: the key of each of its five sums.
+        weights: gives the weight of a task from its five numbers as they are written.
+        figures: for each sum, gives the figure from its unpacked integer.
+    """
 
     keys: Sequence[str]
     weights: MemoizedFunction[tuple[str, ...], int]
@@ -115,7 +137,12 @@ class _List:
 
 
 class TaskBundler:
-    """Takes rows that are tasks."""
+    """Bundles rows that each hold one task, with its coefficient and its four counts.
+
+    Attributes:
+        column: the column of the task's name.
+        run_columns: the columns of the list and the period, which are the same in all rows of one `add`.
+    """
 
     lists_tasks = True
 
@@ -138,64 +165,72 @@ class TaskBundler:
         self._figures: dict[tuple[Quantity, int], MemoizedFunction[int, Fraction]] = {}
 
     def add(self, unit: UnitRows, columns: Columns, rows: slice, line: int) -> None:
-        """Take neighbouring *rows* of one list of *unit*, the first of which stands on *line*."""
-        written = tuple([columns[column - 1][rows.start] for column in self.run_columns])
-        own = self._lists_as_written[written]
-        numbers = zip(*map(itemgetter(rows), self._numbers(columns)), strict=True)
-        weights = list(map(own.weights.__getitem__, numbers))
+        """Add the tasks in neighbouring *rows* of one list to the sums of *unit*; the first stands on *line*."""
+        list_and_period = tuple([columns[column - 1][rows.start] for column in self.run_columns])
+        task_list = self._lists_as_written[list_and_period]
+        number_columns = map(itemgetter(rows), self._numbers(columns))
+        numbers_by_task = zip(*number_columns, strict=True)
+        weights = list(map(task_list.weights.__getitem__, numbers_by_task))
         names = map(self._names.__getitem__, columns[self.column - 1][rows])
-        unit.tasks.extend(map(hash, zip(repeat(own), names, weights)))
+        unit.tasks.extend(map(hash, zip(repeat(task_list), names, weights)))
         if self._note_column is not None:
+            # The notes are not kept. Looking one up raises if it is not plain.
             set(map(self._notes.__getitem__, columns[self._note_column - 1][rows]))
-        if own not in unit.sums:
+        if task_list not in unit.sums:
             unit.first_lines.append(line)
-        unit.sums[own] = sum(weights, unit.sums.get(own, 0))
+        unit.sums[task_list] = sum(weights, unit.sums.get(task_list, 0))
 
     def finish(self, unit: UnitRows) -> Callable[[], Iterable[FigurePosition]]:
-        """Complete the values of *unit*, and return what gives their positions."""
-        if len(set(unit.tasks)) < len(unit.tasks):  # a task may stand twice
+        """Unpack the sums of *unit* into its values, and return a function that yields where they stand."""
+        if len(set(unit.tasks)) < len(unit.tasks):  # equal hashes: a task may stand twice
             raise NotPlainError
-        mask = 2**SUM_BITS - 1
-        for own, sums in unit.sums.items():
-            rest = sums
-            for key, figures in zip(own.keys, own.figures, strict=True):
-                unit.values[key] = figures[rest & mask]
-                rest >>= SUM_BITS
+        lowest_sum_mask = 2**SUM_BITS - 1
+        for task_list, packed_sums in unit.sums.items():
+            remaining = packed_sums
+            for key, figure_by_sum in zip(task_list.keys, task_list.figures, strict=True):
+                unit.values[key] = figure_by_sum[remaining & lowest_sum_mask]
+                remaining >>= SUM_BITS
         return partial(_positions_of_sums, tuple(unit.values), unit.first_lines, self.column)
 
     def _list(self, texts: tuple[str, ...]) -> _List:
+        """Return the list that a row names by its *texts* in the columns of the list and the period."""
         written: dict[str, object] = dict(zip(self._list_roles, texts, strict=True))
         lists = self._vocabulary.covenant.tasks
         name = resolve_list_id(cell_text(written.pop(LIST, "")), lists)
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
-        if name is None or facts is None:
+        if name is None or facts is None:  # an unknown list or period
             raise NotPlainError
         if (name, facts.period) not in self._lists:
             self._lists[name, facts.period] = self._new_list(name, facts.period, lists[name])
         return self._lists[name, facts.period]
 
     def _new_list(self, name: str, period: str, rules: TaskList) -> _List:
+        """Return the list *name* in a *period*, sharing what other lists and periods have parsed already."""
         keys = [id_at_period(f"{name}.{part}", period or None) for part in SUMS]
         measures = self._vocabulary.measures
         if not all(key in measures for key in keys):
             raise NotPlainError
+        # The sums are whole numbers: coefficients are scaled by the first factor, and `task_counts` by the others.
         scale = WEIGHT_SCALE * 100 * rules.each_fault.denominator
         figures = []
         for key in keys:
             quantity = measures[key].quantity
-            fresh = MemoizedFunction(partial(_figure, quantity, scale))
-            figures.append(self._figures.setdefault((quantity, scale), fresh))
+            figure_by_sum = MemoizedFunction(partial(_figure, quantity, scale))
+            figures.append(self._figures.setdefault((quantity, scale), figure_by_sum))
         weights = self._weights.setdefault(name, MemoizedFunction(partial(self._weight, rules)))
         return _List(keys, weights, figures)
 
     def _weight(self, rules: TaskList, numbers: tuple[str, ...]) -> int:
-        counts = task_counts(*map(self._counts.__getitem__, numbers[1:]), rules=rules)
-        weight = self._coefficients[numbers[0]]
-        if weight * max(counts) >> (SUM_BITS - 32):  # no file has 2**32 rows
+        """Return what one task adds to the packed sums; *numbers* are its coefficient and its four counts."""
+        coefficient_text, *count_texts = numbers
+        counts = task_counts(*map(self._counts.__getitem__, count_texts), rules=rules)
+        coefficient = self._coefficients[coefficient_text]
+        may_overflow_into_next_sum = coefficient * max(counts) >> (SUM_BITS - _MAX_ROWS_BITS)
+        if may_overflow_into_next_sum:
             raise NotPlainError
         packed = 0
         for count in reversed(counts):
-            packed = packed << SUM_BITS | weight * count
+            packed = (packed << SUM_BITS) | (coefficient * count)
         return packed
 
 
@@ -207,6 +242,7 @@ def _task_name(text: str) -> str:
 
 
 def _whole_number(quantity: Quantity, scale: int, text: str) -> int:
+    """Return the number in *text* times *scale*; it is plain only if that is a whole number."""
     if not cell_text(text):
         raise NotPlainError
     try:
@@ -230,4 +266,5 @@ def _figure(quantity: Quantity, scale: int, total: int) -> Fraction:
 def _positions_of_sums(
     keys: Sequence[str], lines: Sequence[int], column: int
 ) -> Iterator[FigurePosition]:
+    """Return the position of each sum, which is the first task of its list; *lines* has one for each list."""
     return _positions(keys, (line for line in lines for _ in SUMS), column)

@@ -1,4 +1,8 @@
-"""What the text above a table, or the name of its worksheet or file, says of all its figures."""
+"""Read a table's *caption*: what the text above it, or the name of its worksheet or file, says of all its figures.
+
+`Đơn vị: Xã An Bình` (unit: An Bình commune) says whose they are, and `ĐVT: triệu đồng` that they are in millions.
+A *stated* name is one that stands behind such a label. The *stem* is the file's name without its suffix.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +21,7 @@ from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import usual_stage
 
+# Names of worksheets that name no unit: `Sheet1`, `Trang tính 2`, `Báo cáo` (report).
 _UNNAMED_SHEET = re.compile(
     r"(sheet|trang[ _]?(tính)?|bảng|biểu|table|báo cáo|phụ lục|mẫu|kết quả|tổng hợp|data|số liệu)? ?\d*",
     re.IGNORECASE,
@@ -26,17 +31,22 @@ _UNNAMED_SHEET = re.compile(
 def read_caption(
     grid: Grid, rows: Sequence[int], vocabulary: Vocabulary, *, has_one_unit: bool = True
 ) -> Figures:
-    """Return the unit, period, stage and unit of money of a table that stands under *rows*."""
+    """Return the unit, period, stage and unit of money that the title *rows* and the names of a *grid* give.
+
+    *has_one_unit* says that the table itself names no units, so that its caption must.
+    """
     lines = [clean_name(line) for text in _texts(grid, rows) for line in text.splitlines()]
     sheet = grid.sheet.name if grid.sheet else ""
     stem = PurePath(grid.file).stem.replace("_", " ")
-    names = [line.rpartition(":")[2].strip() for line in lines]
-    periods = set(filter(None, map(vocabulary.period, [*names, sheet, stem])))
-    stated_units = (money_unit(line) or stated_unit(line) for line in reversed(lines))
+    # Of `Kỳ báo cáo: Quý I` (period: first quarter) this is `Quý I`.
+    without_labels = [line.rpartition(":")[2].strip() for line in lines]
+    periods = set(filter(None, map(vocabulary.period, [*without_labels, sheet, stem])))
+    # The line nearest to the table decides.
+    units_of_measure = (money_unit(line) or stated_unit(line) for line in reversed(lines))
     stated_names = _stated_names(lines)
     stage = usual_stage(sheet) or ""
     if stage and vocabulary.unit(sheet) and not undone("stage-is-no-unit"):
-        # One name does not give both the commune and the stage.
+        # The worksheet's name is both a commune, Thống Nhất, and a stage, `Thống nhất` (agreed). It means only one.
         if is_capitalised(sheet) and has_one_unit:
             stage = ""
         elif stated_names:
@@ -46,39 +56,50 @@ def read_caption(
         is_unit_stated=bool(stated_names),
         period=periods.pop() if len(periods) == 1 else "",
         stage=stage,
-        unit_of_measure=next(filter(None, stated_units), ""),
+        unit_of_measure=next(filter(None, units_of_measure), ""),
     )
 
 
 def _texts(grid: Grid, rows: Sequence[int]) -> Iterator[str]:
+    """Yield the paragraphs above a Word table, and then each of *rows* with a line for each cell."""
     yield grid.caption
     for row in rows:
         texts = [grid.text(row, column) for column in grid.filled_columns(row)]
-        # A label and its answer may stand in two cells.
+        # A label and its answer may stand in two cells: `Đơn vị:` and `Xã An Bình`.
         yield "\n".join(texts).replace(":\n", ": ")
 
 
 def _stated_names(lines: Sequence[str]) -> list[str]:
-    """Return the person and the unit that lines such as `Đơn vị: …` name."""
-    stated = {}
+    """Return the person and the unit that *lines* name behind a label, in that order.
+
+    `Đơn vị` (unit) also labels a unit of measure, which is no name.
+
+    >>> _stated_names(["Đơn vị: Xã An Bình", "Đơn vị: triệu đồng", "Họ và tên: ……"])
+    ['Xã An Bình']
+    """
+    name_by_role = {}
     for line in lines:
         label, _, answer = line.partition(":")
         name = answer.strip(" .…")
         if name and not (stated_unit(line) or money_unit(name)):
-            stated[column_role(label)] = name
-    return [stated[role] for role in (PERSON, UNIT) if role in stated]
+            name_by_role[column_role(label)] = name
+    return [name_by_role[role] for role in (PERSON, UNIT) if role in name_by_role]
 
 
 def _unit(
-    names: Sequence[str], lines: Sequence[str], sheet: str, stem: str, vocabulary: Vocabulary
+    stated_names: Sequence[str], lines: Sequence[str], sheet: str, stem: str, vocabulary: Vocabulary
 ) -> str:
     """Return whose table it is; empty where nothing says so, or two places disagree."""
     if not vocabulary.unit_titles:
-        is_unnamed = (
+        # No units are registered, so any name will do: a stated one, else the worksheet's, else the file's.
+        sheet_names_no_unit = (
             _UNNAMED_SHEET.fullmatch(sheet) or usual_stage(sheet) or vocabulary.period(sheet)
         )
-        return next(iter(names), stem if is_unnamed else sheet)
-    if names and not any(map(vocabulary.unit, names)):
-        return names[0]
-    units = set(filter(None, map(vocabulary.unit, [*(names or lines), sheet, stem])))
+        if stated_names:
+            return stated_names[0]
+        return stem if sheet_names_no_unit else sheet
+    if stated_names and not any(map(vocabulary.unit, stated_names)):
+        return stated_names[0]  # it is not registered, and is refused later under this name
+    candidates = [*(stated_names or lines), sheet, stem]
+    units = set(filter(None, map(vocabulary.unit, candidates)))
     return units.pop() if len(units) == 1 else ""

@@ -1,4 +1,9 @@
-"""Cells: one reported value with its location, whatever file it came from."""
+"""Cells: one reported value with its location, whatever file it came from.
+
+A *key* says what a value is: a measure (`ho_so`), a measure in a period (`ho_so@h1`), or a special row
+(`waiver:1.2/1`). The word before the colon of a special row is its *mark*. Rows and columns count from 1.
+A *plain* figure is valid as it stands and needs no warning, so many of them can travel together in one cell.
+"""
 
 from __future__ import annotations
 
@@ -11,21 +16,21 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.text.diagnostics import LONGEST_NAME, Span
 
+# The headers of columns, as programs write them.
 UNIT, STAGE, MEASURE, VALUE, NOTE = "unit", "stage", "measure", "value", "note"
 TASK = "task"  # a table with this column lists tasks
 BLOC = "bloc"
-# What a report says of a criterion, a line or a measure, beside its values.
+# The marks of special rows: what a report says of a criterion, a line or a measure, beside its values.
 STATED, WAIVER, NOT_APPLICABLE, INVALID = "points", "waiver", "not_applicable", "invalid"
-SELF_SCORE = (
-    "self_score"  # the points that a unit gives itself: held against its evidence, never counted
-)
+# The points that a unit gives itself. They are compared with what its figures earn, and never counted.
+SELF_SCORE = "self_score"
 AGREED = "agreed"  # points that a meeting agreed on, whatever the covenant gives
 MARKS = (STATED, AGREED, WAIVER, NOT_APPLICABLE, INVALID, SELF_SCORE)
 LONG_TABLE_COLUMNS = (UNIT, MEASURE, VALUE)
 OPTIONAL_COLUMNS = (STAGE, NOTE, BLOC)
 DEFAULT_STAGE = "final"
 MAX_PLAIN_NUMBER = 10**13  # with two decimals, the 15 digits that a float is read by
-LARGEST_CELL = 10_000
+LARGEST_CELL = 10_000  # characters
 MAX_STAGES = 60  # a year has as many weeks; each is compared with all others
 EVIDENCE_PREFIX = "Căn cứ: "
 
@@ -50,9 +55,11 @@ class Origin:
 
     Attributes:
         decimal_mark: that of its numbers, where the reader knows it.
-        header_row: where a unit or measure is named that has no column of names.
+        header_row: the row that names the units or the measures, if these have no column of their own.
+        unit_column, measure_column: the columns in which each row names its unit and its measure, if it does.
         lists_tasks: whether each cell is a task.
-        may_agree: whether points with a note may go beyond the evidence, as agreed points do.
+        may_agree: whether it is a form, on which stated points with a note count as agreed if the figures
+            do not give them.
         lookalikes: its unknown names that are either spare or misspelt, with the measures that each resembles.
         mentions_points: whether it speaks of points where they could be taken for rates.
     """
@@ -83,8 +90,9 @@ class Cell(NamedTuple):
 
     @property
     def at(self) -> Span:
-        """Where the value stands. A program cannot look its row up by number, so that names the unit and measure."""
+        """Where the value stands."""
         span = self.origin.grid.span(self.row, self.column)
+        # In a program's list of rows the place is like `[17].value`, which does not tell whose row that is.
         if span.path is not None and span.path.startswith("["):
             return evolve(span, text=f"{self.unit[:LONGEST_NAME]}, {self.measure[:LONGEST_NAME]}")
         return span
@@ -105,6 +113,7 @@ class Cell(NamedTuple):
         return self.measure.partition("@")[0] in self.origin.lookalikes
 
     def _label(self, column: int | None) -> Span:
+        """Return where a name of this cell stands: in its row under *column*, or else in the header above it."""
         if column is not None:
             return self.origin.grid.span(self.row, column)
         row = self.origin.header_row
@@ -136,9 +145,11 @@ class PlainRows(NamedTuple):
     """Neighbouring rows whose figures are parsed already; as the value of one cell they stand for a bundle each.
 
     Attributes:
-        units, figures, rows: of each row the name, the figures by key, and the number.
+        units: the name of each row's unit.
+        figures: the figures of each row, by key.
+        rows: the number of each row.
         columns: the number of the column of each key.
-        bundled: makes the cell with the bundle of one row from those three.
+        bundled: makes the cell with the bundle of one row, from its unit, figures and number.
     """
 
     units: Sequence[str]
@@ -171,7 +182,11 @@ def expand_bundles(cells: Iterable[Cell]) -> Iterator[Cell]:
 
 
 def plain_text(value: object) -> str | None:
-    """Return a value as text if that says all of it, as of a string or a number of few digits."""
+    """Return a value as text if nothing is lost that way, and None for a huge number or any other type.
+
+    >>> plain_text(95.5), plain_text(10**15), plain_text(Fraction(1, 3))
+    ('95.5', None, None)
+    """
     if type(value) is str:
         return value
     if (type(value) is int or type(value) is float) and abs(value) < MAX_PLAIN_NUMBER:

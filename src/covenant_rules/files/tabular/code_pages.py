@@ -1,4 +1,8 @@
-"""The text of a CSV file, and whether its Vietnamese letters have survived being saved."""
+"""Decode a CSV file, and warn if its Vietnamese letters may not have survived being saved.
+
+A file that is not in Unicode is in a *code page* of Windows: the Vietnamese one or the Western one. It does not say
+which. Saving in a code page also turns each letter that this lacks into `?`. *shown* is the file's name in messages.
+"""
 
 from __future__ import annotations
 
@@ -16,22 +20,26 @@ LOST_LETTERS = "W632"
 VIETNAMESE = "Windows-1258"
 WESTERN = "Windows-1252"
 _SAMPLE = 1_000_000  # characters that are judged
+# The bytes of letters such as `ệ`, `đ` and `ư`.
 _VIETNAMESE_UTF_8 = re.compile(rb"\xe1[\xba\xbb][\x80-\xbf]|\xc4[\x83\x90\x91]|\xc6[\xa1\xb0]")
 # The two code pages differ in a few letters. These spellings are not Vietnamese, so they tell the wrong one.
 _MISSPELT = {
+    # A tone mark without its vowel, or `ă` at the end of a syllable: `Xă` for `Xã`.
     VIETNAMESE: re.compile(
         r"(?<![aăâeêioôơuưy])[\u0300\u0301\u0303\u0309\u0323]"
         r"|ă(?![\u0300\u0301\u0303\u0309\u0323]?[cmnpt])",
         re.IGNORECASE,
     ),
+    # `Ðõn` for `Đơn`.
     WESTERN: re.compile(r"[þð]|[aãâeêoôõý][ìòõ]|ã[cpt]|ý[aciu]|(?<![qg])[ui][ìò]", re.IGNORECASE),
 }
-# Of the old Vietnamese fonts, TCVN3 and VNI, which no code page of Windows shows.
+_DIFFERS_BY_CODE_PAGE = "[ĂăĐđƠơƯư₫\u0300-\u0323ÃãÌìÐðÒòÕõÝýÞþŠšŽž]"
+# Text in the old Vietnamese fonts, TCVN3 and VNI, which no code page of Windows shows: `B¸o c¸o` for `Báo cáo`.
 _OLD_FONT = re.compile(r"[a-z][¡-¬®-±µ¶¸¹»-¿×÷äåæçëîïñöøûü]|[¡-¬®µ¶¸¹×ñ][a-z]{2}", re.IGNORECASE)
-# UTF-8 that was opened as Windows-1252 and saved again.
+# UTF-8 that was opened as Windows-1252 and saved again: `káº¿t` for `kết`.
 _GARBLED = re.compile("\ufffd|á[º»]|Ä[‘ƒ]|Æ[°¡]")
-_QUESTION_MARK = re.compile(r"(?<=[^\W\d_])\?|\?(?=[^\W\d_])")
-_LINK = re.compile(r"\?[\w-]{1,40}=")
+_QUESTION_MARK = re.compile(r"(?<=[^\W\d_])\?|\?(?=[^\W\d_])")  # beside a letter: `k?t`
+_LINK = re.compile(r"\?[\w-]{1,40}=")  # `?id=`
 _MAX_QUESTION_MARKS = 200  # that are looked at
 _MAX_WORD = 20
 
@@ -45,14 +53,14 @@ def decode(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
     data = data.removeprefix(codecs.BOM_UTF8)
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         encoding = "utf-16"
-    elif b"\0" in data[:2]:
+    elif b"\0" in data[:2]:  # UTF-16 without a byte order mark
         encoding = "utf-16-be" if data[0] == 0 else "utf-16-le"
     else:
         encoding = "utf-8"
     try:
         text = _with_line_feeds(data.decode(encoding))
     except UnicodeDecodeError as error:
-        # One damaged byte does not make it a file of Windows.
+        # A file with Vietnamese letters in UTF-8 has a damaged byte, and is in no code page.
         if encoding != "utf-8" or _VIETNAMESE_UTF_8.search(data):
             raise ReportError(encoding_error(shown, data, error.start)) from error
         return _decode_code_page(data, shown)
@@ -64,25 +72,29 @@ def _with_line_feeds(text: str) -> str:
 
 
 def _decode_code_page(data: bytes, shown: str) -> tuple[str, list[Diagnostic]]:
+    """Return the text in the code page that gives fewer misspellings, and at most one warning about its letters."""
     texts = {}
-    position = 0
+    error_position = 0
     for code_page in (VIETNAMESE, WESTERN):
         try:
             texts[code_page] = _with_line_feeds(data.decode(code_page))
         except UnicodeDecodeError as error:
-            position = error.start
+            error_position = error.start
     if not texts:
-        raise ReportError(encoding_error(shown, data, position))
-    faults = {page: len(_MISSPELT[page].findall(texts[page], 0, _SAMPLE)) for page in texts}
-    chosen = min(texts, key=faults.__getitem__)
+        raise ReportError(encoding_error(shown, data, error_position))
+    misspellings = {page: len(_MISSPELT[page].findall(texts[page], 0, _SAMPLE)) for page in texts}
+    chosen = min(texts, key=misspellings.__getitem__)
     text = texts[chosen]
     warnings = list(_lost_letters(text, shown))
-    doubt = _OLD_FONT.search(text, 0, _SAMPLE)
-    is_vietnamese = faults.get(VIETNAMESE) == 0 and faults.get(WESTERN, 1) > 0
-    if not doubt and not is_vietnamese and texts.get(VIETNAMESE) != texts.get(WESTERN):
-        doubt = re.search("[ĂăĐđƠơƯư₫\u0300-\u0323ÃãÌìÐðÒòÕõÝýÞþŠšŽž]", text)
-    if doubt and not warnings:
-        span, word = _word_at(text, doubt.start(), shown)
+
+    uncertain_letter = _OLD_FONT.search(text, 0, _SAMPLE)
+    is_surely_vietnamese = misspellings.get(VIETNAMESE) == 0 and misspellings.get(WESTERN, 1) > 0
+    if not (
+        uncertain_letter or is_surely_vietnamese or texts.get(VIETNAMESE) == texts.get(WESTERN)
+    ):
+        uncertain_letter = re.search(_DIFFERS_BY_CODE_PAGE, text)
+    if uncertain_letter and not warnings:
+        span, word = _word_at(text, uncertain_letter.start(), shown)
         warnings.append(diagnostic(UNCERTAIN_CODE_PAGE, span, code_page=chosen, word=word))
     return text, warnings
 
@@ -99,16 +111,22 @@ def _lost_letters(text: str, shown: str) -> Iterator[Diagnostic]:
 
 
 def _stands_for_letter(text: str, position: int) -> bool:
-    """Say whether a question mark ends no question and begins no query of a link."""
+    """Say whether the question mark at *position* replaces a letter, and ends no question and begins no query.
+
+    It does inside a word, as in `k?t`, and after consonants alone, as in `s?`.
+    """
     if _LINK.match(text, position):
         return False
     before = re.search(r"\w*$", text[max(0, position - _MAX_WORD) : position])
     has_no_vowel = before is not None and re.fullmatch("(?i)[b-df-hj-np-tv-xđð]+", before[0])
-    is_short_word = before is not None and before[0].casefold() in ("k", "đc", "dc")  # không, được
-    return text[position + 1 : position + 2].isalpha() or bool(has_no_vowel and not is_short_word)
+    # `k` and `đc` are short for `không` and `được`, with which questions end.
+    is_abbreviation = before is not None and before[0].casefold() in ("k", "đc", "dc")
+    is_before_letter = text[position + 1 : position + 2].isalpha()
+    return is_before_letter or bool(has_no_vowel and not is_abbreviation)
 
 
 def _word_at(text: str, position: int, shown: str) -> tuple[Span, str]:
+    """Return the location of the character at *position*, and the word around it."""
     start = text.rfind("\n", 0, position) + 1
     line = text[start : position + _SAMPLE].partition("\n")[0]
     column = position - start

@@ -1,4 +1,8 @@
-"""A large CSV file in UTF-8, decoded a block at a time: as rows of text it would fill the memory."""
+"""Read a large CSV file in UTF-8 a block at a time, since all its rows as text would fill the memory.
+
+A *block* is about `BLOCK_BYTES` of whole rows. A row may span several lines inside quotes, and is known by the number
+of its first line, from 1. This is a shortcut: anything unusual raises `IrregularError`, and `read_csv` takes over.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,13 @@ class IrregularError(Exception):
 
 
 class Block(NamedTuple):
-    """Neighbouring rows: as *columns* those of the usual length, and the *uneven* ones by their lines."""
+    """Neighbouring rows of a table.
+
+    Attributes:
+        lines: the number of each row that has the usual length.
+        columns: the cells of those rows, column by column.
+        uneven: the shorter and longer rows, by their numbers.
+    """
 
     lines: Sequence[int]
     columns: Columns
@@ -51,21 +61,27 @@ class CsvBlocks(Sequence[str]):
         if len(data) > MAX_PLAIN_BYTES:
             limit = MAX_PLAIN_BYTES // MEGABYTE
             raise ReportError(diagnostic(FILE_TOO_LARGE, Span(shown, 1, 1), limit=limit))
+        # `read_csv` deals with UTF-16, hidden characters, and Excel's first line `sep=;`.
         if b"\0" in data or _RIGHT_TO_LEFT in data or b"sep=" in data[:10]:
             raise IrregularError
         self._data = data
         self.shown = shown
+        # For each block its first byte and how many lines precede it; the last entries are for the end of the file.
         self._starts = [len(codecs.BOM_UTF8) if data.startswith(codecs.BOM_UTF8) else 0]
         self._lines_above = [0]
-        self._latest: tuple[int, list[str]] = (-1, [])
+        self._latest: tuple[int, list[str]] = (
+            -1,
+            [],
+        )  # the number and lines of the block read last
         while (start := self._starts[-1]) < len(data):
             end = self._end_of_block(start)
             self._starts.append(end)
-            self._lines_above.append(self._lines_above[-1] + data.count(b"\n", start, end - 1) + 1)
+            line_count = data.count(b"\n", start, end - 1) + 1
+            self._lines_above.append(self._lines_above[-1] + line_count)
         self.delimiter = find_delimiter(self._block(0))
 
     def _end_of_block(self, start: int) -> int:
-        """Return the end of a line that is outside quotes."""
+        """Return where the block that begins at *start* ends: at an end of line outside quotes, or of the file."""
         data = self._data
         end = data.find(b"\n", start + BLOCK_BYTES) + 1 or len(data)
         quotes = data.count(b'"', start, end)
@@ -76,6 +92,7 @@ class CsvBlocks(Sequence[str]):
         return end
 
     def _text(self, number: int) -> str:
+        """Return the text of the block with this *number*, without its last line feed."""
         data = self._data[self._starts[number] : self._starts[number + 1]]
         try:
             text = data.replace(b"\r\n", b"\n").decode()
@@ -86,11 +103,12 @@ class CsvBlocks(Sequence[str]):
         return text.removesuffix("\n")
 
     def _block(self, number: int) -> list[str]:
-        latest = self._latest
-        if latest[0] != number:
-            latest = (number, self._text(number).split("\n"))
-            self._latest = latest
-        return latest[1]
+        """Return the lines of a block. The last one is kept, since lines are mostly read in order."""
+        latest_number, lines = self._latest
+        if latest_number != number:
+            lines = self._text(number).split("\n")
+            self._latest = (number, lines)
+        return lines
 
     def __len__(self) -> int:
         return self._lines_above[-1]
@@ -101,8 +119,8 @@ class CsvBlocks(Sequence[str]):
     def __getitem__(self, index: slice) -> Sequence[str]: ...
     def __getitem__(self, index: int | slice) -> str | Sequence[str]:
         if isinstance(index, slice):
-            return [self[own] for own in range(len(self))[index]]
-        index = range(len(self))[index]
+            return [self[line] for line in range(len(self))[index]]
+        index = range(len(self))[index]  # resolves a negative index, or raises IndexError
         number = bisect_right(self._lines_above, index) - 1
         return self._block(number)[index - self._lines_above[number]]
 
@@ -114,7 +132,7 @@ class CsvBlocks(Sequence[str]):
         """Yield all rows of a table that has *width* columns."""
         for number in track_progress(range(len(self._starts) - 1), "file"):
             text = self._text(number)
-            if number > 0 and not text.strip("\n"):
+            if number > 0 and not text.strip("\n"):  # only blank lines
                 continue
             lines = range(self._lines_above[number] + 1, self._lines_above[number + 1] + 1)
             columns = self._plain_columns(text, len(lines), width)
@@ -124,11 +142,15 @@ class CsvBlocks(Sequence[str]):
                 yield Block(lines, columns, {})
 
     def _plain_columns(self, text: str, rows: int, width: int) -> Columns | None:
-        """Return the columns of a text without making its rows; None unless all are bare and of one *width*."""
+        r"""Return the columns of a block by one split, which is faster than parsing its *rows*.
+
+        `a,1\nb,2` gives `[a, b]` and `[1, 2]`. It is None if a cell has quotes or begins with a space,
+        or if a row has not exactly *width* cells.
+        """
         delimiter = self.delimiter
         if '"' in text or text.startswith(" "):
             return None
-        # The end of each line becomes a cell of its own.
+        # The end of each line becomes a cell of its own, which must then follow every *width* cells.
         joined = text.replace("\n", f"{delimiter}\n{delimiter}")
         if f"{delimiter} " in joined:
             return None
@@ -139,16 +161,17 @@ class CsvBlocks(Sequence[str]):
         return [cells[column::step] for column in range(width)]
 
     def grid(self, numbers: Iterable[int]) -> Grid:
-        """Return the table of the rows that begin on some lines, as `read_csv` would have them."""
+        """Return a grid of the rows that begin on the lines with these *numbers*, as `read_csv` would read them."""
         rows = {}
         distinct: dict[str, str] = {}  # equal cells share one string
-        parsed: Iterator[tuple[int, Row]] = iter(())
-        following = None
+        reader: Iterator[tuple[int, Row]] = iter(())
+        next_number = None
         for number in sorted(numbers):
-            if number != following:  # neighbouring rows share one reader
-                parsed = self._parsed(map(self.__getitem__, range(number - 1, len(self))), number)
-            following = number + 1
-            _, row = next(parsed)
+            if number != next_number:  # neighbouring rows share one reader
+                lines_from_here = map(self.__getitem__, range(number - 1, len(self)))
+                reader = self._parsed(lines_from_here, number)
+            next_number = number + 1
+            _, row = next(reader)
             if len(row) > MAX_COLUMNS:
                 raise IrregularError
             if "".join(row).strip():
@@ -156,6 +179,7 @@ class CsvBlocks(Sequence[str]):
         return Grid(self.shown, rows, lines=self, delimiter=self.delimiter)
 
     def _parsed(self, lines: Iterable[str], first: int) -> Iterator[tuple[int, Row]]:
+        """Yield each row in *lines* with the number of the line on which it begins, counting from *first*."""
         ended = (line + "\n" for line in lines)
         reader = csv.reader(ended, delimiter=self.delimiter, strict=True, skipinitialspace=True)
         number = first

@@ -1,4 +1,4 @@
-"""Read a CSV file into a grid, whatever its encoding and delimiter."""
+"""Read a CSV file into a grid, whatever its encoding and delimiter. *shown* is the file's name in messages."""
 
 from __future__ import annotations
 
@@ -51,6 +51,7 @@ def read_csv(data: bytes, shown: str) -> Grid:
     if text.count("\n") > MAX_LINES:
         raise ReportError(diagnostic(TOO_MANY_VALUES, Span(shown, MAX_LINES, 1), limit=MAX_LINES))
     lines = text.split("\n")
+    # Excel lets a first line `sep=;` name the delimiter.
     if declared := re.fullmatch(r'"?sep=([,;\t|])"?', lines[0]):
         delimiter = declared[1]
         lines[0] = ""
@@ -65,11 +66,15 @@ def read_csv(data: bytes, shown: str) -> Grid:
 
 
 def find_delimiter(lines: Sequence[str]) -> str:
-    """Return the delimiter of the first line with a known header, else the one of most lines."""
+    """Return the delimiter that splits a known header out of one of the first lines, else the one in most of them.
+
+    >>> find_delimiter(["Báo cáo, năm 2026", "Đơn vị;Thu", "An Bình;95,5"])
+    ';'
+    """
     filled = (line for line in lines if line.strip(f' "\r\n{DELIMITERS}'))
     sample = list(islice(filled, _SAMPLE_LINES))
     unquoted = [re.sub('"[^"]*"', "", line) for line in sample]
-    # Commas also stand in titles and numbers, so they lose a tie.
+    # The most frequent one is tried first. Commas also stand in titles and numbers, so they lose a tie.
     candidates = sorted(";\t|,", key=lambda mark: -sum(mark in line for line in unquoted))
     for delimiter in candidates:
         for line in sample:
@@ -80,6 +85,7 @@ def find_delimiter(lines: Sequence[str]) -> str:
 
 
 def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[str, ...]]:
+    """Return the rows that are not blank, by the number of the line on which each begins."""
     ended = (line + "\n" for line in track_progress(lines, "file"))
     reader = csv.reader(ended, delimiter=delimiter, strict=True, skipinitialspace=True)
     rows = {}
@@ -93,6 +99,7 @@ def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[s
                 rows[number] = tuple(map(distinct.setdefault, row, row))
             number = reader.line_num + 1
     except csv.Error as error:
+        # The module `csv` has one error for a cell that is too long and for a wrong quote.
         line = lines[number - 1]
         limit = csv.field_size_limit()
         if len(line) > limit:

@@ -1,4 +1,8 @@
-"""Catch rows of a CSV file whose cells have shifted, mostly through a decimal comma."""
+"""Catch rows of a CSV file whose cells have shifted, mostly through a decimal comma.
+
+Under the header `unit,measure,value,note`, the row `an-binh,rate,95,5` has the value 95 and the note 5.
+Such a number is *parted*. A *role* is what a column holds besides figures, such as the stage or the note.
+"""
 
 from __future__ import annotations
 
@@ -20,18 +24,20 @@ NOTE_IS_NUMBER = "W616"
 
 
 def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[int]:
-    """Yield the rows that fit the header; blank cells may be too many, and a note may be missing."""
+    """Yield the rows that fit the header and hold no parted number; add an error for each other one.
+
+    A row may have blank cells beyond the header, and may lack a stage, note or bloc at its end.
+    """
     grid = table.grid
     layout = table.layout
     width = max(layout.header.labels)
-    optional = {layout.roles.get(role) for role in (STAGE, NOTE, BLOC)}
-    shortest = max(column for column in range(width + 1) if column not in optional)
-    after_figures = [
+    optional_columns = {layout.roles.get(role) for role in (STAGE, NOTE, BLOC)}
+    shortest = max(column for column in range(width + 1) if column not in optional_columns)
+    # Decimals would land unnoticed in a column of free text that follows a figure.
+    text_columns_after_figures = [
         column
         for role, column in layout.roles.items()
-        if role in (STAGE, NOTE)
-        and column - 1 in table.layout.value_columns
-        and grid.delimiter == ","
+        if role in (STAGE, NOTE) and column - 1 in layout.value_columns and grid.delimiter == ","
     ]
     for row in table.rows:
         values = grid.values[row]
@@ -42,8 +48,9 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
             )
             continue
         code = None
-        for column in after_figures:
+        for column in text_columns_after_figures:
             if column <= length and values[column - 1] and _looks_parted(table, row, column):
+                # Where no figure could have these decimals, the row is kept with a warning.
                 code = PARTED_NUMBER if _may_be_parted(table, row, vocabulary) else NOTE_IS_NUMBER
                 label = layout.header.labels[column][-1]
                 problems.append(
@@ -54,6 +61,7 @@ def sound_rows(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
 
 
 def _looks_parted(table: Table, row: int, column: int) -> bool:
+    """Say whether a cell holds only digits, and the cell to its left a whole number."""
     value = table.grid.value
     return bool(
         re.match(DIGITS_PATTERN, str(value(row, column)))
@@ -71,8 +79,9 @@ def _may_be_parted(table: Table, row: int, vocabulary: Vocabulary) -> bool:
             continue
         key = figures.measure or vocabulary.measure(table.grid.text(row, layout.roles[MEASURE]))
         measure = vocabulary.covenant.measures.get((key or "").partition("@")[0])
-        if measure is None or measure.quantity.decimals != 0:
+        if measure is None or measure.quantity.decimals != 0:  # `95,5` may be 95.5
             return True
-        if len(table.grid.text(row, column + 1)) == DIGITS_PER_GROUP:
+        if len(table.grid.text(row, column + 1)) == DIGITS_PER_GROUP:  # `1,200` may be 1200
             return True
-    return not layout.figures  # the coefficient of a task has decimals
+    # A table without columns of figures lists tasks, whose coefficients have decimals.
+    return not layout.figures

@@ -1,4 +1,7 @@
-"""Dates are read day first. In a file that shows the other order, `03/05/2026` has two readings."""
+"""Refuse ambiguous dates in a file that writes the month first.
+
+Dates are read day first. But if a file also has `03/25/2026`, its `03/05/2026` may be 5 March as well as 3 May.
+"""
 
 from __future__ import annotations
 
@@ -14,9 +17,9 @@ UNCLEAR_DATE = "E624"
 
 _MONTH = "0?([1-9]|1[0-2])"
 _LATE_DAY = "(1[3-9]|2[0-9]|3[01])"
-MONTH_FIRST = re.compile(rf"^ *{_MONTH}[-/.]{_LATE_DAY}[-/.][0-9]{{4}}")
-_DAY_FIRST = re.compile(rf" *{_LATE_DAY}[-/.]{_MONTH}[-/.][0-9]{{4}}")
-_EITHER = re.compile(rf"{_MONTH}[-/.]{_MONTH}[-/.][0-9]{{4}}")
+MONTH_FIRST = re.compile(rf"^ *{_MONTH}[-/.]{_LATE_DAY}[-/.][0-9]{{4}}")  # 03/25/2026
+_DAY_FIRST = re.compile(rf" *{_LATE_DAY}[-/.]{_MONTH}[-/.][0-9]{{4}}")  # 25/03/2026
+_EITHER = re.compile(rf"{_MONTH}[-/.]{_MONTH}[-/.][0-9]{{4}}")  # 03/05/2026
 
 
 def shows_month_first(tables: Iterable[Table]) -> bool:
@@ -36,7 +39,7 @@ def refuse_unclear_dates(cells: Iterable[Cell], vocabulary: Vocabulary) -> Itera
     """Yield *cells*, with a bad cell for each date whose day and month could be swapped."""
     for cell in cells:
         match = _EITHER.match(cell_text(cell.value)) if cell.measure in vocabulary.dates else None
-        if match and match[1] != match[2]:
+        if match and match[1] != match[2]:  # `05/05/2026` is the same day either way
             yield cell._replace(value=BadCell(UNCLEAR_DATE, match[0]))
         else:
             yield cell

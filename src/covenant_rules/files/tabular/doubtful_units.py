@@ -1,4 +1,10 @@
-"""Find the rows and columns of a table whose doubtful label, by its figures, names a unit."""
+"""Decide by their figures whether rows and columns with a doubtful label are units or totals.
+
+Where no units are registered, a label such as `Tổng hợp` is *doubtful*: it may mean "summary", or the General Affairs
+department. Such rows and columns are skipped at first. If their figures are not the sums or means of the others,
+they are taken back here. A figure's *subject* is its measure, period and stage. `layout.roles` gives the column in
+which each row names its unit, measure, task and so on.
+"""
 
 from __future__ import annotations
 
@@ -31,42 +37,45 @@ def rows_of_units(
         if label_kind(label) is Label.DOUBTFUL:
             rows_by_label[label].append(row)
     reports: set[int] = set()
-    for label, own_rows in rows_by_label.items():
+    for label, label_rows in rows_by_label.items():
         if TASK in layout.roles:
-            tasks = {row: grid.text(row, layout.roles[TASK]) for row in own_rows}
+            # In a list of tasks, a row that names a real task is no total.
+            tasks = {row: grid.text(row, layout.roles[TASK]) for row in label_rows}
             reports.update(row for row, task in tasks.items() if task and not is_total(task))
-        elif not _is_summary(label, own_rows, rows, grid, layout, vocabulary):
-            reports.update(own_rows)
+        elif not _is_summary(label, label_rows, rows, grid, layout, vocabulary):
+            reports.update(label_rows)
     return reports
 
 
 def _is_summary(
     label: str,
-    own_rows: Sequence[int],
-    rows: Sequence[int],
+    label_rows: Sequence[int],
+    unit_rows: Sequence[int],
     grid: Grid,
     layout: Layout,
     vocabulary: Vocabulary,
 ) -> bool:
+    """Say whether the rows with a doubtful *label* sum up the *unit_rows*, and so are no unit themselves."""
     if grid.is_excerpt or len(grid.values) > MAX_COMPARED_ROWS:
-        return True
-    if not rows:
+        return True  # The table is too large to compare, so the label is taken at its word.
+    if not unit_rows:
         return False
     serial = layout.roles.get(ROW_NUMBER)
-    if serial and grid.text(rows[0], serial) and not grid.text(own_rows[0], serial):
-        return True
-    own = _figures_by_subject(grid, layout, own_rows)
-    if not own:
-        # A program lists a late unit so, while an office writes a heading.
+    if serial and grid.text(unit_rows[0], serial) and not grid.text(label_rows[0], serial):
+        return True  # The units are numbered, and this row is not.
+    label_figures = _figures_by_subject(grid, layout, label_rows)
+    if not label_figures:
+        # Without figures it is a heading in an office's table, but a unit yet to report in a program's.
         return not layout.header.uses_ids
-    if any(len(texts) > 1 for texts in own.values()):
+    if any(len(texts) > 1 for texts in label_figures.values()):
         return True  # A unit gives each figure once, but each group has its subtotal.
-    others = _figures_by_subject(grid, layout, rows)
-    comparisons = [
-        Comparison(texts[0], others.get(subject, ()), _is_rate(subject[0], vocabulary))
-        for subject, texts in own.items()
-    ]
-    is_outermost = own_rows[0] < rows[0] or own_rows[-1] > rows[-1]
+    unit_figures = _figures_by_subject(grid, layout, unit_rows)
+    comparisons = []
+    for subject, (text,) in label_figures.items():
+        measure, _, _ = subject
+        others = unit_figures.get(subject, ())
+        comparisons.append(Comparison(text, others, _is_rate(measure, vocabulary)))
+    is_outermost = label_rows[0] < unit_rows[0] or label_rows[-1] > unit_rows[-1]
     return summarises(label, comparisons, is_outermost=is_outermost)
 
 
@@ -92,14 +101,19 @@ def _figures_by_subject(
 def with_columns_of_units(
     grid: Grid, layout: Layout, rows: Sequence[int], vocabulary: Vocabulary
 ) -> Layout:
-    """Return a *layout* with a column for each unit, joined by the skipped columns that are units too."""
+    """Return the *layout* of a table with a column for each unit, plus the skipped columns that are units too."""
     units = {column: figures for column, figures in layout.figures.items() if figures.unit}
     added = {}
     for column in layout.skipped:
-        own = new_unit(column, layout.header, vocabulary, Label.DOUBTFUL)
-        if own is None or not any(grid.text(row, column) for row in rows):
+        candidate = new_unit(column, layout.header, vocabulary, Label.DOUBTFUL)
+        if candidate is None or not any(grid.text(row, column) for row in rows):
             continue
-        peers = [peer for peer, figures in units.items() if evolve(figures, unit=own.unit) == own]
+        # Its peers are the columns whose headers differ only in the unit, and not in period or stage.
+        peers = [
+            peer
+            for peer, figures in units.items()
+            if evolve(figures, unit=candidate.unit) == candidate
+        ]
         if not peers:
             continue
         comparisons = []
@@ -107,8 +121,9 @@ def with_columns_of_units(
             others = [grid.text(row, peer) for peer in peers]
             is_rate = _is_rate(grid.text(row, layout.roles[MEASURE]), vocabulary)
             comparisons.append(Comparison(grid.text(row, column), others, is_rate))
-        if not summarises(own.unit, comparisons, is_outermost=not peers[0] < column < peers[-1]):
-            added[column] = own
+        is_between_peers = peers[0] < column < peers[-1]
+        if not summarises(candidate.unit, comparisons, is_outermost=not is_between_peers):
+            added[column] = candidate
     if not added:
         return layout
     skipped = tuple(column for column in layout.skipped if column not in added)

@@ -1,4 +1,7 @@
-"""Read any supported file into grids. The content tells the format: names are often wrong."""
+"""Read any supported file into grids. Its first bytes tell the format, since suffixes are often wrong.
+
+*shown* is the file's name in messages.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +18,9 @@ UNKNOWN_FORMAT = "E929"
 USUAL_SUFFIXES = (".csv", ".xlsx", ".parquet", ".xls", ".ods", ".docx")
 SUFFIXES = (*USUAL_SUFFIXES, ".xlsm", ".tsv", ".txt", "")
 PARQUET_MAGIC = b"PAR1"  # with which such a file begins
+_ZIP_MAGIC = b"PK\3\4"  # xlsx, ods and docx
+_XLS_MAGIC = b"\xd0\xcf\x11\xe0"
+_PDF_MAGIC = b"%PDF"
 _NEVER_TEXT = (".xlsx", ".xlsm", ".ods", ".docx", ".parquet")
 
 
@@ -24,17 +30,17 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
     Raises:
         ReportError: the file is of another kind, damaged, protected, or too large.
     """
-    if data.startswith(b"PK\3\4"):
+    if data.startswith(_ZIP_MAGIC):
         return office_input.read_zipped(data, shown)
-    if data.startswith(b"\xd0\xcf\x11\xe0"):
+    if data.startswith(_XLS_MAGIC):
         return office_input.read_xls(data, shown)
     if data.startswith(PARQUET_MAGIC):
         return (read_arrow(parquet_table(data, shown), shown),)
     if PurePath(shown).suffix.lower() in _NEVER_TEXT:
         raise ReportError(diagnostic(DAMAGED_FILE, Span(shown, 1, 1)))
-    if data.startswith(b"%PDF"):
+    if data.startswith(_PDF_MAGIC):
         raise unknown_format_error(shown, ".pdf")
-    if data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<"):  # web exports named .xls
+    if _is_markup(data):  # web exports named .xls
         raise unknown_format_error(shown, "HTML/XML")
     from covenant_rules.files.tabular.csv_reader import read_csv  # noqa: PLC0415  (rows of a program need no file)
 
@@ -43,9 +49,13 @@ def read_grids(data: bytes, shown: str) -> tuple[Grid, ...]:
 
 def is_csv(data: bytes, shown: str) -> bool:
     """Say whether `read_grids` takes a file for CSV."""
-    is_binary = data.startswith((b"PK\3\4", b"\xd0\xcf\x11\xe0", PARQUET_MAGIC, b"%PDF"))
-    is_markup = data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<")
-    return not (is_binary or is_markup or PurePath(shown).suffix.lower() in _NEVER_TEXT)
+    is_binary = data.startswith((_ZIP_MAGIC, _XLS_MAGIC, PARQUET_MAGIC, _PDF_MAGIC))
+    return not (is_binary or _is_markup(data) or PurePath(shown).suffix.lower() in _NEVER_TEXT)
+
+
+def _is_markup(data: bytes) -> bool:
+    """Say whether a file begins with `<`, after any byte order mark and blank space."""
+    return data[:100].lstrip(b"\xef\xbb\xbf \r\n").startswith(b"<")
 
 
 def unknown_format_error(shown: str, kind: str) -> ReportError:

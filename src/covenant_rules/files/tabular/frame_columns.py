@@ -1,4 +1,8 @@
-"""Columns that a data frame has only because of how it is stored: the index of pandas, and single floats."""
+"""Deal with what a data frame has only because of how it is stored: the index of pandas, and 32-bit floats.
+
+An index has one or more *levels*. A level is *idle* if it only numbers the rows, as the key of a database does.
+A *single* float has 32 bits, and keeps only about seven digits.
+"""
 
 from __future__ import annotations
 
@@ -22,40 +26,41 @@ _SURE_INTEGERS = 2**24
 
 
 def unused_index_columns(schema: Any, vocabulary: Vocabulary | None) -> list[str]:
-    """Return the columns of an Arrow schema that hold an unnamed index of pandas, or its `idle_levels`."""
-    noted = [
+    """Return the columns of an Arrow schema that hold an unnamed or idle level of the index of pandas."""
+    level_names = [
         level.get("name") if isinstance(level, dict) else level for level in _index_levels(schema)
     ]
     names = schema.names
-    idle = idle_levels([name for name in names if name in noted], names, vocabulary)
+    idle = idle_levels([name for name in names if name in level_names], names, vocabulary)
     return [name for name in names if name in idle or re.match(UNNAMED_LEVEL, name)]
 
 
 def idle_levels(
     levels: Sequence[Any], columns: Sequence[Any], vocabulary: Vocabulary | None
 ) -> list[Any]:
-    """Return the levels of an index that only number the rows, as the key of a database does."""
+    """Return the idle ones among the *levels* of an index, in a frame with these *columns*."""
     if not levels or vocabulary is None:
         return []
     if not any(column_role(str(name)) in (UNIT, PERSON) for name in columns):
-        return []  # any of them may name the units
+        return []  # no column names the units, so any level may
     return [level for level in levels if not _has_meaning(str(level), vocabulary)]
 
 
 def _has_meaning(name: str, vocabulary: Vocabulary) -> bool:
-    is_signed = name == "ranked" or name.startswith("target:")
+    """Say whether a column of this name is read: as part of a registration, a fact of its row, or a measure."""
+    is_of_registration = name == "ranked" or name.startswith("target:")
     is_fact = column_role(name) not in (None, ASIDE, ROW_NUMBER)
-    return is_signed or is_fact or bool(vocabulary.keys(name))
+    return is_of_registration or is_fact or bool(vocabulary.keys(name))
 
 
 def range_index(schema: Any, count: int) -> dict[str, range]:
-    """Return a named index of evenly spaced numbers, of which a file with *count* rows holds only the ends."""
+    """Return by name each `RangeIndex` of pandas in a file of *count* rows; it stores only the ends, and no column."""
     ranges = {}
     for level in _index_levels(schema):
         match level:
             case {"name": str(name), "start": int(start), "stop": int(stop), "step": int(step)}:
-                is_whole = step != 0 and stop == start + count * step
-                if is_whole and name not in schema.names:
+                fits_row_count = step != 0 and stop == start + count * step
+                if fits_row_count and name not in schema.names:
                     ranges[name] = range(start, stop, step)
     return ranges
 
@@ -86,6 +91,7 @@ def check_single_floats(column: Any, name: str, start: Span) -> Iterator[Diagnos
 
     floats = as_double_floats(column)
     size = compute.abs(floats)
+    # The significant digits: without leading zeros, the point and the exponent.
     digits = compute.replace_substring_regex(size.cast("string"), r"^[0.]+|\.|e.*", "")
     is_long = compute.and_(
         compute.greater(compute.utf8_length(digits), _SURE_DIGITS),
@@ -93,6 +99,6 @@ def check_single_floats(column: Any, name: str, start: Span) -> Iterator[Diagnos
     )
     is_large = compute.and_(compute.greater_equal(size, _SURE_INTEGERS), compute.is_finite(size))
     row = compute.index(compute.or_(is_long, is_large), value=True).as_py()
-    if row >= 0:
+    if row >= 0:  # it is -1 if there is none
         span = Span(start.file, start.line + row, start.column)
         yield diagnostic(SINGLE_FLOAT, span, column=name, value=f"{floats[row].as_py():.15g}")

@@ -1,4 +1,8 @@
-"""Read rows, data frames and Parquet files into grids."""
+"""Read what a program gives into a grid: rows that are mappings, data frames, and Parquet files.
+
+Frames of any library are read through Arrow. In the grid, row 0 is the header. *shown* is the source's name in
+messages.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +59,7 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
     Raises:
         ReportError: it is too large, or a generator that was read before.
     """
-    if type(frame) is not list:
+    if type(frame) is not list:  # a list is always rows
         frame = normalise_frame(frame)
         if has_columns(frame):
             return read_arrow(arrow_table(frame, shown), shown)
@@ -66,14 +70,19 @@ def read_frame(frame: object, shown: str = "frame") -> Grid:
         if not isinstance(row, dict | Mapping):
             raise TypeError(NAMELESS_ROW.format(shown=shown, kind=type(row).__name__))
     keys, values = _aligned(rows, shown)
-    header = keys if {str}.issuperset(map(type, keys)) else tuple(map(key_text, keys))
+    are_keys_text = {str}.issuperset(map(type, keys))
+    header = keys if are_keys_text else tuple(map(key_text, keys))
     numbered = dict(enumerate([header, *map(_plain_row, values)])) if keys else {}
     return Grid(shown, numbered, keys=header)
 
 
 def _aligned(rows: Sequence[Any], shown: str) -> tuple[tuple[Any, ...], list[tuple[object, ...]]]:
-    """Return the keys of all *rows*, and the values of each under them."""
-    if len(rows) == 1 and type(rows[0]) is dict:
+    """Return the keys of all *rows*, and the values of each row in that order.
+
+    >>> _aligned([{"unit": "an"}, {"unit": "ba", "late": 2}], "rows")
+    (('unit', 'late'), [('an', None), ('ba', 2)])
+    """
+    if len(rows) == 1 and type(rows[0]) is dict:  # a shortcut: one row is aligned already
         _check_size(1, len(rows[0]), shown)
         return tuple(rows[0]), [tuple(rows[0].values())]
     keys = tuple(dict.fromkeys(chain.from_iterable(rows)))
@@ -82,18 +91,17 @@ def _aligned(rows: Sequence[Any], shown: str) -> tuple[tuple[Any, ...], list[tup
 
 
 def has_columns(frame: object) -> bool:
-    """Say whether a normalised frame is one for Arrow, and not rows."""
+    """Say whether what `normalise_frame` returned holds columns, which Arrow reads, rather than rows."""
     if type(frame) is list:
         return False
     return isinstance(frame, Mapping) or any(hasattr(frame, name) for name in FRAME_PROTOCOLS)
 
 
 def _plain_row(values: tuple[object, ...]) -> tuple[object, ...]:
-    return (
-        values
-        if _PLAIN_TYPES.issuperset(map(type, values))
-        else tuple(map(to_python_scalar, values))
-    )
+    """Return a row with Python's own values in place of those of numpy and pandas."""
+    if _PLAIN_TYPES.issuperset(map(type, values)):
+        return values
+    return tuple(map(to_python_scalar, values))
 
 
 def _check_size(rows: int, columns: int, shown: str) -> None:
@@ -105,14 +113,14 @@ def _check_size(rows: int, columns: int, shown: str) -> None:
 
 
 def normalise_frame(frame: Any, vocabulary: Vocabulary | None = None) -> Any:
-    """Return *frame* as rows or as one for `arrow_table`, with the part of an index of pandas that counts."""
+    """Return *frame* in a form that can be read: as rows, or as columns that `arrow_table` takes."""
     library = type(frame).__module__.partition(".")[0]
-    if library == "polars" and hasattr(frame, "collect"):
+    if library == "polars" and hasattr(frame, "collect"):  # a lazy frame
         return frame.collect()
     if library == "pandas" and hasattr(frame, "columns"):
-        return _unmixed(_index_as_columns(frame, vocabulary))
+        return _as_rows_if_mixed(_index_as_columns(frame, vocabulary))
     if isinstance(frame, Mapping) and frame and all(map(_is_single_value, frame.values())):
-        return [frame]
+        return [frame]  # one row, such as `{"unit": "an", "late": 2}`
     return frame
 
 
@@ -121,13 +129,14 @@ def _is_single_value(value: object) -> bool:
 
 
 def _index_as_columns(frame: Any, vocabulary: Vocabulary | None) -> Any:
+    """Return a frame of pandas with the named levels of its index as columns, except those that only number rows."""
     levels = [name for name in frame.index.names if name is not None and name not in frame.columns]
     idle = idle_levels(levels, [*levels, *frame.columns], vocabulary)
     kept = [name for name in levels if name not in idle]
     return frame.reset_index(kept) if kept else frame
 
 
-def _unmixed(frame: Any) -> Any:
+def _as_rows_if_mixed(frame: Any) -> Any:
     """Return a frame of pandas as rows where a column holds values of several kinds, as one read from Excel may.
 
     Arrow refuses such a column, or makes a date of a number in it.
@@ -139,13 +148,14 @@ def _unmixed(frame: Any) -> Any:
 
 
 def _is_mixed(column: Any) -> bool:
+    """Say whether a column of pandas holds several kinds of values, or integers too large for Arrow."""
     kind: str = sys.modules["pandas"].api.types.infer_dtype(column)
     is_too_large = kind == "integer" and column.dropna().abs().max() > sys.maxsize
     return is_too_large or kind.startswith("mixed")
 
 
 def to_python_scalar(value: Any) -> Any:
-    """Return a scalar of numpy as Python has it, and None for what pandas writes where nothing is known.
+    """Return a scalar of numpy as Python's own value, and None for the `NA` and `NaT` of pandas.
 
     NaN stays: it may be a failed sum. A huge `Decimal` becomes text, which is refused at its row.
     """
@@ -155,11 +165,14 @@ def to_python_scalar(value: Any) -> Any:
         return key_text(value)
     if type(value).__name__ in ("NAType", "NaTType"):
         return None
-    if getattr(value, "ndim", None) != 0:
+    is_numpy_scalar = getattr(value, "ndim", None) == 0
+    if not is_numpy_scalar:
         return value
     if value.dtype.kind == "f":
-        return float(str(value))  # 90.1 is the shortest decimal of its single float only
-    return value.astype("M8[us]").item() if value.dtype.kind == "M" else value.item()
+        return float(str(value))  # through text, a 32-bit 90.1 does not become 90.0999984741211
+    if value.dtype.kind == "M":  # a time in nanoseconds would become an integer
+        return value.astype("M8[us]").item()
+    return value.item()
 
 
 def read_arrow(table: Any, shown: str) -> Grid:
@@ -188,7 +201,7 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
     try:
         if isinstance(frame, pyarrow.Table):
             table = frame
-        elif hasattr(frame, "iloc") and hasattr(frame, "columns"):
+        elif hasattr(frame, "iloc") and hasattr(frame, "columns"):  # a frame of pandas
             table = pyarrow.Table.from_pandas(frame, preserve_index=False)
         elif hasattr(frame, "__arrow_c_stream__"):
             # `pyarrow.table` would import pandas, only to learn that the frame is none of its own.
@@ -201,7 +214,10 @@ def arrow_table(frame: Any, shown: str, vocabulary: Vocabulary | None = None) ->
 
 
 def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type, ...]) -> None:
-    """Refuse a column of these types: a mapping would give its keys, a text its letters, and a set any order."""
+    """Refuse a mapping of *columns* if one of them has a *refused* type, instead of being a list of cells.
+
+    A mapping would give its keys, a text its letters, and a set any order.
+    """
     for name, cells in columns.items():
         if isinstance(cells, refused) and not _has_units_as_keys(name, columns):
             reason = word("files.no_column").filled(key_text(name)[:80], type(cells).__name__)
@@ -209,7 +225,10 @@ def check_columns(columns: Mapping[Any, object], shown: str, refused: tuple[type
 
 
 def _has_units_as_keys(name: object, columns: Mapping[Any, object]) -> bool:
-    """Say whether the column of units alone is a mapping. In `frame.to_dict()` all are, with the index as keys."""
+    """Say whether the column *name* is that of the units and the only mapping, so that its keys are meant.
+
+    In `frame.to_dict()` all columns are mappings, whose keys are the index.
+    """
     mappings = [key for key, cells in columns.items() if isinstance(cells, Mapping)]
     is_of_units = column_role(key_text(name)) in (UNIT, PERSON)
     return is_of_units and mappings == [name] and len(columns) > 1
@@ -218,7 +237,7 @@ def _has_units_as_keys(name: object, columns: Mapping[Any, object]) -> bool:
 def report_table(
     frame: object, shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Any:
-    """Return `arrow_table` without single floats, and name those that have lost digits."""
+    """Return a frame as an Arrow table with its 32-bit floats widened, and warn of those that have lost digits."""
     table = arrow_table(frame, shown, vocabulary)
     for number, column in enumerate(table.schema):
         if column.type == "float32":
@@ -242,13 +261,14 @@ def parquet_table(data: bytes, shown: str) -> Any:
         if len(data) > MAX_TEXT_BYTES:
             raise ReportError(diagnostic("E106", start, limit=MAX_TEXT_BYTES // MEGABYTE))
         with parquet.ParquetFile(BytesIO(data)) as file:
-            held = file.metadata
-            sizes = (held.row_group(n).total_byte_size for n in range(held.num_row_groups))
-            _check_size(held.num_rows, held.num_columns, shown)
-            if sum(sizes) > MAX_TEXT_BYTES:
+            # A small file may unpack to a huge table, so its size is checked before it is read.
+            metadata = file.metadata
+            _check_size(metadata.num_rows, metadata.num_columns, shown)
+            groups = map(metadata.row_group, range(metadata.num_row_groups))
+            if sum(group.total_byte_size for group in groups) > MAX_TEXT_BYTES:
                 raise ReportError(diagnostic("E106", start, limit=MAX_TEXT_BYTES // MEGABYTE))
             table = file.read()
-            table.validate(full=True)  # text that is no UTF-8 is told by no reader
+            table.validate(full=True)  # reading alone does not notice text that is no UTF-8
     except (ArrowException, OSError, UnicodeError) as error:  # the last for names of columns
         raise ReportError(diagnostic("E901", start)) from error
     return with_range_index(table)

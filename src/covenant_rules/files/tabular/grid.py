@@ -1,4 +1,7 @@
-"""A table of any file format as rows of values. Locations are built when somebody asks."""
+"""The `Grid`: a table of any file format as rows of values, with the kinds of values that spreadsheets hold.
+
+Rows and columns count from 1. A cell's location for messages, its `Span`, is built only when it is needed.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +53,8 @@ class CellNumber:
     def __str__(self) -> str:
         """Return the whole value, with the zeros that its format adds: `1.10` may be an id."""
         decimals = len(self.shown.partition(".")[2])
-        digits = self.displayed if decimals < (self.places or 0) else self.shown
+        format_adds_zeros = decimals < (self.places or 0)
+        digits = self.displayed if format_adds_zeros else self.shown
         figure = f"{digits}%" if self.percent else digits
         return f"{self.label} {figure} {self.unit}".strip()
 
@@ -133,7 +137,7 @@ class Grid:
         lines: the lines of a CSV file, whose cells are parted by *delimiter*.
         keys: the keys of rows that were mappings. Frames and mappings have their header in row 0.
         warnings: where the file does not hold just what it displays; whoever reads the table reports them.
-        is_excerpt: whether it has only the odd rows of a large table, whose others are read in bulk.
+        is_excerpt: whether it has only the unusual rows of a large table, whose others are read in bulk.
     """
 
     file: str
@@ -199,7 +203,7 @@ class Grid:
 
     @cached_property
     def anchors(self) -> Mapping[Position, Position]:
-        """The top left cell of its area, for each merged cell inside the table."""
+        """The top left cell of its merged area, for each merged cell; areas are cut off at the table's edges."""
         anchors: dict[Position, Position] = {}
         last_row = max(self.values, default=0)
         count = 0
@@ -215,7 +219,7 @@ class Grid:
 
     @cached_property
     def _first_rows(self) -> Mapping[int, int]:
-        """The first row below the header in which each column holds something."""
+        """The first row below the header in which each column holds something, in a grid of mappings."""
         first: dict[int, int] = {}
         for row in self.values:
             if len(first) == len(self.keys):
@@ -226,7 +230,7 @@ class Grid:
         return first
 
     def span(self, row: int, column: int) -> Span:
-        """Return the location of a cell."""
+        """Return the location of a cell: in a line of a CSV file, in a list of mappings, or on a worksheet."""
         if self.keys and row < 1:
             # Mappings have no header, so a key is shown in the first row that has a value for it.
             row = self._first_rows.get(column, 1)
@@ -238,7 +242,10 @@ class Grid:
         return Span(self.file, row, column, sheet=self.sheet)
 
     def noted(self, row: int, column: int) -> str:
-        """Return `span(row, column).noted` without building the span."""
+        """Return a cell's location as the short text that a report keeps; it is `span(...).noted`, but faster.
+
+        This is like `bao-cao.xlsx:Sheet1!C7` on a worksheet, `reports:[6].late` in mappings, else `reports.csv:7`.
+        """
         if self.sheet is not None:
             return f"{_file_name(self.file)}:{self.sheet.name}!{column_letters(column)}{row}"
         if self.keys:
@@ -246,13 +253,15 @@ class Grid:
         return f"{_file_name(self.file)}:{row}"
 
     def _span_in_line(self, row: int, column: int) -> Span:
+        """Return the characters that a cell takes in its line of a CSV file; the line's end if it is too short."""
         line = self.lines[row - 1]
-        # A delimiter inside quotes parts no cells.
+        # Quoted text is masked, since a delimiter inside it parts no cells.
         masked = re.sub('"[^"]*"?', lambda quoted: "-" * len(quoted[0]), line)
         cells = masked.split(self.delimiter, column)
         if len(cells) < column:
             return Span(self.file, row, len(line) + 1, 1, line)
-        start = sum(map(len, cells[: column - 1])) + column
+        cells_before = cells[: column - 1]
+        start = 1 + sum(map(len, cells_before)) + column - 1  # each is followed by a delimiter
         return Span(self.file, row, start, len(cells[column - 1]) or 1, line)
 
 

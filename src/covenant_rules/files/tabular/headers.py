@@ -1,4 +1,10 @@
-"""Find the header of a table: the rows that it takes, and the columns that name units and measures."""
+"""Find the header of a table: the rows that it takes, and the columns that name units, measures and tasks.
+
+A *label* is a text in the header. Its *role* is what it announces: `Đơn vị` the units, `Chỉ tiêu` the measures,
+`ĐVT` the unit of measure. A *column of names* holds units, measures or tasks; `names` gives its number by role.
+The *sample* is the first rows under a header. A *group* is a label above several columns, such as `Quý I` above
+`Kế hoạch` (plan) and `Thực hiện` (result).
+"""
 
 from __future__ import annotations
 
@@ -35,7 +41,7 @@ from covenant_rules.text.stages import usual_stage
 MAX_HEADER_ROWS = 4
 SAMPLE_ROWS = 30  # under a header, to see what a column holds
 _FIRST_COLUMNS = 6  # in which names are looked for under an unknown header
-_FIGURE = re.compile(r"[+-]?[0-9][0-9.,/ -]*%?")
+_FIGURE = re.compile(r"[+-]?[0-9][0-9.,/ -]*%?")  # `1.200`, `95,5%`, `25/03/2026`
 
 
 @frozen
@@ -74,25 +80,37 @@ def header_at(grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabular
     names = _name_columns(grid, texts, sample, vocabulary)
     if not names:
         return None
-    taken = [row]
-    if row > 0:  # the header of a frame has one row
-        for above in reversed(rows[max(0, index - 2) : index]):
-            if above + 1 != taken[0] or not _groups_columns(grid, above, names, vocabulary):
-                break
-            taken.insert(0, above)
-        for below in rows[index + 1 : index + MAX_HEADER_ROWS]:
-            if not _continues_header(grid, below, row, names, vocabulary):
-                break
-            taken.append(below)
-    labels = _labels(grid, taken)
+    header_rows = _header_rows(grid, rows, index, names, vocabulary)
+    labels = _labels(grid, header_rows)
     unit_names: frozenset[str] = frozenset()
-    if UNIT not in names:
+    if UNIT not in names:  # the units may stand side by side in the header
         unit_names = names_of_units(labels.values(), vocabulary, usual_stage)
-    return Header(tuple(taken), labels, names, UNIT in texts.values(), unit_names)
+    uses_ids = UNIT in texts.values()
+    return Header(tuple(header_rows), labels, names, uses_ids, unit_names)
+
+
+def _header_rows(
+    grid: Grid, rows: Sequence[int], index: int, names: Mapping[str, int], vocabulary: Vocabulary
+) -> list[int]:
+    """Return `rows[index]` with up to two rows of groups right above it, and the rows that continue it below."""
+    row = rows[index]
+    header_rows = [row]
+    if row <= 0:  # the header of a frame is row 0 alone
+        return header_rows
+    for above in reversed(rows[max(0, index - 2) : index]):
+        is_adjacent = above + 1 == header_rows[0]
+        if not is_adjacent or not _groups_columns(grid, above, names, vocabulary):
+            break
+        header_rows.insert(0, above)
+    for below in rows[index + 1 : index + MAX_HEADER_ROWS]:
+        if not _continues_header(grid, below, row, names, vocabulary):
+            break
+        header_rows.append(below)
+    return header_rows
 
 
 def _may_be_subheader(grid: Grid, row: int, above: Mapping[int, str]) -> bool:
-    """Say whether a row has no figure, and nothing under `Đơn vị` or left of it."""
+    """Say whether a row may be a second row of the header: it has no figure, and begins right of the units' column."""
     start = min(grid.filled_columns(row), default=0)
     lacks_unit = any(column_role(above.get(column, "")) == UNIT for column in range(1, start))
     return lacks_unit and not any(map(is_figure, grid.values[row]))
@@ -101,14 +119,19 @@ def _may_be_subheader(grid: Grid, row: int, above: Mapping[int, str]) -> bool:
 def _name_columns(
     grid: Grid, texts: Mapping[int, str], sample: Sequence[int], vocabulary: Vocabulary
 ) -> dict[str, int]:
-    """Return the columns of names. Content decides: `Đơn vị` also heads units of measure."""
-    exact = {
+    """Return the columns of names by role, under a row with these *texts* by column.
+
+    A program's header `unit`, `measure` or `task` decides at once. Under an office's labels the sample decides,
+    since `Đơn vị` (unit) also heads units of measure, and a column of names may have any label.
+    """
+    exact = {  # reversed, so that the first of two equal headers wins
         text: column
         for column, text in reversed(list(texts.items()))
         if text in (UNIT, MEASURE, TASK)
     }
     if {UNIT, MEASURE} <= set(texts.values()) <= {*LONG_TABLE_COLUMNS, *OPTIONAL_COLUMNS}:
-        return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}  # without indexing every title
+        # A shortcut for `unit,measure,value`, which needs no index of the measures' titles.
+        return {UNIT: exact[UNIT], MEASURE: exact[MEASURE]}
     roles = {
         column: column_role(text)
         for column, text in texts.items()
@@ -118,50 +141,88 @@ def _name_columns(
     def labelled(*wanted: str | None) -> list[int]:
         return [column for role in wanted for column in roles if roles[column] == role]
 
-    def best(columns: Sequence[int], matches: Callable[[str], Sequence[str]]) -> int | None:
-        scores = {
-            column: sum(1 / len(ids) for row in sample if (ids := matches(grid.text(row, column))))
-            for column in columns
-        }
-        return max(filter(scores.get, scores), key=scores.__getitem__, default=None)
-
+    unlabelled = []
     if UNIT not in exact:
         sample = [row for row in sample if not _lists_names(grid, row, vocabulary)]
-    unlabelled = [
+        candidates = labelled(ASIDE, TASK, None)
+        unlabelled = _may_hold_names(grid, candidates, texts, sample, vocabulary)
+
+    unit_columns = labelled(PERSON, UNIT)
+    unit = exact.get(UNIT) or _best_column(
+        grid, [*unit_columns, *unlabelled], sample, vocabulary.units
+    )
+
+    task = exact.get(TASK)
+    # Labels such as `Hệ số` (coefficient) and `Được giao` (assigned) show a list of tasks.
+    if task is None and labelled(*TASK_NUMBERS) and vocabulary.covenant.tasks:
+        task = next(iter(labelled(TASK, MEASURE)), None)
+
+    measure = None
+    unit_of_measure = None
+    if not task:
+        candidates = [column for column in [*labelled(MEASURE), *unlabelled] if column != unit]
+        measure = exact.get(MEASURE) or _best_column(grid, candidates, sample, vocabulary.keys)
+        if measure is None:
+            pairs = product(candidates, labelled(UNIT_OF_MEASURE, UNIT))
+            measure, unit_of_measure = _measures_with_units(grid, pairs, sample, vocabulary)
+
+    if unit is None:  # no column holds a registered unit, so the label decides
+        candidates = [
+            column
+            for column in unit_columns
+            if column != unit_of_measure
+            and not (measure and _best_column(grid, [column], sample, _as_unit_of_measure))
+        ]
+        # The units' names say more than their codes, which stand under `Mã đơn vị`.
+        unit = min(
+            candidates, key=lambda column: texts[column].lower().startswith("mã"), default=None
+        )
+    columns = {UNIT: unit, MEASURE: measure, TASK: task}
+    return {role: column for role, column in columns.items() if column is not None}
+
+
+def _may_hold_names(
+    grid: Grid,
+    columns: Sequence[int],
+    texts: Mapping[int, str],
+    sample: Sequence[int],
+    vocabulary: Vocabulary,
+) -> list[int]:
+    """Return those *columns* that may hold names although their labels do not say so.
+
+    Such a column stands on the left, is not headed by a unit, and has no whole number at the end of the sample.
+    """
+    return [
         column
-        for column in labelled(ASIDE, TASK, None)
+        for column in columns
         if column <= _FIRST_COLUMNS
-        and UNIT not in exact
         and not vocabulary.units(texts[column])
         and not any(grid.text(row, column).isdecimal() for row in sample[-2:])
     ]
-    unit_columns = labelled(PERSON, UNIT)
-    unit = exact.get(UNIT) or best([*unit_columns, *unlabelled], vocabulary.units)
-    task = exact.get(TASK)
-    if task is None and labelled(*TASK_NUMBERS) and vocabulary.covenant.tasks:
-        task = next(iter(labelled(TASK, MEASURE)), None)
-    others = [column for column in [*labelled(MEASURE), *unlabelled] if column != unit]
-    measure = None if task else exact.get(MEASURE) or best(others, vocabulary.keys)
-    beside = None
-    if measure is None and not task:
-        pairs = product(others, labelled(UNIT_OF_MEASURE, UNIT))
-        measure, beside = _measures_with_units(grid, pairs, sample, vocabulary)
-    if unit is None:
-        named = [
-            column
-            for column in unit_columns
-            if column != beside and not (measure and best([column], _as_unit_of_measure))
-        ]
-        # Where units come from the file, their names say more than their codes.
-        unit = min(named, key=lambda column: texts[column].lower().startswith("mã"), default=None)
-    columns = {UNIT: unit, MEASURE: measure, TASK: task}
-    return {role: column for role, column in columns.items() if column is not None}
+
+
+def _best_column(
+    grid: Grid,
+    columns: Sequence[int],
+    sample: Sequence[int],
+    meanings_of: Callable[[str], Sequence[str]],
+) -> int | None:
+    """Return the one of *columns* with the most known names in the sample; None if none has any.
+
+    A name with two meanings counts half.
+    """
+    scores = {}
+    for column in columns:
+        meanings = (meanings_of(grid.text(row, column)) for row in sample)
+        if score := sum(1 / len(ids) for ids in meanings if ids):
+            scores[column] = score
+    return max(scores, key=scores.__getitem__, default=None)
 
 
 def _measures_with_units(
     grid: Grid, pairs: Iterable[tuple[int, int]], sample: Sequence[int], vocabulary: Vocabulary
 ) -> tuple[int, int] | tuple[None, None]:
-    """Return the first of the *pairs* of columns that holds a measure's name and its unit, such as `ha`."""
+    """Return the first of the *pairs* of columns whose cells name a measure only together: `Diện tích` and `ha`."""
     for names, units in pairs:
         for row in sample:
             if vocabulary.name_with_unit(grid.text(row, names), grid.text(row, units)):
@@ -179,7 +240,7 @@ def _lists_names(grid: Grid, row: int, vocabulary: Vocabulary) -> bool:
 
 @once_per_value
 def _has_several_names(vocabulary: Vocabulary, values: tuple[str, ...]) -> bool:
-    """Judge each row once: it lies under every candidate for a header above it."""
+    """Say whether *values* name two units or two measures. It is cached, since each row above may be a header."""
     texts = [cell_text(value) for value in values if value and not is_figure(value)]
     return any(
         len(set(filter(None, map(find, texts)))) > 1
@@ -192,7 +253,11 @@ def _as_unit_of_measure(text: str) -> Sequence[str]:
 
 
 def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: Vocabulary) -> bool:
-    """Say whether a row above the header names the period, stage, unit or measure of columns."""
+    """Say whether a row above the header holds groups, and so is part of the header and no title.
+
+    It does if it begins right of the columns of names, and names a period, stage, plan, unit or measure.
+    A unit or measure counts only if these have no column of names.
+    """
     columns = grid.filled_columns(row)
     if not columns or columns[0] <= max(names.values()):
         return False
@@ -210,13 +275,17 @@ def _groups_columns(grid: Grid, row: int, names: Mapping[str, int], vocabulary: 
 def _continues_header(
     grid: Grid, row: int, top: int, names: Mapping[str, int], vocabulary: Vocabulary
 ) -> bool:
-    first = min(names.values())
-    if grid.anchors.get((row, first), (row, first))[0] <= top:
+    """Say whether a *row* under the header's row *top* still belongs to the header."""
+    name_column = min(names.values())
+    merged_from_row, _ = grid.anchors.get((row, name_column), (row, name_column))
+    if merged_from_row <= top:  # the label of the names is merged down into this row
         return True
-    if column_role(grid.text(row, first)) == UNIT_OF_MEASURE:
+    if column_role(grid.text(row, name_column)) == UNIT_OF_MEASURE:  # a row `ĐVT | % | ha`
         return True
     columns = grid.filled_columns(row)
-    if not columns or columns[0] <= max(names.values()):
+    if not columns or columns[0] <= max(
+        names.values()
+    ):  # a name or a serial number begins a report
         return False
     # Without merged cells, a second row shows by a gap above it, or holds units of measure.
     is_under_group = any(not grid.text(top, column) for column in columns)
@@ -230,17 +299,20 @@ def _continues_header(
 
 
 def _labels(grid: Grid, rows: Sequence[int]) -> dict[int, tuple[str, ...]]:
+    """Return the distinct labels of each column in the header's *rows*, from the top: `("Quý I", "Thực hiện")`."""
     labels = {}
-    left: list[str] = []
+    texts_to_left: list[str] = []
     for column in range(1, max(len(grid.values[row]) for row in rows) + 1):
-        if grid.anchors.get((rows[-1], column), (0, column))[1] != column:
+        _, merged_from_column = grid.anchors.get((rows[-1], column), (0, column))
+        if merged_from_column != column:
             continue  # the right half of a wide column
         texts = [clean_name(grid.merged_text(row, column)) for row in rows]
-        # A CSV file has no merged cells: the title of a group stands above its first column only.
-        gap = next((level for level, text in enumerate(texts) if text), 0)
-        if any(left[gap:]):
-            texts[:gap] = left[:gap]
-        left = texts
+        # A CSV file has no merged cells, so a group stands above its first column only.
+        # The blank cells at the top of a column therefore take the texts to their left.
+        blank_count = next((level for level, text in enumerate(texts) if text), 0)
+        if any(texts_to_left[blank_count:]):
+            texts[:blank_count] = texts_to_left[:blank_count]
+        texts_to_left = texts
         if any(texts):
             labels[column] = tuple(dict.fromkeys(filter(None, texts)))
     return labels

@@ -1,4 +1,8 @@
-"""The words that offices put around their figures: column headers, totals and signatures."""
+"""Recognise the words that offices put around their figures: column headers, totals and signatures.
+
+A column's *role* is what it holds, such as the unit, the note or the period. A *bare* text is in lower case and
+without diacritics, which is how the patterns here are written.
+"""
 
 from __future__ import annotations
 
@@ -58,33 +62,39 @@ _HEADERS = {
     "defects": "sai sót|số lần sai sót|lỗi|số lỗi",
     "late": "trễ hạn|chậm|chậm tiến độ|quá hạn|số lần chậm|số lần trễ hạn",
 }
-# These are matched without diacritics. `Tổng công ty` and `Cộng Hòa` are names of units.
+# `Tổng cộng` (total), `Bình quân chung` (overall mean), `Toàn khối` (the whole bloc).
+# Only certain words may follow, since `Tổng công ty` and `Cộng Hòa` are names of units.
 _TOTAL = re.compile(
     r"(tong( cong| so| diem| hop)?|cong|(diem )?(binh quan|trung binh)|(grand |sub)?totals?|average"
     r"|(chung )?toan (khoi|cum|tinh|huyen|nganh|thanh pho)|ca nuoc)"
     r"( chung| (toan|ca|cac|khoi|cum|thang|quy) .*| khoi| cum| ?[:(].*| \d.*|\.)?"
 )
+# The post of who signs: `Chủ tịch` (chair), `Thủ trưởng đơn vị` (head of the unit).
 _POST = re.compile(
     r"(thu truong|(pho )?(chu tich|giam doc)|(cum|khoi) (truong|pho)|(truong|pho) (cum|khoi|phong|ban)"
     r"|chanh van phong|lanh dao|dai dien|thu ky|hieu truong|ke toan truong)\b"
     r"( don vi| co quan| hoi dong)?( ?\(.*)?"
 )
+# `Người lập biểu` (prepared by), `TM. UBND` (on behalf of), `(Đã ký)` (signed), `Ghi chú: …` (note),
+# and the date line `An Bình, ngày 5 tháng 12 năm 2026`.
 _SIGNATURE = re.compile(
     r"(nguoi (lap|tong hop|bao cao|kiem tra|duyet)|lap bieu|xac nhan cua|noi nhan"
     r"|prepared by|approved by|signature)\b"
     r"|(tm|kt|tl)\. ?\w|\(?(da ky\)|ky(,| ten| va))|.*, ngay\b.*\bthang\b.*\bnam\b"
     r"|[*( ]*(ghi chu|luu y|nguon|notes?|source) ?:"
 )
-_DITTO = re.compile(r"""["“”〃]|''|nt|-nt-|nhu tren""")
-# Patterns for a name without diacritics, which polars reads too. A name that matches neither is a unit.
+_DITTO = re.compile(r"""["“”〃]|''|nt|-nt-|nhu tren""")  # `như trên` (as above)
+# A bare name that matches neither of these is a unit; polars reads them too. The first is for a total,
+# a ditto mark, a column's number such as `(1)`, a blank, or a heading such as `I. Cụm 1`.
 NO_UNIT = rf"^({_TOTAL.pattern}|{_DITTO.pattern}|\(\w\)|)$|^([ivx]+|[a-h])[.)] "
 SIGNER = f"^({_POST.pattern}|{_SIGNATURE.pattern})"
+# `Kế hoạch năm 2026` (plan), `Dự toán giao` (budget estimate), `Cùng kỳ năm trước` (same period of last year).
 _NOT_RESULTS = re.compile(
     r"(ke hoach|kh|du toan|chi tieu (giao|dang ky|ke hoach)|cung ky|nam truoc)"
     r"( giao| nam| truoc| 20\d\d)*"
 )
-_OF_YEAR = re.compile(r"(?:(?:ket qua|thuc hien|so lieu|nam) )*(20\d\d)")
-_COLUMN_NUMBER = re.compile(r"[(\[-]?(?:([0-9]{1,3})|[A-D])[)\]]?(?: ?=.*)?")
+_OF_YEAR = re.compile(r"(?:(?:ket qua|thuc hien|so lieu|nam) )*(20\d\d)")  # `Thực hiện năm 2025`
+_COLUMN_NUMBER = re.compile(r"[(\[-]?(?:([0-9]{1,3})|[A-D])[)\]]?(?: ?=.*)?")  # `A`, `(2)`, `5=4/3`
 
 
 @lru_cache(maxsize=4096)
@@ -94,11 +104,12 @@ def column_role(header: str) -> str | None:
     >>> column_role("Tên cơ quan, đơn vị"), column_role("GHI CHÚ (nếu có)"), column_role("Thu")
     ('unit', 'note', None)
     """
-    if header in _HEADERS:
+    if header in _HEADERS:  # a program writes the role itself
         return header
     if len(header) > MAX_LABEL_LENGTH:
         return None
-    return _roles().find(re.sub(r"\([^()]*\)\s*$|[,/_*]", " ", header))
+    without_remark_and_punctuation = re.sub(r"\([^()]*\)\s*$|[,/_*]", " ", header)
+    return _roles().find(without_remark_and_punctuation)
 
 
 @cache
@@ -137,7 +148,7 @@ def names_other_figures(label: str, edition: str) -> bool:
 def is_signature(text: str) -> bool:
     """Say whether *text* begins what stands under a table: a date line, a signer or a footnote."""
     bare = _bare(text)
-    # `Giám đốc Sở Nội vụ` may be somebody who is scored.
+    # More words may follow a post only in capitals: `Giám đốc Sở Nội vụ` may be somebody who is scored.
     post = _POST.match(bare) if text.isupper() else _POST.fullmatch(bare)
     return bool(post or _SIGNATURE.match(bare))
 
@@ -164,7 +175,7 @@ def is_column_numbering(texts: Sequence[str]) -> bool:
         match = _COLUMN_NUMBER.fullmatch(text)
         if match is None:
             return False
-        if match[1]:
+        if match[1]:  # a number, and no letter
             numbers.append(int(match[1]))
     return bool(numbers) and numbers == list(range(1, len(numbers) + 1))
 

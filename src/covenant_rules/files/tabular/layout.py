@@ -2,6 +2,11 @@
 
 Every figure has a unit, a measure, a period and a stage. Each of them is named either by the column
 of the figure or in its row, which covers long tables, wide tables and units side by side alike.
+
+A column's *labels* are its texts in the header, from the top down. A column holds either figures or a *role*:
+something that a row says of all its figures, such as its unit or note. `UNIT in header.names` means that each row
+names its unit, and likewise for `MEASURE` and `TASK`. A header that `uses_ids` is a program's.
+`vocabulary.unit_titles` has the registered units; if it is empty, any name may be a new unit.
 """
 
 from __future__ import annotations
@@ -9,6 +14,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 from functools import cached_property
+from typing import NamedTuple
 
 from attrs import evolve, field, frozen
 
@@ -40,9 +46,12 @@ from covenant_rules.text.stages import usual_stage
 MAX_FOREIGN_NAMES = 1_000  # more take too long to compare, and are refused rather than skipped
 _RESERVED = (UNIT, MEASURE, STAGE, NOTE, BLOC)  # as headers, these never mean a measure
 _ROW_FACTS = (STAGE, NOTE, EVIDENCE, BLOC, ROW_NUMBER, UNIT_OF_MEASURE)
-_LIKE_ID = re.compile(r"[a-z0-9_.:@/-]+")
-_COLUMN_NUMBER = re.compile(r"\(?[0-9]{1,3}\)?")
-_VALUE_WITH_YEAR = re.compile(r"(kết quả|thực hiện|số liệu)?( ?năm)? ?(20[0-9]{2})", re.IGNORECASE)
+_LIKE_ID = re.compile(r"[a-z0-9_.:@/-]+")  # `ho_so@h1`
+_COLUMN_NUMBER = re.compile(r"\(?[0-9]{1,3}\)?")  # `(3)`
+# `Thực hiện năm 2026` (result of 2026), or just `2026`.
+_VALUE_WITH_YEAR = re.compile(
+    r"(kết quả|thực hiện|số liệu)?( ?năm)? ?(?P<year>20[0-9]{2})", re.IGNORECASE
+)
 
 
 @frozen
@@ -98,31 +107,19 @@ class Layout:
 
 def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     """Return the meaning of the columns under *header*."""
-    roles = dict(header.names)
-    columns: dict[Figures, int] = {}
-    repeated = {}
-    others = []
-    for column, labels in header.labels.items():
-        if column in header.names.values():
-            continue
-        is_reserved = labels[-1] in _RESERVED
-        figures = None if is_reserved or TASK in roles else _figures(labels, header, vocabulary)
-        role = None if figures else _role(labels, header, vocabulary)
-        if figures:
-            if columns.setdefault(figures, column) != column:
-                repeated[column] = columns[figures]
-        elif role and role not in roles:
-            roles[role] = column
-        elif is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD):
-            repeated[column] = roles.get(role or "", column)
-        else:
-            others.append(column)
-    known = {column: figures for figures, column in columns.items()}
-    for figures, alike in _worded_results(others, columns, header, vocabulary).items():
-        if len(alike) == 1 or not columns:
-            known[alike[0]] = figures
-            repeated |= dict.fromkeys(alike[1:], alike[0])
-            others = [column for column in others if column not in alike]
+    roles, column_by_figures, repeated, others = _known_columns(header, vocabulary)
+    known = {column: figures for figures, column in column_by_figures.items()}
+
+    # Results under a rarer wording count if only one column has that meaning. If several have,
+    # they are skipped beside other figures, and refused as repeated where there are no others.
+    worded = _worded_results(others, column_by_figures, header, vocabulary)
+    for figures, columns in worded.items():
+        if len(columns) == 1 or not column_by_figures:
+            first, *later = columns
+            known[first] = figures
+            repeated |= dict.fromkeys(later, first)
+            others = [column for column in others if column not in columns]
+
     unmatched = _unmatched_figures(others, known.values(), header, vocabulary)
     skipped = [column for column in others if column not in unmatched]
     unknown = [column for column in skipped if is_unknown_id(header.labels[column][-1], header)]
@@ -138,52 +135,99 @@ def layout_of(header: Header, vocabulary: Vocabulary) -> Layout:
     )
 
 
+class _KnownColumns(NamedTuple):
+    """The columns of a header, sorted by their labels; *roles* and *repeated* are as in `Layout`."""
+
+    roles: dict[str, int]
+    column_by_figures: dict[Figures, int]
+    repeated: dict[int, int]
+    others: list[int]
+
+
+def _known_columns(header: Header, vocabulary: Vocabulary) -> _KnownColumns:
+    """Sort the columns into those of a role, those of known figures, repeats of either, and all others."""
+    roles = dict(header.names)
+    column_by_figures: dict[Figures, int] = {}
+    repeated = {}
+    others = []
+    for column, labels in header.labels.items():
+        if column in header.names.values():
+            continue
+        is_reserved = labels[-1] in _RESERVED
+        # A list of tasks has counts, which are roles, and no figures.
+        figures = None if is_reserved or TASK in roles else _figures(labels, header, vocabulary)
+        role = None if figures else _role(labels, header, vocabulary)
+        if figures:
+            first_column = column_by_figures.setdefault(figures, column)
+            if first_column != column:
+                repeated[column] = first_column
+        elif role and role not in roles:
+            roles[role] = column
+        elif is_reserved or role in (*TASK_NUMBERS, STAGE, PERIOD):
+            # A second `Ghi chú` (note) can be skipped, but a second stage or count leaves open which one holds.
+            repeated[column] = roles.get(role or "", column)
+        else:
+            others.append(column)
+    return _KnownColumns(roles, column_by_figures, repeated, others)
+
+
 def under_caption(layout: Layout, caption: Figures, vocabulary: Vocabulary) -> Layout:
-    """Return *layout* without the units that prove to be mere headers, once it is known whose table it is."""
+    """Return *layout* without the units that prove to be mere labels, once the *caption* says whose table it is."""
     header = layout.header
     if UNIT in header.names:
         return layout
+    # `Thống nhất` (agreed) was read as the commune Thống Nhất, but heads a stage.
     if stages := stages_named_like_units(header.labels.values(), vocabulary, caption.unit):
         return layout_of(evolve(header, stages=stages), vocabulary)
     if vocabulary.unit_titles or not caption.is_unit_stated or undone("only-column-is-no-unit"):
         return layout
+    # No units are registered, so an unknown label such as `Kết quả rà soát` (result of the review) was read as one.
+    # If it is the only one and no proper name, the figures belong to the unit in the caption.
     names = {figures.unit for figures in layout.figures.values()}
     if len(names) > 1 or any(map(is_written_as_name, names)):
         return layout
-    own = {}
+    without_units = {}
     for column, figures in layout.figures.items():
         unit_of_measure = figures.unit_of_measure or money_unit(figures.unit)
-        own[column] = evolve(figures, unit="", unit_of_measure=unit_of_measure)
-    return evolve(layout, figures=own)
+        without_units[column] = evolve(figures, unit="", unit_of_measure=unit_of_measure)
+    return evolve(layout, figures=without_units)
 
 
 def _worded_results(
-    others: Sequence[int], plain: Collection[Figures], header: Header, vocabulary: Vocabulary
+    others: Sequence[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
 ) -> dict[Figures, list[int]]:
-    """Return the columns headed like `Ước thực hiện`, by their meaning, unless a *plain* column gives the same."""
+    """Return the *others* that hold results under a rarer wording, such as `Ước thực hiện` (estimated), by meaning.
+
+    A column is left out if one of the *known* columns has the same unit and measure.
+    """
     columns: dict[Figures, list[int]] = {}
     if TASK in header.names or not others:
         return columns
-    taken = {(figures.unit, figures.measure) for figures in plain}
-    if plain:
-        taken.add(("", ""))  # Beside the columns of units, a column of nobody holds their sum.
+    taken = {(figures.unit, figures.measure) for figures in known}
+    if known:
+        taken.add(
+            ("", "")
+        )  # Beside the columns of units, a column that names none holds their sum.
     for column in others:
-        labels = plain_labels(header.labels[column], vocabulary)
-        figures = _figures(labels, header, vocabulary) if labels != header.labels[column] else None
+        reworded = plain_labels(header.labels[column], vocabulary)
+        if reworded == header.labels[column]:
+            continue
+        figures = _figures(reworded, header, vocabulary)
         if figures and (figures.unit, figures.measure) not in taken:
             columns.setdefault(figures, []).append(column)
     return columns
 
 
 def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> str | None:
-    """Return the fact of a row that a column holds, or None."""
+    """Return the role of a column by its lowest known label; None if that has no use in this table."""
     role = next(filter(None, map(column_role, reversed(labels))), None)
     if TASK in header.names and role in (*TASK_NUMBERS, LIST, PERIOD):
         return role
-    # Beside the names of units and measures, a further `Đơn vị` is the unit of measure.
-    is_further = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
-    if role == UNIT and (is_further or UNIT not in header.names):
+    # A `Đơn vị` (unit) that was not chosen as the column of the units' names holds units of measure.
+    is_beside_measures = MEASURE in header.names and id_of(labels[-1]) == "don-vi"
+    if role == UNIT and (is_beside_measures or UNIT not in header.names):
         return UNIT_OF_MEASURE
+    # `Tháng` (month) counts only if the covenant has periods, while a program's `period` always does.
     if role == PERIOD and (vocabulary.covenant.periods or labels[-1] == PERIOD):
         return role
     return role if role in _ROW_FACTS else None
@@ -192,42 +236,59 @@ def _role(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> st
 def _figures(labels: tuple[str, ...], header: Header, vocabulary: Vocabulary) -> Figures | None:
     """Return what the labels of a column say, read upwards; None unless it holds known figures.
 
-    An unknown label above the name is the title of a group. Below the name it makes the column
-    something else, such as a plan or last year's figure.
+    One label may be the column's *name*: a measure or a unit. An unknown label above the name is the title of a
+    group. Below the name it makes the column something else, such as a plan or last year's figure.
     """
     figures = Figures()
-    has_measures = MEASURE in header.names
+    rows_name_measures = MEASURE in header.names
     is_named = False
-    for depth in range(len(labels), 0, -1):
-        label = labels[depth - 1]
-        if not has_measures and not is_named:
-            joined = " ".join(labels[max(0, depth - 2) : depth])
-            if depth > 1 and not vocabulary.measure(joined) and not vocabulary.measure(label):
-                joined = vocabulary.name_with_unit(labels[depth - 2], label) or joined
+    for depth in reversed(range(len(labels))):
+        label = labels[depth]
+        if not rows_name_measures and not is_named:
+            joined = _joined_with_label_above(labels, depth, vocabulary)
             if measure := vocabulary.measure(joined) or vocabulary.measure(label):
                 unit_of_measure = figures.unit_of_measure or vocabulary.unit_of_measure(joined)
                 figures = evolve(figures, measure=measure, unit_of_measure=unit_of_measure)
                 is_named = True
                 continue
-        if (depth - 1, label) in header.stages:
+        if (depth, label) in header.stages:  # a stage, although a unit has that name too
             figures = evolve(figures, stage=stage_id(label))
         elif UNIT not in header.names and not is_named and (unit := vocabulary.unit(label)):
             figures = evolve(figures, unit=unit)
             is_named = True
-        elif qualified := _qualified(figures, label, header, vocabulary):
+        elif qualified := _qualified(figures, label, header, vocabulary):  # such as `Quý I`
             figures = qualified
-        elif not is_named or _heads_other_figures(label, labels[depth], vocabulary):
+        elif not is_named or _heads_other_figures(label, labels[depth + 1], vocabulary):
             return None
-        elif not figures.unit_of_measure:
+        elif not figures.unit_of_measure:  # a group may state one: `Ngân sách (tỷ đồng)`
             figures = evolve(figures, unit_of_measure=money_unit(label))
-    is_value = has_measures and not all(map(_COLUMN_NUMBER.fullmatch, labels))
-    return figures if is_named or is_value else None
+    # Where the rows name the measures, `Thực hiện` (result) needs no name, but a mere `(3)` is too little.
+    holds_values = rows_name_measures and not all(map(_COLUMN_NUMBER.fullmatch, labels))
+    return figures if is_named or holds_values else None
+
+
+def _joined_with_label_above(labels: tuple[str, ...], depth: int, vocabulary: Vocabulary) -> str:
+    """Return the label at *depth* with the one above it, since a measure's title may take two rows.
+
+    `Hồ sơ` above `đúng hạn` gives `Hồ sơ đúng hạn`. `Diện tích` above `ha` gives `Diện tích (ha)` if only that
+    finds a measure.
+    """
+    label = labels[depth]
+    if depth == 0:
+        return label
+    above = labels[depth - 1]
+    joined = f"{above} {label}"
+    if vocabulary.measure(joined) or vocabulary.measure(label):
+        return joined
+    return vocabulary.name_with_unit(above, label) or joined
 
 
 def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool:
+    """Say whether the *label* of a group makes the column named *below* it a plan or another year's figure."""
     if not names_other_figures(label, vocabulary.covenant.edition):
         return False
-    # `Kế hoạch` above `Ngày gửi kế hoạch` is a topic, and it may also begin the title of a measure.
+    # `Kế hoạch` (plan) above `Ngày gửi kế hoạch` (day of sending the plan) is only a topic.
+    # It may also begin the title of a measure.
     is_topic = f"-{id_of(label)}-" in f"-{id_of(below)}-"
     return not (is_topic or vocabulary.measure(f"{label} {below}"))
 
@@ -235,41 +296,39 @@ def _heads_other_figures(label: str, below: str, vocabulary: Vocabulary) -> bool
 def _qualified(
     figures: Figures, label: str, header: Header, vocabulary: Vocabulary
 ) -> Figures | None:
-    """Return *figures* with the period, stage or unit of measure that *label* adds, or None."""
-    if period := vocabulary.period(label):
+    """Return *figures* with the period, stage or unit of measure that *label* adds; None for an unknown label.
+
+    A label that only announces values, such as `Thực hiện` (result), `Năm 2026` or `(3)`, is known too.
+    """
+    if period := vocabulary.period(label):  # `Quý I`
         return evolve(figures, period=period)
-    if label not in header.unit_names and (stage := usual_stage(label)):
+    if label not in header.unit_names and (stage := usual_stage(label)):  # `Tự chấm`
         return evolve(figures, stage=stage)
-    name, unit = split_unit(label)
+    name, unit_of_measure = split_unit(label)
+    # `triệu đồng` alone counts only if the labels below it have added nothing.
     if figures == Figures() and not column_role(label) and is_unit_of_measure(label):
         return Figures(unit_of_measure=label)
     dated = _VALUE_WITH_YEAR.fullmatch(name)
-    is_this_year = dated is not None and dated[3] in vocabulary.covenant.edition
-    is_value = column_role(name) == VALUE or id_of(name) == "so-lieu" or is_this_year
-    if is_value or not name or _COLUMN_NUMBER.fullmatch(name):
-        return evolve(figures, unit_of_measure=figures.unit_of_measure or unit)
+    is_this_year = dated is not None and dated["year"] in vocabulary.covenant.edition
+    announces_values = column_role(name) == VALUE or id_of(name) == "so-lieu" or is_this_year
+    if announces_values or not name or _COLUMN_NUMBER.fullmatch(name):
+        return evolve(figures, unit_of_measure=figures.unit_of_measure or unit_of_measure)
     return None
 
 
 def _unmatched_figures(
     columns: Collection[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
 ) -> dict[int, Figures]:
-    """Return the unknown columns that must not be skipped: a new unit, or a name that is misspelt."""
+    """Return the unknown *columns* that must not be skipped, since they may be a new unit or a misspelt name."""
     if not columns or TASK in header.names or {UNIT, MEASURE} <= header.names.keys():
-        return {}
+        return {}  # nothing is unknown, or the header names neither units nor measures
     if UNIT in header.names:
-        absent = absent_measures([figures.measure for figures in known], vocabulary)
-        names = {column: " ".join(header.labels[column]) for column in columns}
-        return {
-            column: Figures(measure=name)
-            for column, name in names.items()
-            if is_unknown_id(name, header)
-            or len(names) > MAX_FOREIGN_NAMES
-            or vocabulary.keys(name)
-            or any(resembles(label, absent) for label in header.labels[column])
-        }
-    present = {figures.unit for figures in known}
-    if "" in present or (vocabulary.unit_titles and present >= vocabulary.unit_titles.keys()):
+        return _unmatched_measures(columns, known, header, vocabulary)
+    # The rows name the measures, so the columns may be units side by side.
+    units_present = {figures.unit for figures in known}
+    has_column_without_unit = "" in units_present  # such as `Thực hiện`, in one unit's table
+    has_all_units = vocabulary.unit_titles and units_present >= vocabulary.unit_titles.keys()
+    if has_column_without_unit or has_all_units:
         return {}
     units = {column: new_unit(column, header, vocabulary) for column in columns}
     return {
@@ -277,10 +336,34 @@ def _unmatched_figures(
     }
 
 
+def _unmatched_measures(
+    columns: Collection[int], known: Collection[Figures], header: Header, vocabulary: Vocabulary
+) -> dict[int, Figures]:
+    """Return the unknown *columns* that may be meant as measures, under their written names.
+
+    Such a name is an unknown id, means several measures, or resembles a measure that the table lacks.
+    """
+    absent = absent_measures([figures.measure for figures in known], vocabulary)
+    names = {column: " ".join(header.labels[column]) for column in columns}
+    are_too_many_to_compare = len(names) > MAX_FOREIGN_NAMES
+    return {
+        column: Figures(measure=name)
+        for column, name in names.items()
+        if is_unknown_id(name, header)
+        or are_too_many_to_compare
+        or vocabulary.keys(name)
+        or any(resembles(label, absent) for label in header.labels[column])
+    }
+
+
 def new_unit(
     column: int, header: Header, vocabulary: Vocabulary, kind: Label = Label.NAME
 ) -> Figures | None:
-    """Return the meaning of a column that an unknown unit heads, if its name is of this *kind*."""
+    """Return the meaning of a column if an unregistered unit heads it; None if it holds something else.
+
+    The unit is the lowest label that is no period, stage or unit of measure. It must be of this *kind*:
+    a clear name, or a doubtful one that could also label a total.
+    """
     labels = header.labels[column]
     figures = Figures()
     for label in reversed(plain_labels(labels, vocabulary)):
@@ -289,17 +372,18 @@ def new_unit(
         elif names_other_figures(label, vocabulary.covenant.edition):
             return None
         elif not figures.unit:
-            if (
-                column_role(label)
+            is_no_new_unit = (
+                column_role(label)  # `Xếp hạng` (rank)
                 or label_kind(label) is not kind
                 or (vocabulary.unit_titles and is_total(label))
-                or "%" in label
-                or any(map(vocabulary.unit, labels))
-            ):
+                or "%" in label  # `% so với kế hoạch` (per cent of the plan)
+                or any(map(vocabulary.unit, labels))  # a further column of a registered unit
+            )
+            if is_no_new_unit:
                 return None
             figures = evolve(figures, unit=label)
     if not figures.unit and plain_labels(labels, vocabulary) != labels:
-        return None
+        return None  # only a wording for results, such as `Ước thực hiện`
     return figures
 
 
@@ -326,6 +410,7 @@ def resembled_measures(labels: Collection[str], vocabulary: Vocabulary) -> set[s
 
 @once_per_value
 def _spellings(vocabulary: Vocabulary) -> Mapping[str, set[str]]:
+    """Return for each measure its id and its titles, in the form `ho-so-dung-han` and without a unit of measure."""
     return {
         name: {id_of(split_unit(text)[0]) for text in (name, measure.title.vi, measure.title.en)}
         for name, measure in vocabulary.covenant.measures.items()
@@ -333,7 +418,11 @@ def _spellings(vocabulary: Vocabulary) -> Mapping[str, set[str]]:
 
 
 def resembles(label: str, names: Collection[str]) -> bool:
-    """Say whether *label* is probably one of *names*, shortened, extended or misspelt."""
+    """Say whether *label* is probably one of *names*, shortened, extended or misspelt.
+
+    >>> resembles("Hồ sơ", ["ho-so-dung-han"]), resembles("Dân số", ["ho-so-dung-han"])
+    (True, False)
+    """
     bare = id_of(split_unit(label)[0])
     if not bare or column_role(label):
         return False
@@ -341,10 +430,8 @@ def resembles(label: str, names: Collection[str]) -> bool:
     for name in names:
         other_words = set(name.split("-"))
         is_mostly_shared = len(words & other_words) > len(words ^ other_words)
-        if (
-            is_mostly_shared
-            or words <= other_words
-            or (len(other_words) > 1 and other_words <= words)
-        ):
+        is_shortened = words <= other_words
+        is_extended = len(other_words) > 1 and other_words <= words
+        if is_mostly_shared or is_shortened or is_extended:
             return True
     return did_you_mean(bare, names) is not None

@@ -1,7 +1,10 @@
-"""A large table with one figure or one task in each row, such as those of a province's officials.
+"""Read a large table with one figure or one task in each row, such as those of a province's officials.
 
-The plain rows of each unit become one `Bundle`. All others go to the ordinary reader, under the same header and with
-the numbers of their lines, so an odd row costs the rows of its unit and gets the usual diagnostic.
+This is a shortcut. An *owner* is what a row writes in its columns of unit, stage and bloc. If all rows of an owner
+are *plain*, which is valid and in need of no warning, they become one `Bundle`. All other rows are *odd*. They go to
+the ordinary reader, under the same header and with the numbers of their lines, and so get the usual diagnostics.
+`IrregularError` hands the whole file to that reader. `layout.roles` gives the column of the unit, stage, note and
+so on, from 1.
 """
 
 from __future__ import annotations
@@ -77,14 +80,16 @@ class LongTable:
         self._bundler = kind(self._table, vocabulary)
         self._owner_roles = [role for role in (UNIT, STAGE, BLOC) if role in roles]
         self._header_lines = [line for line in self.head.values if line <= self._table.header_end]
-        # Excel ends every row with blank cells where one row is longer.
+        # Rows may be wider than the header: Excel pads them all with blank cells if one is longer.
         lengths = [len(self.head.values[line]) for line in self._table.rows]
         self._width = max(self._table.layout.width, mode(lengths or [0]))
         self._unnamed_columns = set(range(1, self._width + 1)) - self._table.layout.read_columns
+
+        # These are filled while the blocks are read.
         self._odd_lines: list[int] = []
-        self._units: dict[tuple[str, ...], UnitRows] = {}
-        self._facts: dict[tuple[str, ...], RowFacts] = {}
-        self._stages: set[object] = set()
+        self._units: dict[tuple[str, ...], UnitRows] = {}  # by owner
+        self._facts: dict[tuple[str, ...], RowFacts] = {}  # of each owner that began as plain
+        self._seen_stages: set[object] = set()
 
     def cells(self, problems: list[Diagnostic]) -> Iterator[Cell]:
         """Return bundles and single cells in the order of the file; no problem is added before they are taken."""
@@ -99,8 +104,8 @@ class LongTable:
                 self._odd_lines += unit.lines
         self._units.clear()
         limit = min(MAX_LINES, MAX_CELLS // self.head.width)
-        if len(self._odd_lines) > limit:
-            if len(self._file) <= MAX_LINES:
+        if len(self._odd_lines) > limit:  # more than the ordinary reader may hold
+            if len(self._file) <= MAX_LINES:  # it may still take the whole file, or says why not
                 raise IrregularError
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=limit))
         grid = evolve(self._grid(self._odd_lines), is_excerpt=True)
@@ -108,20 +113,23 @@ class LongTable:
         return merge(bundles, others, key=attrgetter("row"))
 
     def _take_block(self, block: Block) -> None:
+        """Add each row under the header to its owner, or to the odd lines if it has an unusual length."""
         roles = self._table.layout.roles
         header_end = self._table.header_end
         lines, columns, uneven = block
         for line, row in uneven.items():
             if line > header_end:
-                self._refuse_header(row[roles[UNIT] - 1 : roles[UNIT]])
+                unit_cell = row[roles[UNIT] - 1 : roles[UNIT]]  # none if the row is too short
+                self._refuse_header(unit_cell)
                 self._odd_lines.append(line)
-        first = bisect_right(lines, header_end)
-        if first == len(lines):
+        first_under_header = bisect_right(lines, header_end)
+        if first_under_header == len(lines):
             return
-        owners = [columns[roles[role] - 1] for role in self._owner_roles]
-        lists = [columns[column - 1] for column in self._bundler.run_columns]
-        for run in _runs([*owners, *lists], first):
-            owner = tuple([column[run.start] for column in owners])
+        owner_columns = [columns[roles[role] - 1] for role in self._owner_roles]
+        list_columns = [columns[column - 1] for column in self._bundler.run_columns]
+        # A run is neighbouring rows of one owner and, if they are tasks, of one list and period.
+        for run in _runs([*owner_columns, *list_columns], first_under_header):
+            owner = tuple([column[run.start] for column in owner_columns])
             unit = self._units.get(owner) or self._new_unit(owner)
             unit.lines.extend(lines[run])
             if self._unnamed_columns and self._fills_unnamed_column(columns, run):
@@ -133,9 +141,10 @@ class LongTable:
                     unit.is_plain = False
 
     def _fills_unnamed_column(self, columns: Columns, rows: slice) -> bool:
-        """Say whether the ordinary reader must see what *rows* have in a column without a name.
+        """Say whether *rows* have something in a column without a label, which the ordinary reader must see.
 
-        It names a column within the header once, and refuses each row that goes beyond the header.
+        That reader warns only once of such a column within the header, so the column is then no longer watched.
+        It refuses each row that goes beyond the header, so those columns stay watched.
         """
         filled = {
             column
@@ -146,28 +155,32 @@ class LongTable:
         return bool(filled)
 
     def _refuse_header(self, names: Sequence[str]) -> None:
-        """Give up where another table may begin, whose columns may mean something else."""
+        """Give up if one of *names* in the units' column is a label: another table may begin, with other columns."""
         layout = self._table.layout
         labels = layout.header.labels.get(layout.roles[UNIT], ())
         if any(column_role(name) or name in labels for name in map(cell_text, names)):
             raise IrregularError
 
     def _new_unit(self, owner: tuple[str, ...]) -> UnitRows:
+        """Begin the rows of an *owner* that appears for the first time, and decide whether they can be plain."""
         written: dict[str, object] = dict(zip(self._owner_roles, owner, strict=True))
-        name = cell_text(owner[0])
+        name = cell_text(written[UNIT])
         stage = cell_text(written.get(STAGE))
         is_unit = bool(self._vocabulary.units(name))
         if not is_unit:
             self._refuse_header([name])
+            # Only all the figures tell whether `Tổng hợp` is a summary or the department of that name.
             if label_kind(name) is Label.DOUBTFUL and len(self._file) <= MAX_COMPARED_ROWS:
-                raise IrregularError  # Its figures must be compared with all the others.
+                raise IrregularError
         if not self._vocabulary.unit_titles and self._table.layout.header.uses_ids:
+            # In a program's table without registered units, any name is one but a total or a signer.
             is_unit = not may_be_no_unit(name)
         facts = read_facts(self._table, self._table.header_end, written, self._vocabulary, [])
-        # The ordinary reader sees the first unit of each stage, and so all that it has to say of the file.
-        is_plain = is_unit and stage in self._stages and not stage.isdigit()
+        # The first unit of each stage is odd, so that the ordinary reader gives its warnings about the whole file.
+        # A stage of digits may be the decimals of the figure before it.
+        is_plain = is_unit and stage in self._seen_stages and not stage.isdigit()
         if is_unit:
-            self._stages.add(stage)
+            self._seen_stages.add(stage)
         if is_plain and facts is not None:
             self._facts[owner] = facts
         self._units[owner] = UnitRows(is_plain=owner in self._facts)
@@ -185,19 +198,20 @@ class LongTable:
         )
 
     def _bundle(self, owner: tuple[str, ...], unit: UnitRows, origin: Origin) -> Cell:
+        """Return one cell with the bundle of all rows of an *owner*, located at the first of them."""
         if not unit.is_plain:
             raise NotPlainError
         positions = self._bundler.finish(unit)
-        bundle = Bundle(
-            unit.values, unit.notes, positions, unit.lines, partial(self._singly, unit.lines)
-        )
+        single_cells = partial(self._single_cells, unit.lines)
+        bundle = Bundle(unit.values, unit.notes, positions, unit.lines, single_cells)
         facts = self._facts.pop(owner)
         column = self._bundler.column
         return Cell(
             facts.unit, facts.stage, "", bundle, "", origin, unit.lines[0], column, facts.bloc
         )
 
-    def _singly(self, lines: Sequence[int]) -> Iterable[Cell]:
+    def _single_cells(self, lines: Sequence[int]) -> Iterable[Cell]:
+        """Return the cells of a bundle one by one, by reading its *lines* again in the ordinary way."""
         # The first row under a header may be taken for part of it, so the table is not looked for again.
         table = evolve(self._table, grid=self._grid(lines), rows=list(lines), skipped_rows=[])
         read = task_cells if self._bundler.lists_tasks else figure_cells
@@ -208,7 +222,11 @@ class LongTable:
 
 
 def _runs(columns: Columns, first: int) -> Iterator[slice]:
-    """Return the stretches of rows, from the *first* on, within which none of *columns* changes."""
+    """Return the stretches of rows, from the index *first* on, within which none of *columns* changes.
+
+    >>> list(_runs([["an", "an", "ba"]], 0))
+    [slice(0, 2, None), slice(2, 3, None)]
+    """
     end = len(columns[0])
     edges = {first, end}
     for column in columns:
@@ -225,6 +243,7 @@ def is_long_table(table: Table) -> bool:
         return False
     if TASK in roles:
         return roles >= set(TASK_NUMBERS) and MEASURE not in roles
+    # An empty `Figures` says that a caption, or a column's label, adds no period, stage or unit of measure.
     is_bare = layout.header.uses_ids and table.caption == Figures()
     has_one_value = list(layout.figures.values()) == [Figures()]
     return is_bare and has_one_value and {MEASURE} <= roles <= {UNIT, MEASURE, STAGE, NOTE, BLOC}

@@ -1,4 +1,9 @@
-"""The words that make a mark such as `invalid:ID` hold, or not."""
+"""Read the yes or no in the value of a special row: an exemption, a rejection or a waiver.
+
+The row's *mark* is the word before the colon of its key: `not_applicable`, `invalid` or `waiver`. The mark *holds*
+if the answer is yes. People also answer in words, whose sense depends on the mark: `hợp lệ` (valid) says that
+`invalid` does not hold.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +18,10 @@ from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.names import clean_name
 from covenant_rules.text.semantics import undone
 
-# All without diacritics.
-_NONE = re.compile(r"|(khong|chua)( co)?|none|no|false|0|n|k|ko")
-_YES = re.compile(r"co|yes|true|1|x|y|[✓✔☑]")
+# All patterns are matched without diacritics.
+_NONE = re.compile(r"|(khong|chua)( co)?|none|no|false|0|n|k|ko")  # a blank, `Không`, `Chưa có`
+_YES = re.compile(r"co|yes|true|1|x|y|[✓✔☑]")  # `Có`
+# `Không áp dụng` (does not apply), `Bị bác bỏ` (rejected), `Được miễn` (waived).
 _HOLDS = {
     NOT_APPLICABLE: re.compile(
         r"khong (ap dung|thuoc (dien|doi tuong)|(duoc )?giao|danh gia)|(duoc )?mien|dung"
@@ -24,13 +30,16 @@ _HOLDS = {
     INVALID: re.compile(r"(bi )?(bac bo|loai)|khong hop le|rejected|invalid|not valid"),
     WAIVER: re.compile(r"(duoc )?mien|waived"),
 }
+# `Vẫn áp dụng` (still applies), `Hợp lệ` (valid), `Vẫn trừ` (still deducted).
 _DOES_NOT_HOLD = {
     NOT_APPLICABLE: re.compile(r"(co |van )?ap dung|thuoc dien|applicable|applies"),
     INVALID: re.compile(r"hop le|dat|(duoc )?(chap nhan|cong nhan)|valid|accepted|ok"),
     WAIVER: re.compile(r"khong (duoc )?mien|van tru|not waived"),
 }
+# Words that begin with a no, such as `Chưa rõ` (not clear yet).
 _DENIES = re.compile(r"(?!khong ap dung$|not applicable$)(khong|chua|ko|no|not)\b")
-# Most reasons for an exemption begin with a no. Words that speak of the exemption itself may deny it.
+# Most reasons for an exemption begin with a no: `Không có biên giới` (has no border).
+# But words that speak of the exemption itself may deny it: `Không có lý do miễn` (no reason to exempt).
 _LACKS_SOMETHING = re.compile(
     r"(?!.*\b(mien|tru|ngoai le|ly do|thong tin|y kien|ket luan|exempt|exception|reason|info))"
     r"((khong|chua) (phat sinh\b|(co|(duoc )?giao|ap dung|thuoc (dien|doi tuong)) \w)"
@@ -40,10 +49,10 @@ _NUMBER = re.compile(r"[+-]?[0-9.,]+")
 
 
 def parse_mark(mark: str, value: object) -> bool:
-    """Say whether *value* makes *mark* hold. A word that says by whom or why does.
+    """Say whether *value* makes *mark* hold. Words that are no known answer do, since they say by whom or why.
 
     Raises:
-        NumberError: it is a number but 0 or 1, or unknown words that begin with a no and name no lack.
+        NumberError: it is a number other than 0 or 1, or unknown words that begin with a no and name no lack.
 
     >>> parse_mark("invalid", "hợp lệ"), parse_mark("not_applicable", "Không thuộc diện")
     (False, True)
@@ -52,25 +61,26 @@ def parse_mark(mark: str, value: object) -> bool:
         raise NumberError(value.problem())
     if undone("mark-can-say-no"):
         return bool(cell_text(value))
-    if isinstance(value, str) and is_written_float(value):
+    if isinstance(value, str) and is_written_float(value):  # a program's `1.0`
         value = float(value)
     words = _bare(value)
     if _NONE.fullmatch(words):
         return False
     if _DOES_NOT_HOLD[mark].fullmatch(words):
-        return undone("mark-may-say-valid")
+        return undone("mark-may-say-valid")  # False, except when an old record is replayed
     try:
         return SWITCH.accept(value.shown if isinstance(value, CellNumber) else value) == 1
-    except NumberError:
+    except NumberError:  # it is no simple yes or no
         if mark == NOT_APPLICABLE and _LACKS_SOMETHING.match(words):
-            return True
-        if not _HOLDS[mark].fullmatch(words) and (_NUMBER.fullmatch(words) or _DENIES.match(words)):
+            return True  # a reason such as `Không có biên giới` (has no border)
+        is_ambiguous = _NUMBER.fullmatch(words) or _DENIES.match(words)
+        if is_ambiguous and not _HOLDS[mark].fullmatch(words):
             raise
     return True
 
 
 def is_clear_answer(mark: str, value: object) -> bool:
-    """Say whether *value* is on the closed list of answers. A waiver names any authority."""
+    """Say whether *value* is a known answer. For a waiver any is, since its value names the authority."""
     answers = (_NONE, _YES, _NUMBER, _HOLDS[mark], _DOES_NOT_HOLD[mark])
     words = _bare(value)
     return mark == WAIVER or any(answer.fullmatch(words) for answer in answers)

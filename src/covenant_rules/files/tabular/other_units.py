@@ -1,4 +1,8 @@
-"""Warn where a table gives a figure in another unit than the title of its measure, such as tạ for tấn."""
+"""Warn where a table gives a figure in another unit of measure than its measure's title, and it is not converted.
+
+A column `ĐVT` (unit of measure) may say `tạ` (100 kg) for the measure `Sản lượng (tấn)`, which is in tonnes.
+In this module, *unit* always means a unit of measure.
+"""
 
 from __future__ import annotations
 
@@ -37,27 +41,31 @@ def check_other_units(table: Table, vocabulary: Vocabulary) -> Iterator[Diagnost
 
 
 def _stated_units(table: Table) -> Iterator[tuple[str, str, Position]]:
-    """Yield the name of a measure, its unit and the cell of that, for each row with a figure of one measure."""
+    """Yield the measure's name, the unit and the unit's position, for each row that has both a unit and a figure."""
     roles = table.layout.roles
-    column = roles.get(UNIT_OF_MEASURE)
-    if column is None:
+    unit_column = roles.get(UNIT_OF_MEASURE)
+    if unit_column is None:
         return
-    in_header = {figures.measure.partition("@")[0] for figures in table.layout.figures.values()}
-    if len(in_header) != 1:
-        return
-    (of_table,) = in_header
+    figure_columns = table.layout.figures
+    measures_in_header = {figures.measure.partition("@")[0] for figures in figure_columns.values()}
+    if len(measures_in_header) != 1:
+        return  # with several measures in a row, it is open which one the unit is for
+    (header_measure,) = measures_in_header  # empty if each row names its own
     grid = table.grid
     for row, unit in listed_units(table):
-        if unit.strip("-–—") and any(grid.text(row, own) for own in table.layout.figures):
-            yield of_table or grid.merged_text(row, roles.get(MEASURE, 0)), unit, (row, column)
+        if unit.strip("-–—") and any(grid.text(row, column) for column in figure_columns):
+            name = header_measure or grid.merged_text(row, roles.get(MEASURE, 0))
+            yield name, unit, (row, unit_column)
 
 
 def _is_other_unit(unit: str, measure: Measure, edition: str) -> bool:
+    """Say whether *unit* differs from the one in the brackets of a measure's title, and would be ignored."""
     quantity = measure.quantity
-    own = last_brackets(measure.title.vi)
-    # Brackets also hold remarks. Only a plain number, or a scale, needs them for its unit.
-    states_unit = quantity.unit is Unit.NUMBER or multiplier_of(own) > 1
-    if not own or not states_unit or names_other_figures(own, edition):
+    title_unit = last_brackets(measure.title.vi)
+    # Brackets also hold remarks, such as `(năm trước)` (last year). They are taken for a unit only
+    # if the measure is a bare number, which has no other, or if they hold a scale such as `triệu` (million).
+    states_unit = quantity.unit is Unit.NUMBER or multiplier_of(title_unit) > 1
+    if not title_unit or not states_unit or names_other_figures(title_unit, edition):
         return False
     if unit_affects_value(unit, quantity, measure.title.vi):
         return False  # it is converted or refused

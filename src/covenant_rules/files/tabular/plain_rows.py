@@ -1,7 +1,8 @@
-"""The figures of a long frame with a row for each unit, read a column at a time.
+"""Parse the figures of a long frame with a row for each unit, a column at a time and each distinct cell once.
 
-Each distinct cell is parsed once. A row is *plain* if it has a figure, and each of its cells is None or valid beyond
-doubt. This words no diagnostic: any other row is left to the ordinary reader.
+This is a shortcut. A row is *plain* if it has a figure, and each of its cells is None or valid beyond doubt. Any other
+row is left to the ordinary reader, which words the diagnostics. A *gap* is a cell that gave no figure, because it is
+empty or not plain. A *key* is a measure's id with its period, such as `ho_so@h1`.
 """
 
 from __future__ import annotations
@@ -30,29 +31,31 @@ _READ_TYPES = frozenset({str, int, float, bool, Fraction, Decimal, date})
 def plain_figures(
     rows: Sequence[Sequence[object]], columns: dict[str, int], vocabulary: Vocabulary
 ) -> Iterator[FrozenDict[str, Fraction] | None]:
-    """Yield the figures of each row by key, or None if it is not plain. *columns* has the number of each key."""
+    """Yield the figures of each row by key, or None if it is not plain. *columns* has each key's column, from 1."""
+    # Columns of one quantity, such as all percentages, share what was parsed.
     by_quantity: dict[Quantity, _KnownCells] = {}
     readers = [
         by_quantity.setdefault(vocabulary.measures[key].quantity, _KnownCells(key, vocabulary))
         for key in columns
     ]
     for start in range(0, len(rows), ROWS_AT_ONCE):
-        part = rows[start : start + ROWS_AT_ONCE]
-        cells = list(zip(*part, strict=True))
-        figures = [
-            reader.figures(cells[number - 1])
+        batch = rows[start : start + ROWS_AT_ONCE]
+        cells_by_column = list(zip(*batch, strict=True))
+        figures_by_column = [
+            reader.figures(cells_by_column[number - 1])
             for reader, number in zip(readers, columns.values(), strict=True)
         ]
-        with_gaps = {index for column in figures for index in _gaps(column)}
-        for index, own in enumerate(zip(*figures, strict=True)):
-            if index in with_gaps:
-                yield _around_gaps(part[index], own, columns)
+        rows_with_gaps = {index for figures in figures_by_column for index in _gaps(figures)}
+        for index, row_figures in enumerate(zip(*figures_by_column, strict=True)):
+            if index in rows_with_gaps:
+                yield _around_gaps(batch[index], row_figures, columns)
             else:
-                yield FrozenDict(zip(columns, own, strict=True))
+                yield FrozenDict(zip(columns, row_figures, strict=True))
 
 
 def _gaps(figures: Sequence[Fraction | None]) -> list[int]:
-    # `None in figures` would call `Fraction.__eq__` for each.
+    """Return the indexes of the gaps in a column."""
+    # Most columns have none. `None in figures` would call `Fraction.__eq__` for each.
     if not any(map(is_, figures, repeat(None))):
         return []
     return [index for index, figure in enumerate(figures) if figure is None]
@@ -72,7 +75,7 @@ def _around_gaps(
 
 
 class _KnownCells:
-    """Reads the cells of the measures that have the same quantity as that of *key*."""
+    """Parses and remembers the cells of all measures that have the same quantity as the measure *key*."""
 
     def __init__(self, key: str, vocabulary: Vocabulary) -> None:
         # Each type has its own figures, since `True == 1 == 1.0`.
@@ -88,7 +91,7 @@ class _KnownCells:
     def figures(self, cells: Sequence[Any]) -> list[Fraction | None]:
         """Return the figure of each cell; None where it is empty, or needs the ordinary reader."""
         kinds = set(map(type, cells)) - {NoneType}
-        if len(kinds) != 1 or not kinds <= _READ_TYPES:
+        if len(kinds) != 1 or not kinds <= _READ_TYPES:  # each cell's type must be looked at
             return list(map(self._figure, cells))
         (kind,) = kinds
         if kind is Decimal:
@@ -107,6 +110,7 @@ def _figure(key: str, vocabulary: Vocabulary, cell: object) -> Fraction | None:
 
 
 def _decimal_figure(key: str, vocabulary: Vocabulary, text: str) -> Fraction | None:
+    """Return the figure of a `Decimal` that was turned into *text*; an empty cell became `"None"`."""
     if text == str(None):
         return None
     cell = Decimal(text)

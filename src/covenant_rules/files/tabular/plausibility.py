@@ -1,4 +1,4 @@
-"""Warnings about likely slips in reported figures."""
+"""Find stages and units that are probably one, but were written in two ways."""
 
 from __future__ import annotations
 
@@ -15,24 +15,40 @@ MAX_NAMESAKES = 50  # that a name is compared with
 
 
 def similarly_spelt_stages(stages: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """Yield each stage that is written like an earlier one, such as `Final` after `final`, with that one."""
-    before: dict[str, str] = {}
+    """Yield each stage that is written like an earlier one, with that one.
+
+    >>> list(similarly_spelt_stages(["appraisal", "self", "apraisal"]))
+    [('apraisal', 'appraisal')]
+    """
+    earlier: dict[str, str] = {}  # by the name in lower case and without diacritics
     for stage in stages[:MAX_STAGES]:
-        near = before.get(did_you_mean(fold_for_search(stage), before) or "")
+        folded = fold_for_search(stage)
+        near = earlier.get(did_you_mean(folded, earlier) or "")
         if near is not None:
             yield stage, near
-        before.setdefault(fold_for_search(stage), stage)
+        earlier.setdefault(folded, stage)
 
 
 def likely_split_units(reported: Mapping[str, AbstractSet[object]]) -> Iterator[tuple[str, str]]:
-    """Yield the pairs of units that are named alike and have *reported* no figure in common."""
+    """Yield the pairs of units that are named alike and have *reported* no figure in common.
+
+    >>> list(likely_split_units({"Tân Hòa": {"revenue"}, "UBND xã Tân Hòa": {"late"}}))
+    [('UBND xã Tân Hòa', 'Tân Hòa')]
+    """
+    # Of each unit its full name, and then shorter ones without its district or province.
     names = {unit: loose_names(unit) for unit, keys in reported.items() if keys}
-    earlier: dict[str, list[str]] = defaultdict(list)
+    units_by_full_name: dict[str, list[str]] = defaultdict(list)
     # A name without its province must be there before the one with it looks for it.
     for unit in sorted(names, key=lambda unit: len(names[unit])):
-        namesakes = (near for name in names[unit] if name for near in earlier[name][:MAX_NAMESAKES])
+        namesakes = (
+            near
+            for name in names[unit]
+            if name
+            for near in units_by_full_name[name][:MAX_NAMESAKES]
+        )
         for near in namesakes:
             if reported[unit].isdisjoint(reported[near]):
                 yield unit, near
                 break
-        earlier[names[unit][0]].append(unit)
+        full_name = names[unit][0]
+        units_by_full_name[full_name].append(unit)

@@ -1,4 +1,8 @@
-"""The many ways in which offices head a column of results, such as `Ước thực hiện` and `TH 2026`."""
+"""Reduce the many ways in which offices head a column of results to the usual label, `Thực hiện` (result).
+
+Such a wording is a *head*, such as `Ước thực hiện` (estimated result) or its short form `TH`, and perhaps a *time*,
+such as `năm 2026` or `quý I`.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +26,7 @@ _RESULTS = re.compile(
 _YEAR = re.compile(r"20\d\d")
 # `TH 2` and `TH 19/5` are schools too, and `Ước` is a person.
 _ALSO_NAMES = ("th", "uoc")
+# After those, only a time such as `2026`, `6 tháng` (six months) or `quý I` shows that results are meant.
 _CLEAR_TIME = re.compile(r"20\d\d|\d thang|ca nam|nam (nay|truoc)|cung ky|quy [\div]")
 
 
@@ -33,23 +38,28 @@ def plain_labels(labels: tuple[str, ...], vocabulary: Vocabulary) -> tuple[str, 
 
 
 def _plain_label(label: str, vocabulary: Vocabulary) -> tuple[str, ...]:
+    """Return the usual labels for one wording of results, and any other label as it is.
+
+    `Ước thực hiện quý I (tỷ đồng)` gives `quý I` and `Thực hiện (tỷ đồng)`, if the covenant has that period.
+    `Thực hiện cùng kỳ` (result in the same period of last year) gives `Năm trước` (last year).
+    """
     name, unit_of_measure = split_unit(clean_name(label[:MAX_LABEL_LENGTH]))
     match = _RESULTS.fullmatch(fold_for_search(name))
     if match is None or vocabulary.units(label) or vocabulary.keys(label):
         return (label,)
     time = match["time"]
     if match["head"].strip() in _ALSO_NAMES and not _CLEAR_TIME.search(time):
-        return (label,)
+        return (label,)  # `TH 2` may be a primary school
     edition = vocabulary.covenant.edition
-    years = _YEAR.findall(label)
-    if (
-        "truoc" in time
+    is_of_other_year = (
+        "truoc" in time  # previous
         or "cung ky" in time
-        or any(names_other_figures(year, edition) for year in years)
-    ):
+        or any(names_other_figures(year, edition) for year in _YEAR.findall(label))
+    )
+    if is_of_other_year:
         return (OTHER_YEAR,)
     results = f"{RESULTS} ({unit_of_measure})" if unit_of_measure else RESULTS
-    period = name[match.start("time") :]
+    period = name[match.start("time") :]  # the time, with its diacritics
     if vocabulary.period(period):
         return (period, results)
     return (results,)

@@ -1,4 +1,8 @@
-"""What a row says of all its figures: whose they are, of which stage and period, and the note."""
+"""Read a row's *facts*, which hold for all its figures: their unit, stage, period and bloc.
+
+`layout.roles` gives the column of each fact, from 1. A fact without a column may come from the table's *caption*,
+the text above it. A header that `uses_ids` is a program's, and any other an office's.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ if TYPE_CHECKING:
 BLANK_STAGE = "W512"
 UNKNOWN_PERIOD = "E617"
 
-_LIST_NUMBER = re.compile(r"^[0-9]{1,3}[.)] +")
+_LIST_NUMBER = re.compile(r"^[0-9]{1,3}[.)] +")  # of `3. Xã An Bình`
 
 
 class RowFacts(NamedTuple):
@@ -34,7 +38,10 @@ class RowFacts(NamedTuple):
 def rows_with_facts(
     table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[tuple[int, Sequence[object], RowFacts]]:
-    """Yield the number, the values and the facts of each row whose facts can be read."""
+    """Yield the number, the values and the facts of each row whose facts can be read.
+
+    At the end it warns if some rows name a stage and others leave it blank, since a blank means the final stage.
+    """
     roles = table.layout.roles
     columns = {role: roles[role] for role in (UNIT, STAGE, PERIOD, BLOC) if role in roles}
     indexes = [column - 1 for column in columns.values()]
@@ -43,7 +50,7 @@ def rows_with_facts(
     facts = None
     for row, values in track_progress(table.read_rows(), "figures", len(table.rows)):
         written = [values[index] for index in indexes]
-        if facts is None or written != previous:  # neighbouring rows mostly agree
+        if facts is None or written != previous:  # else the facts of the row above hold
             previous = written
             facts = read_facts(
                 table, row, dict(zip(columns, written, strict=True)), vocabulary, problems
@@ -65,7 +72,7 @@ def read_facts(
     vocabulary: Vocabulary,
     problems: list[Diagnostic],
 ) -> RowFacts | None:
-    """Return the facts that are *written* by role, or None with the reason added to the problems."""
+    """Return the facts of a row from its *written* cells by role, or None with the reason added to the problems."""
     roles = table.layout.roles
     header = table.layout.header
     texts = {}
@@ -74,11 +81,15 @@ def read_facts(
             problems.append(value.problem(table.grid.span(row, roles[role])))
             return None
         texts[role] = cell_text(value)
+
     period: str | None = table.caption.period
     if name := texts.get(PERIOD):
-        label = header.labels[roles[PERIOD]][-1]  # `3` under `Tháng` is `Tháng 3`
-        period = vocabulary.period(name) or vocabulary.period(f"{label} {name}")
-        period = period or vocabulary.month(name)
+        label = header.labels[roles[PERIOD]][-1]
+        period = (
+            vocabulary.period(name)
+            or vocabulary.period(f"{label} {name}")  # `3` under `Tháng` (month) is `Tháng 3`
+            or vocabulary.month(name)  # `03/2026`
+        )
     if period is None:
         span = table.grid.span(row, roles[PERIOD])
         titles = ", ".join(
@@ -86,10 +97,14 @@ def read_facts(
         )
         problems.append(diagnostic(UNKNOWN_PERIOD, span, period=name, periods=titles or "—"))
         return None
+
     stage = texts.get(STAGE) or table.caption.stage or DEFAULT_STAGE
-    if STAGE in texts and not header.uses_ids:  # programs ask for a stage as they wrote it
+    # An office's `Tự chấm` becomes `self`. A program asks for a stage as it wrote it.
+    if STAGE in texts and not header.uses_ids:
         stage = stage_id(stage)
+
     unit = texts.get(UNIT, table.caption.unit)
-    if not (header.uses_ids or vocabulary.unit_titles):  # the next list may number it differently
+    # An unregistered `3. Xã An Bình` loses its number, since the next list may give it another.
+    if not (header.uses_ids or vocabulary.unit_titles):
         unit = _LIST_NUMBER.sub("", unit)
     return RowFacts(unit, stage, period, texts.get(BLOC, ""))

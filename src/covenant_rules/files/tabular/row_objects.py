@@ -51,7 +51,7 @@ def named_rows(source: Any, shown: str) -> Iterator[Any]:
         ReportError: two columns have one name, or *source* is a generator that was read before.
     """
     start = Span(shown, 1, 1)
-    if isinstance(source, GeneratorType) and source.gi_frame is None:
+    if isinstance(source, GeneratorType) and source.gi_frame is None:  # it is exhausted
         raise ReportError(diagnostic(SPENT_GENERATOR, start))
     rows = source if isinstance(source, Iterable) else iter(source.fetchone, None)
     cursor_columns = None
@@ -65,13 +65,14 @@ def named_rows(source: Any, shown: str) -> Iterator[Any]:
 
 
 def _as_mapping(row: Any, cursor_columns: Sequence[str], start: Span) -> object:
+    """Return a row as a dict by its fields, the cursor's columns or its keys; unchanged if it has none of these."""
     if dataclasses.is_dataclass(row):
         return {field.name: getattr(row, field.name) for field in dataclasses.fields(row)}
     if attrs.has(type(row)):
         return attrs.asdict(row, recurse=False)
     if hasattr(row, "model_dump"):  # pydantic; an alias can name a column such as `1.2`
         return row.model_dump(by_alias=True)
-    names = cursor_columns or getattr(row, "_fields", ())
+    names = cursor_columns or getattr(row, "_fields", ())  # of a named tuple
     if not names and hasattr(row, "keys"):
         names = list(row.keys())
     if not names:

@@ -1,9 +1,15 @@
-"""Turn the tables of a file into cells, and say what was skipped."""
+"""Turn the tables of a file into cells, refuse faulty headers, and warn of whatever was not read.
+
+A file has a *grid* for each worksheet or Word table, and a grid may hold several tables. A table that
+`is_continuation` goes on from an earlier page, where its header stands. `layout.roles` gives the column in which each
+row names its unit, measure, task and so on. A header that `uses_ids` is a program's. `vocabulary.unit_titles` has
+the registered units, and is empty if the reports themselves say which units there are.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, filterfalse
 
 from attrs import evolve
@@ -61,11 +67,12 @@ _MAX_QUOTED = 28  # characters
 def file_cells(
     grids: Sequence[Grid], shown: str, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
-    """Yield the cells of all tables of reports in one file; other worksheets with figures are named."""
+    """Yield the cells of all tables of reports in one file, and warn of other worksheets that hold figures."""
     filled = [grid for grid in grids if grid.values]
     visible = [grid for grid in filled if not grid.hidden]
     tables = _tables_by_grid(visible, vocabulary)
     if not any(tables.values()):
+        # Accept a header of which no figure is known, so that errors can name its columns.
         tables = {grid: find_tables(grid, vocabulary, loosely=True) for grid in visible}
     if not any(tables.values()):
         problems.append(_no_table(grids, shown, vocabulary))
@@ -85,6 +92,7 @@ def file_cells(
 
 
 def _tables_by_grid(grids: Sequence[Grid], vocabulary: Vocabulary) -> dict[Grid, list[Table]]:
+    """Return the tables of each grid. In a Word document, a table may go on from the one before it."""
     by_grid = {}
     tables: list[Table] = []
     for grid in grids:
@@ -119,18 +127,21 @@ def skipped_rows_warning(first_cells: Sequence[Box]) -> Diagnostic:
 
 
 def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diagnostic:
-    if len(grids) == 1 and grids[0].sheet is None:
+    """Return the error for a file without a table of reports; for a CSV file or frame, with the likely cause."""
+    is_csv_or_frame = len(grids) == 1 and grids[0].sheet is None
+    if is_csv_or_frame:
         (grid,) = grids
         if not grid.values:
             return diagnostic(NO_ROWS, Span(shown, 1, 1))
         for warning in grid.warnings:
-            if warning.code == LOST_LETTERS:
+            if warning.code == LOST_LETTERS:  # `Đơn vị` was saved as `??n v?`
                 return evolve(warning, code=HEADER_WITHOUT_LETTERS)
-        row = next(iter(grid.values))
-        header = [cell_text(value) for value in grid.values[row]]
+        first_row = next(iter(grid.values))
+        header = [cell_text(value) for value in grid.values[first_row]]
         if UNIT not in map(column_role, header):
             near = did_you_mean(UNIT, header)
-            return diagnostic(MISSING_COLUMN, grid.span(row, 1), column=UNIT, suggestion=near)
+            return diagnostic(MISSING_COLUMN, grid.span(first_row, 1), column=UNIT, suggestion=near)
+    # The message gives some measures and a content or criterion as examples.
     titles = [measure.title for measure in vocabulary.covenant.measures.values()]
     measures = Text.joined("; ", titles[:3])
     node = next(iter(vocabulary.covenant.nodes), "1")
@@ -140,37 +151,47 @@ def _no_table(grids: Sequence[Grid], shown: str, vocabulary: Vocabulary) -> Diag
 def _cells(
     tables: Sequence[Table], vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
+    """Yield the cells of the *tables* of one grid, except those with a faulty header, and add their diagnostics."""
     grid = tables[0].grid
-    hidden = [(row, 1) for row in grid.hidden_rows]
-    hidden += [(1, column) for column in grid.hidden_columns if column <= grid.width]
-    if hidden:
-        problems.append(diagnostic(HIDDEN_CELLS, grid.span(*hidden[0]), count=len(hidden)))
+    problems += _warn_of_hidden_cells(grid)
     skipped: dict[Text, Position] = {}
     for table in tables:
         errors = list(_header_errors(table))
         if errors:
-            if not table.is_continuation:  # they were reported where the header stands
+            if not table.is_continuation:  # else they were reported where the header stands
                 problems += errors
             continue
-        if grid.delimiter:
+        if grid.delimiter:  # a CSV file, in which cells may have shifted
             table.rows = list(sound_rows(table, vocabulary, problems))
         read = task_cells if TASK in table.layout.roles else figure_cells
         yield from read(table, vocabulary, problems)
         skipped.update(_skipped(table, vocabulary))
-        for name, position in table.doubtful_units.items():
+        for name, position in table.doubtful_units.items():  # read as units, but named like totals
             problems.append(diagnostic(TOTAL_AS_UNIT, grid.span(*position), unit=name))
         if UNIT in table.layout.roles and not vocabulary.unit_titles:
             problems += _warn_of_ditto(table)
     if skipped:
-        parts = list(skipped)
-        first = grid.span(*skipped[parts[0]])
-        if len(parts) > _MAX_LISTED:
-            parts[_MAX_LISTED:] = [word("papers.more").filled(len(parts) - _MAX_LISTED)]
-        problems.append(diagnostic(SKIPPED, first, parts=Text.joined("; ", parts)))
+        problems.append(_skipped_warning(grid, skipped))
+
+
+def _warn_of_hidden_cells(grid: Grid) -> Iterator[Diagnostic]:
+    hidden = [(row, 1) for row in grid.hidden_rows]
+    hidden += [(1, column) for column in grid.hidden_columns if column <= grid.width]
+    if hidden:
+        yield diagnostic(HIDDEN_CELLS, grid.span(*hidden[0]), count=len(hidden))
+
+
+def _skipped_warning(grid: Grid, skipped: Mapping[Text, Position]) -> Diagnostic:
+    """Return one warning that lists the first few *skipped* columns and rows, and counts the rest."""
+    parts = list(skipped)
+    first = grid.span(*skipped[parts[0]])
+    if len(parts) > _MAX_LISTED:
+        parts[_MAX_LISTED:] = [word("papers.more").filled(len(parts) - _MAX_LISTED)]
+    return diagnostic(SKIPPED, first, parts=Text.joined("; ", parts))
 
 
 def _warn_of_ditto(table: Table) -> Iterator[Diagnostic]:
-    """Name the first unit that may be a ditto mark. It stays a unit, since `nt` may also be an id."""
+    """Warn of the first unit that may be a ditto mark, such as `nt` (as above). It stays a unit: it may be an id."""
     column = table.layout.roles[UNIT]
     for row in filterfalse(table.plainly_named.__contains__, table.rows):
         name = table.grid.value(row, column)
@@ -180,6 +201,7 @@ def _warn_of_ditto(table: Table) -> Iterator[Diagnostic]:
 
 
 def _header_errors(table: Table) -> Iterator[Diagnostic]:
+    """Yield an error for each repeated, missing or unknown column, and one if nothing says whose figures they are."""
     layout = table.layout
     labels = layout.header.labels
     row = layout.header.rows[-1]
@@ -199,7 +221,8 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
         missing = []
         if MEASURE in layout.roles and not layout.figures:
             missing.append(VALUE)
-        if MEASURE not in layout.roles and (VALUE,) in labels.values():
+        has_value_column = (VALUE,) in labels.values()
+        if has_value_column and MEASURE not in layout.roles:
             missing.append(MEASURE)
     for name in missing:
         near = did_you_mean(name, (labels[column][-1] for column in layout.skipped))
@@ -215,42 +238,51 @@ def _header_errors(table: Table) -> Iterator[Diagnostic]:
 
 
 def _skipped(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Position]]:
-    """Yield the columns that were not read, and then the unread rows that hold figures."""
-    grid = table.grid
-    header = table.layout.header
-    for column in () if table.is_continuation else table.layout.skipped:
-        label = _quoted(" ".join(header.labels[column]))
-        if is_signature(label) and not any(
-            is_figure(grid.value(row, column)) for row in table.rows
-        ):
-            continue
-        yield (
-            word("files.skipped_column").filled(column_letters(column), label),
-            (header.rows[-1], column),
-        )
-    if len(table.layout.read_columns) < grid.width:
-        read = set(table.layout.read_columns)
-        for row in table.rows:
-            for column, value in enumerate(grid.values[row], 1):
-                if column not in read and (text := cell_text(value)):
-                    read.add(column)
-                    yield (
-                        word("files.skipped_column").filled(column_letters(column), _quoted(text)),
-                        (row, column),
-                    )
+    """Yield the description and position of each column that was not read, and then of such rows with figures."""
+    if not table.is_continuation:  # else they were named where the header stands
+        yield from _skipped_columns(table)
+    yield from _unlabelled_columns(table)
     yield from _unread_rows(table, vocabulary)
 
 
+def _skipped_columns(table: Table) -> Iterator[tuple[Text, Position]]:
+    """Yield the columns with unknown labels, but not one such as `Người lập` (prepared by) that has no figure."""
+    header = table.layout.header
+    for column in table.layout.skipped:
+        label = _quoted(" ".join(header.labels[column]))
+        values = (table.grid.value(row, column) for row in table.rows)
+        if is_signature(label) and not any(map(is_figure, values)):
+            continue
+        description = word("files.skipped_column").filled(column_letters(column), label)
+        yield description, (header.rows[-1], column)
+
+
+def _unlabelled_columns(table: Table) -> Iterator[tuple[Text, Position]]:
+    """Yield the columns that hold something but have no label, each described by its first filled cell."""
+    grid = table.grid
+    if len(table.layout.read_columns) >= grid.width:
+        return
+    seen = set(table.layout.read_columns)
+    for row in table.rows:
+        for column, value in enumerate(grid.values[row], 1):
+            if column not in seen and (text := cell_text(value)):
+                seen.add(column)
+                letters = column_letters(column)
+                yield word("files.skipped_column").filled(letters, _quoted(text)), (row, column)
+
+
 def _unread_rows(table: Table, vocabulary: Vocabulary) -> Iterator[tuple[Text, Position]]:
+    """Yield the description and position of each skipped row that holds figures or names a unit of money."""
     grid = table.grid
     header = table.layout.header
+    # The titles above the header come last.
     for row in sorted(table.skipped_rows, key=lambda row: (row < header.rows[0], row)):
         columns = grid.filled_columns(row)
         is_numbering = is_column_numbering([grid.text(row, column) for column in columns])
-        # Under the header `unit`, a row `A, 1` may be a report as well.
+        # A row `A, 1, 2` only numbers an office's columns, but in a program's table it may be a report.
         if is_numbering and not header.uses_ids:
             continue
-        # Under the header, a note on the unit of money is not applied, although it bears on the figures.
+        # Below the header, a note such as `ĐVT: triệu đồng` is not applied, although it bears on the figures.
         is_note_on_money = row > table.header_end and any(
             re.search(MONEY_UNIT, grid.text(row, column), re.IGNORECASE) for column in columns
         )

@@ -18,7 +18,9 @@ from covenant_rules.formula.units_of_measure import (
 
 @frozen
 class ScaledNumber(CellNumber):
-    """A number with two readings. Its own fields are the reading for a caller that knows no measure.
+    """A number with two readings: a cell may store 1500000 and show `1.5 triệu` (million).
+
+    The fields of `CellNumber` are the reading for a caller that knows no measure.
 
     Attributes:
         stored: the number that the file holds.
@@ -35,9 +37,10 @@ class ScaledNumber(CellNumber):
         return amount == Fraction(self.stored.shown)
 
     def reading(self, stated_unit: str, quantity: Quantity, title: str) -> CellNumber:
-        """Return the reading that counts for a measure, under a header that states *stated_unit*.
+        """Return the reading that counts for the measure with this *title*, under a header that states *stated_unit*.
 
-        Where neither the header nor the measure states a scale, the format changes nothing.
+        The scaled one counts where the header or the title asks for thousands or millions. It also counts where
+        the format names its scale, and the measure has a unit to convert that into. Else the stored one counts.
         """
         if not unit_affects_value(stated_unit, quantity, title):
             stated_unit = ""

@@ -1,4 +1,7 @@
-"""Warn where a file names a unit of money in a place that was not read, and figures state none."""
+"""Warn where a file names a unit of money in a place that was not read, while its figures state none.
+
+A footnote `Số liệu tính bằng tỷ đồng` (figures in billions) is not applied, so the figures may be a thousand times off.
+"""
 
 from __future__ import annotations
 
@@ -19,14 +22,14 @@ STRAY_MONEY_UNIT = "W625"
 MONEY_UNIT = "(tỷ|tỉ|triệu|nghìn|ngàn) (đồng|vnd|vnđ)"
 
 _MAX_ROWS = 200  # that are searched outside the tables
-# After a number it is an amount, and says nothing of other figures.
+# After a number, as in `5 tỷ đồng`, it is an amount, and says nothing of other figures.
 _MONEY = re.compile(rf"(?<!\d )\b{MONEY_UNIT}\b", re.IGNORECASE)
 
 
 def check_stray_money(
     tables: Mapping[Grid, Sequence[Table]], vocabulary: Vocabulary
 ) -> Iterator[Diagnostic]:
-    """Yield one warning if such a unit would change what a figure means."""
+    """Yield one warning if a stray unit of money, had it been applied, would change the value of some figure."""
     mentions = dict(_mentions(tables))
     if not mentions:
         return
@@ -36,21 +39,26 @@ def check_stray_money(
         if measure is None:
             continue
         for unit, span in mentions.items():
-            if conversion_factor(unit, measure.quantity, measure.title.vi) not in (None, 1):
+            factor = conversion_factor(unit, measure.quantity, measure.title.vi)
+            if (
+                factor is not None and factor != 1
+            ):  # it is None if the unit does not fit the measure
                 yield diagnostic(STRAY_MONEY_UNIT, span, unit=unit, title=measure.title)
                 return
 
 
 def _mentions(tables: Mapping[Grid, Sequence[Table]]) -> Iterator[tuple[str, Span]]:
-    for grid, own_tables in tables.items():
+    """Yield each unit of money that stands above a Word table or in an unread cell, with its location."""
+    for grid, grid_tables in tables.items():
         if match := _MONEY.search(grid.caption):
             yield match[0], grid.span(1, 1)
-        for position in _unread_cells(grid, own_tables):
+        for position in _unread_cells(grid, grid_tables):
             if match := _MONEY.search(grid.text(*position)):
                 yield match[0], grid.span(*position)
 
 
 def _unread_cells(grid: Grid, tables: Sequence[Table]) -> Iterator[Position]:
+    """Yield the cells of the skipped rows and columns; of a Word table without reports, those of all rows."""
     is_letterhead = grid.is_paged and not tables
     rows = grid.values if is_letterhead else chain(*(table.skipped_rows for table in tables))
     for row in islice(rows, _MAX_ROWS):
@@ -61,13 +69,14 @@ def _unread_cells(grid: Grid, tables: Sequence[Table]) -> Iterator[Position]:
 
 
 def _unstated_keys(table: Table, vocabulary: Vocabulary) -> Iterator[str]:
-    """Yield the measure of each plain number for which the table states no unit."""
+    """Yield the measure of each number for which neither the caption, its row nor its column states a unit."""
     if table.caption.unit_of_measure:
         return
     grid = table.grid
     roles = table.layout.roles
     yielded: set[tuple[str, int]] = set()
     for row in table.rows:
+        # A table may lack either column; column 0 is always empty.
         name = grid.merged_text(row, roles.get(MEASURE, 0))
         if vocabulary.unit_of_measure(name) or grid.merged_text(row, roles.get(UNIT_OF_MEASURE, 0)):
             continue

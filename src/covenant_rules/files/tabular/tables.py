@@ -1,28 +1,28 @@
-"""Find the tables of reports in a grid, and tell their rows from titles, totals and signatures."""
+"""Find the tables of reports in a grid, which is a worksheet, a Word table, a CSV file or a frame.
+
+A table has a header, whose *layout* says what each column holds, and a *caption*: what the titles above it say of all
+its figures. Its rows are *reports*, or are skipped as totals, headings and signatures. `header.names` and
+`layout.roles` give the column in which each row names its unit, measure and so on.
+
+A header that `uses_ids` is a program's, and any other an office's. Only a frame has a row 0, which is its header.
+`vocabulary.unit_titles` has the registered units, and is empty if the reports themselves say which units there are.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import filterfalse
 
 from attrs import define, evolve, field
 
 from covenant_rules.files.tabular.captions import read_caption
-from covenant_rules.files.tabular.cells import MEASURE, TASK, UNIT
+from covenant_rules.files.tabular.cells import MEASURE, UNIT
 from covenant_rules.files.tabular.doubtful_units import rows_of_units, with_columns_of_units
-from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, Position, cell_text
-from covenant_rules.files.tabular.headers import SAMPLE_ROWS, header_at, is_figure
-from covenant_rules.files.tabular.labels import (
-    ROW_NUMBER,
-    UNIT_OF_MEASURE,
-    column_role,
-    is_column_numbering,
-    is_signature,
-    is_total,
-    may_be_no_unit,
-)
+from covenant_rules.files.tabular.grid import MERGED_CELL, BadCell, Grid, Position
+from covenant_rules.files.tabular.headers import header_at, is_figure
+from covenant_rules.files.tabular.labels import column_role
 from covenant_rules.files.tabular.layout import Figures, Layout, layout_of
+from covenant_rules.files.tabular.row_sorter import DASHES, RowSorter, is_merged_label
 from covenant_rules.files.tabular.totals import Label, label_kind
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.text.memo import once_per_value
@@ -30,12 +30,8 @@ from covenant_rules.text.semantics import is_replay, undone
 
 MAX_TITLE_ROWS = 40
 MANY_ROWS = 200  # from so many on, a frame is read by columns
-_DASHES = "-–—"
 _NO_CAPTION = Figures()
-_HEADING = re.compile(r"([IVX]+|[A-Z])[.)] |(?i:cụm|khối|nhóm|biểu|bảng|phụ lục) |.*: ")
-_GROUP_NUMBER = re.compile(r"([IVX]+|[A-H])([.)]|$)")
-_GROUP_TITLE = re.compile(r"([IVX]+|[A-H])[.)] ")
-_YEAR = re.compile("20[1-4][0-9]")
+# What may stand between the two parts of a table that the end of a page has cut: `Trang 2 (tiếp theo)`.
 _BETWEEN_PAGES = re.compile(r"(trang|tiếp theo|tiếp|[\W\d])*+", re.IGNORECASE)
 
 
@@ -76,12 +72,12 @@ class Table:
         return 0 if self.is_continuation else self.layout.header.rows[-1]
 
     def read_rows(self) -> Iterator[tuple[int, Sequence[object]]]:
-        """Yield each row with its number, as long as the header and with merged names filled in."""
+        """Yield each row's number and values, padded to the header's width and with merged or implied names."""
         width = self.layout.width
         implied_units = self.implied_units()
         for row in self.rows:
             values = self.grid.values[row]
-            if len(values) < width or self.grid.merged:
+            if len(values) < width or self.grid.merged:  # pad a copy, which may then be changed
                 values = [*values, *[None] * (width - len(values))]
                 if self.grid.merged:
                     self._unmerge(row, values)
@@ -91,24 +87,29 @@ class Table:
             yield row, values
 
     def implied_units(self) -> dict[int, str]:
-        """Return the unit of each row that leaves it out, where units stand beside their first row only."""
+        """Return the unit of each row that leaves it blank, and so means the one in the row right above.
+
+        An office that lists several measures for each unit often names the unit beside the first only.
+        """
         header = self.layout.header
         if header.uses_ids or not {UNIT, MEASURE} <= header.names.keys():
             return {}
-        units = {min(self.rows, default=0) - 1: self.unit_above}
+        row_above_first = min(self.rows, default=0) - 1
+        unit_by_row = {row_above_first: self.unit_above}
         implied = {}
         previous = ""
         for row in self.rows:
             name = self.grid.text(row, header.names[UNIT])
-            if name and name == previous:  # where names are repeated, a gap is a slip
+            if name and name == previous:  # this table repeats its names, so a blank is a mistake
                 return {}
             previous = name
-            units[row] = name or units.get(row - 1, "")
-            if units[row] and not name:
-                implied[row] = units[row]
+            unit_by_row[row] = name or unit_by_row.get(row - 1, "")
+            if unit_by_row[row] and not name:
+                implied[row] = unit_by_row[row]
         return implied
 
     def _unmerge(self, row: int, values: list[object]) -> None:
+        """Put into *values* the text of each merged area that covers the row; a merged figure becomes a bad cell."""
         value_columns = self.layout.value_columns
         for column in (*self.layout.roles.values(), *value_columns):
             anchor = self.grid.anchors.get((row, column))
@@ -120,7 +121,7 @@ class Table:
 def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) -> list[Table]:
     """Return the tables of reports in *grid*; a header that stands again begins another one.
 
-    With *loosely* a header counts even where none of its figures is known, so that they can be named.
+    With *loosely* a header counts even where none of its figures is known, so that errors can name them.
     """
     rows = list(grid.values)
     layout = _first_layout(grid, rows, vocabulary, loosely=loosely)
@@ -131,25 +132,29 @@ def find_tables(grid: Grid, vocabulary: Vocabulary, *, loosely: bool = False) ->
 
 
 def continued_tables(grid: Grid, previous: Table, vocabulary: Vocabulary) -> list[Table]:
-    """Return the tables of a Word table that may go on from *previous*, with or without a header."""
+    """Return the tables in a Word table, which may be the rest of the *previous* one after the end of a page."""
     is_adjacent = _BETWEEN_PAGES.fullmatch(grid.caption) is not None
     may_go_on = is_adjacent and grid.width == previous.grid.width
-    table = Table(grid, previous.layout, previous.caption, is_continuation=True)
-    if not (may_go_on and _RowSorter(table, vocabulary).begins_with_report()):
-        tables = find_tables(grid, vocabulary)
-        if tables:
-            has_titles = tables[0].layout.header.rows[0] > min(grid.values)
-            _inherit_caption(tables[0], previous, is_adjacent=is_adjacent and not has_titles)
-        return tables
-    if previous.rows and UNIT in previous.layout.roles:
-        last = previous.rows[-1]
-        written = previous.grid.text(last, previous.layout.roles[UNIT])
-        table.unit_above = previous.implied_units().get(last, written)
-    return _sort_rows(table, vocabulary)
+    continuation = Table(grid, previous.layout, previous.caption, is_continuation=True)
+    if may_go_on and RowSorter(continuation, vocabulary).begins_with_report():
+        # It has no header of its own, and its first rows may still be of the last unit on the page before.
+        if previous.rows and UNIT in previous.layout.roles:
+            last_row = previous.rows[-1]
+            written = previous.grid.text(last_row, previous.layout.roles[UNIT])
+            continuation.unit_above = previous.implied_units().get(last_row, written)
+        return _sort_rows(continuation, vocabulary)
+    tables = find_tables(grid, vocabulary)
+    if tables:
+        has_titles = tables[0].layout.header.rows[0] > min(grid.values)
+        _inherit_caption(tables[0], previous, is_adjacent=is_adjacent and not has_titles)
+    return tables
 
 
 def _inherit_caption(table: Table, previous: Table, *, is_adjacent: bool) -> None:
-    """Keep the caption on a new page, and the unit of money wherever the same header stands again."""
+    """Give *table* the caption of the *previous* one if nothing stands between them.
+
+    Else it takes only the unit of money, if it has the same header and states none of its own.
+    """
     is_repeated = table.layout.header.labels == previous.layout.header.labels
     if is_adjacent:
         table.caption = previous.caption
@@ -158,33 +163,37 @@ def _inherit_caption(table: Table, previous: Table, *, is_adjacent: bool) -> Non
 
 
 def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
-    """Give each row of a grid to its *first* table, or to one that begins further down."""
+    """Return the *first* table of a grid and those that begin further down, with each row added to its table."""
     grid = first.grid
     rows = list(grid.values)
     tables = [first]
-    sorter = _RowSorter(first, vocabulary)
-    has_new_units = not vocabulary.unit_titles and first.is_long_frame
+    sorter = RowSorter(first, vocabulary)
+    may_take_shortcut = not vocabulary.unit_titles and first.is_long_frame
     for index, row in enumerate(rows):
         table = tables[-1]
-        if has_new_units and sorter.is_plainly_named_report(row):
+        if may_take_shortcut and sorter.is_plainly_named_report(row):
             table.plainly_named.add(row)
             table.rows.append(row)
             continue
         if row <= table.header_end:
             continue
         if sorter.has_known_name(row):
-            sorter.is_under_table = False
+            sorter.is_under_table = (
+                False  # what looked like a signature above did not end the table
+            )
             table.rows.append(row)
         elif sorter.may_be_header(row) and (layout := _layout_at(grid, rows, index, vocabulary)):
+            # Another header begins another table, whose titles are the rows skipped since the last report.
             last = table.rows[-1] if table.rows else table.header_end
-            between = [skipped for skipped in table.skipped_rows if skipped > last]
-            tables.append(_table(grid, layout, between, vocabulary))
-            _inherit_caption(tables[-1], table, is_adjacent=not between)
-            sorter = _RowSorter(tables[-1], vocabulary)
+            titles = [skipped for skipped in table.skipped_rows if skipped > last]
+            tables.append(_table(grid, layout, titles, vocabulary))
+            _inherit_caption(tables[-1], table, is_adjacent=not titles)
+            sorter = RowSorter(tables[-1], vocabulary)
         elif unit := sorter.unit_in_heading(row):
+            # A row `Xã An Bình` among the measures begins that unit's table, under the same header.
             if table.rows:
                 tables.append(evolve(table, rows=[], skipped_rows=[]))
-                sorter = _RowSorter(tables[-1], vocabulary)
+                sorter = RowSorter(tables[-1], vocabulary)
             tables[-1].caption = evolve(table.caption, unit=unit)
         elif sorter.holds_report(row):
             table.rows.append(row)
@@ -197,15 +206,18 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
 
 
 def _take_doubtful_units(table: Table, vocabulary: Vocabulary) -> None:
-    """Take back the rows and columns that were skipped as totals, but whose figures are a unit's."""
-    if UNIT not in table.layout.roles:
+    """Take back the rows and columns that were skipped as totals, but whose figures are a unit's.
+
+    `Tổng hợp` may mean "summary", or the General Affairs department. Each such unit is noted for a warning.
+    """
+    if UNIT not in table.layout.roles:  # the units are columns
         table.layout = with_columns_of_units(table.grid, table.layout, table.rows, vocabulary)
         for column, figures in table.layout.figures.items():
             if label_kind(figures.unit) is Label.DOUBTFUL:
                 table.doubtful_units[figures.unit] = (table.header_end, column)
         return
     under_header = (row for row in table.skipped_rows if row > table.header_end)
-    skipped = [row for row in under_header if not _is_merged_label(table, row)]
+    skipped = [row for row in under_header if not is_merged_label(table, row)]
     if rows := rows_of_units(table.grid, table.layout, table.rows, skipped, vocabulary):
         table.rows = sorted([*table.rows, *rows])
         table.skipped_rows = [row for row in table.skipped_rows if row not in rows]
@@ -214,29 +226,16 @@ def _take_doubtful_units(table: Table, vocabulary: Vocabulary) -> None:
             table.doubtful_units.setdefault(table.grid.merged_text(row, column), (row, column))
 
 
-def _is_merged_label(table: Table, row: int) -> bool:
-    """Say whether the name in a row also covers a column in which units have their number or rank."""
-    grid = table.grid
-    column = table.layout.roles.get(UNIT)
-    if column is None or not grid.merged or undone("merged-label-is-no-unit"):
-        return False
-    anchor = grid.anchors.get((row, column))
-    if anchor is None:
-        return False
-    nearby = [*table.rows[-1:], *range(row + 1, row + SAMPLE_ROWS)]
-    for other in {anchor[1], column + 1} - {column, *table.layout.value_columns}:
-        is_covered = grid.anchors.get((row, other)) == anchor
-        if is_covered and any(is_figure(grid.value(near, other)) for near in nearby):
-            return True
-    return False
-
-
 def _first_layout(
     grid: Grid, rows: Sequence[int], vocabulary: Vocabulary, *, loosely: bool
 ) -> Layout | None:
+    """Return the layout of the first header among the top rows of a grid, or None."""
+    # Only a program's mappings have keys.
     if UNIT in grid.keys and (layout := _layout_of_keys(vocabulary, tuple(grid.keys))):
         return layout
-    for index in range(min(len(rows), 1 if 0 in grid.values else MAX_TITLE_ROWS)):
+    is_frame = 0 in grid.values
+    rows_to_try = 1 if is_frame else MAX_TITLE_ROWS
+    for index in range(min(len(rows), rows_to_try)):
         if layout := _layout_at(grid, rows, index, vocabulary, loosely=loosely):
             return layout
     return None
@@ -252,6 +251,11 @@ def _layout_of_keys(vocabulary: Vocabulary, keys: tuple[str, ...]) -> Layout | N
 def _layout_at(
     grid: Grid, rows: Sequence[int], index: int, vocabulary: Vocabulary, *, loosely: bool = False
 ) -> Layout | None:
+    """Return the layout if `rows[index]` is the header of a table of reports, and None if not.
+
+    An office's header must have something that the covenant asks for. With *loosely* unknown figures will do,
+    if the column of names has a known label such as `Đơn vị` (unit).
+    """
     header = header_at(grid, rows, index, vocabulary)
     if header is None:
         return None
@@ -261,165 +265,38 @@ def _layout_at(
     if any(_is_labelled(grid, rows[index], column) for column in header.names.values()):
         return layout if layout.is_recognised or (loosely and layout.figures) else None
     # Without a known label only the last row above the names is their header; others are titles.
-    under = [row for row in rows[index : index + MAX_TITLE_ROWS] if row > header.rows[-1]]
-    for row in under:
-        for column in header.names.values():
+    below = [row for row in rows[index : index + MAX_TITLE_ROWS] if row > header.rows[-1]]
+    is_header = _reaches_known_name(grid, below, layout, vocabulary) and layout.is_recognised
+    return layout if is_header else None
+
+
+def _reaches_known_name(
+    grid: Grid, rows: Sequence[int], layout: Layout, vocabulary: Vocabulary
+) -> bool:
+    """Say whether a known unit or measure comes in *rows* before words in a column of figures, as a header has."""
+    for row in rows:
+        for column in layout.header.names.values():
             name = grid.text(row, column)
             if vocabulary.units(name) or vocabulary.keys(name):
-                return layout if layout.is_recognised else None
+                return True
         texts = [grid.text(row, column) for column in layout.figures]
         if not undone("dash-hides-no-header"):
-            texts = [text for text in texts if text.strip(_DASHES)]
+            texts = [text for text in texts if text.strip(DASHES)]
         if any(text and not is_figure(text.strip("()")) for text in texts):
-            break
-    return None
+            return False
+    return False
 
 
 def _is_labelled(grid: Grid, row: int, column: int) -> bool:
+    """Say whether a cell is a known label of a column. With a colon, as `Đơn vị:`, it begins a caption instead."""
     text = grid.text(row, column)
     return column_role(text) is not None and not text.endswith(":")
 
 
 def _table(grid: Grid, layout: Layout, titles: list[int], vocabulary: Vocabulary) -> Table:
+    """Return a table that has no reports yet, with the caption that its rows of *titles* give."""
     if layout.header.uses_ids and not titles and not grid.caption:
         return Table(grid, layout, _NO_CAPTION)
     lists_units = UNIT in layout.roles or any(figures.unit for figures in layout.figures.values())
     caption = read_caption(grid, titles, vocabulary, has_one_unit=not lists_units)
     return Table(grid, layout, caption, skipped_rows=titles)
-
-
-class _RowSorter:
-    """Tells the rows of one table that are reports. A row with figures is one, unless it is a total."""
-
-    def __init__(self, table: Table, vocabulary: Vocabulary) -> None:
-        self.table = table
-        self.grid = table.grid
-        self.vocabulary = vocabulary
-        names = table.layout.header.names
-        self.role = next(role for role in (UNIT, MEASURE, TASK) if role in names)
-        self.column = names[self.role]
-        self.known_names: set[str] = set()
-        self.is_under_table = False
-
-    def has_known_name(self, row: int) -> bool:
-        value = self.grid.value(row, self.column)
-        if type(value) is str and value in self.known_names:
-            return True
-        name = self.grid.merged_text(row, self.column)
-        if name not in self.known_names:
-            matches = self.vocabulary.units if self.role == UNIT else self.vocabulary.keys
-            if not matches(self._full_name(name, row)) or self._numbers_columns(row):
-                return False
-            self.known_names.add(name)
-        return True
-
-    def is_plainly_named_report(self, row: int) -> bool:
-        """Say at a glance that a row of a frame `holds_report`, of a new unit; if so, the name becomes known."""
-        if not self.table.rows or self.is_under_table:
-            return False
-        name = self.grid.text(row, self.column)
-        if may_be_no_unit(name) or not any(map(is_figure, self._each_value(row))):
-            return False
-        self.known_names.add(name)
-        return True
-
-    def _full_name(self, name: str, row: int) -> str:
-        column = self.table.layout.roles.get(UNIT_OF_MEASURE)
-        if self.role != MEASURE or column is None:
-            return name
-        return self.vocabulary.name_with_unit(name, self.grid.merged_text(row, column)) or name
-
-    def may_be_header(self, row: int) -> bool:
-        if 0 in self.grid.values:  # a frame has no other header than that row
-            return False
-        name = self.grid.text(row, self.column)
-        is_label = column_role(name) or name in self.table.layout.header.labels.get(self.column, ())
-        return bool(is_label)
-
-    def begins_with_report(self) -> bool:
-        """Say whether the first row that fills a column of figures is a report, and no header."""
-        for row in self.grid.values:
-            values = self._values(row)
-            if values and not self._numbers_columns(row):
-                has_number = any(text[0].isdigit() and not _YEAR.fullmatch(text) for text in values)
-                has_names = any(map(self.vocabulary.keys, filterfalse(is_figure, values)))
-                is_header = has_names or self.may_be_header(row)
-                return not is_header and (has_number or self.has_known_name(row))
-        return False
-
-    def unit_in_heading(self, row: int) -> str | None:
-        """Return the registered unit that a row names above its own list of measures, or None."""
-        if self.role != MEASURE or self._values(row):
-            return None
-        below = self.grid.text(row + 1, self.column)
-        if column_role(below):  # the title of a table with its own header
-            return None
-        return self.vocabulary.unit(self.grid.merged_text(row, self.column))
-
-    def holds_report(self, row: int) -> bool:
-        """Say whether a row with an unknown name is a report: of a new unit, or a mistake to name."""
-        name = self.grid.merged_text(row, self.column)
-        first = next(filter(None, map(cell_text, self.grid.values[row])), "")
-        is_rule = not name and not any(
-            cell_text(value).strip(_DASHES) for value in self.grid.values[row]
-        )
-        if is_rule or self._may_be_total(name, first) or self._numbers_columns(row):
-            return False
-        if self._heads_group(row) or _is_merged_label(self.table, row):
-            return False
-        if any(map(is_figure, self._each_value(row))):
-            if name and not self.is_under_table:
-                self.known_names.add(name)
-            return True
-        values = self._values(row)
-        # A level such as `Đã ký` or a post under `Chức vụ` signs nothing.
-        self.is_under_table |= is_signature(first) or (not name and any(map(is_signature, values)))
-        if self.is_under_table:
-            return False
-        return bool(values) or (bool(name) and self._lists_unit(row))
-
-    def _may_be_total(self, name: str, first_cell: str) -> bool:
-        if name and self.role == UNIT and not self.vocabulary.unit_titles:
-            return label_kind(name) is not Label.NAME
-        return is_total(name or first_cell)
-
-    def _values(self, row: int) -> list[str]:
-        return list(self._each_value(row))
-
-    def _each_value(self, row: int) -> Iterator[str]:
-        texts = (self.grid.text(row, column) for column in self.table.layout.value_columns)
-        return filter(None, texts)
-
-    def _heads_group(self, row: int) -> bool:
-        """Say whether a row is `I` above the units `1`, `2`, so that its figures are their sums."""
-        layout = self.table.layout
-        if self.role != UNIT or len(layout.header.names) > 1:
-            return False
-        if layout.header.uses_ids and undone("subtotal-under-ids"):
-            return False
-        column = layout.roles.get(ROW_NUMBER, self.column)
-        may_be_id = layout.header.uses_ids and column == self.column  # such as `A` or `B.2`
-        is_group = (_GROUP_TITLE if may_be_id else _GROUP_NUMBER).match(self.grid.text(row, column))
-        return bool(is_group) and self.grid.text(row + 1, column)[:1].isdigit()
-
-    def _lists_unit(self, row: int) -> bool:
-        """Say whether a row without figures is a unit that has not reported, and no heading."""
-        layout = self.table.layout
-        if self.role != UNIT:
-            return False
-        if ROW_NUMBER in layout.roles:
-            return self.grid.text(row, layout.roles[ROW_NUMBER]).isdecimal()
-        if self.vocabulary.unit_titles:
-            return len(self.grid.filled_columns(row)) > 1 or 0 in self.grid.values
-        is_heading = _HEADING.match(self.grid.text(row, self.column)) and not layout.header.uses_ids
-        return not is_heading and (row, self.column) not in self.grid.anchors
-
-    def _numbers_columns(self, row: int) -> bool:
-        if self.table.rows:
-            return False
-        name = self.grid.text(row, self.column)
-        vocabulary = self.vocabulary
-        may_be_id = self.table.layout.header.uses_ids and not vocabulary.unit_titles
-        if name in vocabulary.unit_titles or (may_be_id and name.isalnum()):
-            return False
-        return is_column_numbering([cell_text(value) for value in self.grid.values[row]])

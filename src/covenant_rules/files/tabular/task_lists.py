@@ -1,4 +1,9 @@
-"""Lists of tasks: a table with a row for each task becomes the figures of the whole list."""
+"""Read lists of tasks, and add up each list into five figures, its `SUMS`.
+
+A table of tasks has a row for each, with five *numbers*: a coefficient, and the counts assigned, done, defective and
+late. The cell of a task has its list as the measure, a `Task` as the value, and its name as the note.
+`layout.roles` gives the column of each number, of the name and of the list, from 1.
+"""
 
 from __future__ import annotations
 
@@ -42,9 +47,14 @@ class Task(NamedTuple):
     defects: int
     late: int
 
+    @property
+    def counts(self) -> tuple[int, ...]:
+        """Its numbers without the coefficient."""
+        return self[1:]
+
 
 def task_cells(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic]) -> Iterator[Cell]:
-    """Yield each task as a cell of its list, with its name as the note; None if it is not filled in."""
+    """Yield a cell for each task. Its value is None if a number is blank or invalid, which is added to *problems*."""
     roles = table.layout.roles
     column = roles[TASK]
     origin = Origin(
@@ -60,8 +70,9 @@ def task_cells(table: Table, vocabulary: Vocabulary, problems: list[Diagnostic])
         name = cell_text(values[column - 1])
         numbers = numbers_of(values)
         task = parser.recall(numbers)
-        if task is None:
-            if not cell_text(numbers[0]) and is_total(name) and not undone("total-is-no-task"):
+        if task is None:  # some number is new, blank or invalid
+            has_coefficient = bool(cell_text(numbers[0]))
+            if not has_coefficient and is_total(name) and not undone("total-is-no-task"):
                 table.skipped_rows.append(row)
                 continue
             if not table.layout.header.uses_ids and not name and not any(map(cell_text, numbers)):
@@ -93,7 +104,7 @@ class _TaskParser:
                 counts[defects],
                 counts[late],
             )
-        except (KeyError, TypeError):
+        except (KeyError, TypeError):  # a new value, or one that cannot be hashed
             return None
 
     def parse(self, numbers: Sequence[object], row: int, name: str, unit: str) -> Task | None:
@@ -110,11 +121,15 @@ class _TaskParser:
             except NumberError as error:
                 span = self.table.grid.span(row, column)
                 self.problems += [evolve(problem, span=span) for problem in error.diagnostics]
-        return Task(parsed[0], *map(int, parsed[1:])) if len(parsed) == len(numbers) else None
+        if len(parsed) != len(numbers):
+            return None
+        coefficient, *counts = parsed
+        return Task(coefficient, *map(int, counts))
 
     def _parse_number(self, value: object, *, is_count: bool) -> Fraction:
         number = parse_value(value, COUNT if is_count else COEFFICIENT)
-        if isinstance(value, str | CellNumber):  # as keys, 1 and True would be the same
+        # Only these are remembered for `recall`, since 1 and True would be the same key.
+        if isinstance(value, str | CellNumber):
             if is_count:
                 self.counts[value] = int(number)
             else:
@@ -123,11 +138,12 @@ class _TaskParser:
 
 
 def repeated_tasks(cells: Sequence[Cell]) -> Iterator[tuple[Cell, Cell]]:
-    """Yield each task that stands again, after its first row.
+    """Yield each task of one list that repeats an earlier one, as a pair of the earlier cell and its own.
 
-    In another file its name is enough, since that may be a corrected copy of the list.
+    Within a file, a repeat has the same name and numbers. In another file its name is enough, since that may be
+    a corrected copy of the list.
     """
-    if len({cell.note for cell in cells}) == len(cells):
+    if len({cell.note for cell in cells}) == len(cells):  # all names differ
         return
     by_name: dict[str, Cell] = {}
     by_content: dict[tuple[str, object], Cell] = {}
@@ -141,21 +157,23 @@ def repeated_tasks(cells: Sequence[Cell]) -> Iterator[tuple[Cell, Cell]]:
 
 
 def total_rows(cells: Sequence[Cell]) -> list[Cell]:
-    """Return the rows that are called a total and whose counts are the sum of all others."""
+    """Return the tasks that are named like a total, such as `Tổng cộng`, and whose counts are the sums of the rest."""
     labelled = [cell for cell in cells if is_total(cell.note)]
     if not labelled:
         return []
     counts = [
-        cell.value[1:] for cell in cells if isinstance(cell.value, Task) and not is_total(cell.note)
+        cell.value.counts
+        for cell in cells
+        if isinstance(cell.value, Task) and not is_total(cell.note)
     ]
     sums = tuple(map(sum, zip(*counts, strict=True)))
-    return [cell for cell in labelled if isinstance(cell.value, Task) and cell.value[1:] == sums]
+    return [cell for cell in labelled if isinstance(cell.value, Task) and cell.value.counts == sums]
 
 
 def task_list_figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fraction]:
     """Return what a list comes to: each count times its coefficient, less what defects and delays take.
 
-    Each of them takes a part of one task away, but never more than was done (Decree 335/2025, Article 14).
+    Each defect or delay takes a part of one task away, but never more than was done (Decree 335/2025, Article 14).
 
     >>> from covenant_rules.model.terms import TaskList
     >>> rules = TaskList(None, each_fault=Fraction(25), none_assigned=Fraction(0))
@@ -164,13 +182,14 @@ def task_list_figures(tasks: Iterable[Task], rules: TaskList) -> dict[str, Fract
     """
     # The sums are integers over a common denominator, which is many times faster than fractions.
     weighted = [(task.coefficient.as_integer_ratio(), task) for task in tasks]
-    common = lcm(*(denominator for (_, denominator), _ in weighted))
+    common_denominator = lcm(*(denominator for (_, denominator), _ in weighted))
     sums = [0] * len(SUMS)
     for (numerator, denominator), task in weighted:
-        weight = numerator * common // denominator
+        weight = numerator * common_denominator // denominator
         for place, count in enumerate(task_counts(*task[1:], rules=rules)):
             sums[place] += weight * count
-    scale = common * rules.each_fault.denominator * 100
+    # `task_counts` has scaled its counts by the last two factors.
+    scale = common_denominator * rules.each_fault.denominator * 100
     return {name: Fraction(total, scale) for name, total in zip(SUMS, sums, strict=True)}
 
 
@@ -183,23 +202,25 @@ def task_counts(
     rules: TaskList,
     maximum: Callable[..., Any] = max,
 ) -> tuple[Count, ...]:
-    """Return what a task adds to each of `SUMS`, in hundredths over the denominator of `each_fault`.
+    """Return what a task adds to the sums assigned, done, undone, good and timely, before its coefficient.
 
+    `rules.each_fault` is the per cent of one task that a defect or delay takes away. To keep the results whole,
+    one task counts 100 times the denominator of that. At 25 %, four done with one defect make 375 good.
     The counts may be whole columns, with a *maximum* that takes those.
     """
     fault, denominator = rules.each_fault.as_integer_ratio()
-    whole = denominator * 100
+    one_task = denominator * 100
     return (
-        assigned * whole,
-        done * whole,
-        maximum(0, assigned - done) * whole,
-        maximum(0, done * whole - fault * defects),
-        maximum(0, done * whole - fault * late),
+        assigned * one_task,
+        done * one_task,
+        maximum(0, assigned - done) * one_task,
+        maximum(0, done * one_task - fault * defects),
+        maximum(0, done * one_task - fault * late),
     )
 
 
 def resolve_list_id(written: str, lists: Mapping[str, TaskList]) -> str | None:
-    """Return the id of the list that a row names; where there is only one, it need not."""
+    """Return the id of the list that a row names by id or title, or None. A blank means the only list."""
     if not written and len(lists) == 1:
         return next(iter(lists))
     return NameIndex({name: task_list.title for name, task_list in lists.items()}).find(written)

@@ -1,4 +1,8 @@
-"""Tell a row or column of totals from an unregistered unit with a similar name, such as the department Tổng hợp."""
+"""Tell a row or column of totals from an unregistered unit with a similar name.
+
+`Tổng hợp` may mean "summary" or the General Affairs department, and `Trung bình` "mean" or a commune. Such a label is
+*doubtful*. Its figures then decide: those of a summary are the sums or means of the other units.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +21,7 @@ from covenant_rules.text.semantics import undone
 
 # Larger tables are read in excerpts, which lack the figures to compare. A doubtful label is a total there.
 MAX_COMPARED_ROWS = 100_000
+# Without diacritics. A number or a remark may follow: `Tổng hợp 2`, `Trung Bình (mới)`.
 _LIKE_A_NAME = re.compile(r"(tong hop|trung binh|binh quan|tong|cong)( \d{1,2}| ?\(\D*\))?")
 _NEVER_NAMES = ("tổng", "cộng")
 _ALSO_NAMES = ("tổng hợp", "trung bình", "bình quân")
@@ -51,8 +56,9 @@ def label_kind(text: str) -> Label:
         return Label.TOTAL
     written = clean_name(text).casefold()
     match = _LIKE_A_NAME.fullmatch(fold_for_search(written))
-    if match is None:
+    if match is None:  # no name is like `Tổng cộng` or `Toàn khối`
         return Label.TOTAL
+    # The diacritics decide: `Cộng` means "sum", `Công` is a person, and `Cong` may be either.
     words = written[: match.end(1)]
     if words in _NEVER_NAMES:
         return Label.TOTAL
@@ -66,14 +72,14 @@ def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: b
 
     *is_outermost* says that the label stands before or after all units, as a summary does.
     """
-    says_mean = "binh" in fold_for_search(label)
+    says_mean = "binh" in fold_for_search(label)  # `Trung bình` or `Bình quân`
     # The commune is written `Trung Bình`, and the average `Trung bình`.
     is_usual_mean = says_mean and not label.istitle()
     agreeing = 0
     differing = 0
     for comparison in comparisons:
-        matches = _match(comparison, ".") | _match(comparison, ",")
-        if not matches:
+        matches = _match(comparison, ".") | _match(comparison, ",")  # with either decimal mark
+        if not matches:  # there are no numbers to compare
             continue
         is_mean = _Match.MEAN in matches and (says_mean or is_outermost)
         may_be_weighted_mean = _Match.BETWEEN in matches and is_usual_mean
@@ -87,6 +93,8 @@ def summarises(label: str, comparisons: Iterable[Comparison], *, is_outermost: b
 
 
 class _Match(Enum):
+    """What a figure is to the others: their sum or mean, the same as all, or within or outside their range."""
+
     SUM = auto()
     MEAN = auto()
     SAME = auto()
@@ -95,7 +103,7 @@ class _Match(Enum):
 
 
 def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
-    """Return how a figure relates to the others, if `1.200` is read with this *decimal_mark*."""
+    """Return all that holds of a figure beside the others, if `1.200` is read with this *decimal_mark*."""
     own = _number(comparison.own, decimal_mark)
     numbers = (_number(text, decimal_mark) for text in comparison.others)
     others = [number for number in numbers if number is not None]
@@ -104,7 +112,7 @@ def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
     if all(number == own for number in others):
         return {_Match.SAME, _Match.BETWEEN}
     matches = {_Match.BETWEEN if min(others) <= own <= max(others) else _Match.OUTSIDE}
-    # A summary may be rounded to one or two decimals.
+    # A summary may be rounded: to one decimal, which is off by up to 0.05, or else to two.
     rounding = Fraction(1, 20) if (own * 10).denominator == 1 else Fraction(1, 200)
     total = sum(others, Fraction())
     if abs(total - own) <= rounding:
@@ -115,6 +123,7 @@ def _match(comparison: Comparison, decimal_mark: str) -> set[_Match]:
 
 
 def _number(text: str, decimal_mark: str) -> Fraction | None:
+    """Return the number in *text* with this *decimal_mark*, or with the other if only that fits; None if neither."""
     digits, _ = split_amount(text)
     readings = numbers_by_decimal_mark(digits)
     return readings.get(decimal_mark, next(iter(readings.values()), None))

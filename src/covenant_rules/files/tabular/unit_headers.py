@@ -1,4 +1,9 @@
-"""Tell the name of a unit from a header that it resembles: Phú Trạch is no `phụ trách`, Thống Nhất no stage."""
+"""Tell the name of a unit from a label that it resembles, where units stand side by side in a header.
+
+The commune Phú Trạch is no `phụ trách` (in charge), and the commune Thống Nhất is not the stage `Thống nhất` (agreed).
+*headers* has the texts of each column, from the top, and a text's *depth* is its place among them, from 0.
+`vocabulary.unit_titles` has the registered units, and is empty if there are none.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +20,16 @@ from covenant_rules.text.semantics import undone
 from covenant_rules.text.stages import usual_stage
 from covenant_rules.text.unit_names import place_name
 
+# The label above the criteria's titles, without diacritics: `Nội dung thi đua`, `Tên tiêu chí`.
 _TITLE_COLUMN = re.compile(r"(noi dung|(ten |cac |nhom )?tieu (chi|chuan)|linh vuc|nhiem vu)\b")
+# Words of labels that are in no name: `Điểm chuẩn` (standard points), `Hội đồng chấm` (the council's score).
 # These are matched with their diacritics, which tell `Điểm Trừ` from the commune Điềm He.
 _SURE_HEADER = re.compile(
     r"^((thang|biểu|khung|mức|số|tổng( số)?) )?điểm\b"
     r"|\b(tối đa|(hệ|trọng) số|t[ỷỉ] lệ|chấm|đánh giá|thẩm (định|tra)|phúc tra|hội đồng|chính thức"
     r"|kế hoạch|thực hiện|kết quả|sơ kết|thường trực|(cụm|khối) trưởng)\b"
 )
-_SELF_SCORE = re.compile(r"\btu (cham|danh gia)\b")
+_SELF_SCORE = re.compile(r"\btu (cham|danh gia)\b")  # `Đơn vị tự chấm`
 
 HeaderCells = frozenset[tuple[int, str]]  # texts, each with its depth in the header, from 0
 
@@ -32,31 +39,34 @@ def names_of_units(
     vocabulary: Vocabulary,
     is_like_header: Callable[[str], object],
 ) -> frozenset[str]:
-    """Return the texts that name units although `is_like_header`; *headers* has those of each column, from the top.
+    """Return the texts that name units, although `is_like_header` takes them for labels.
 
     A registered name is one, except in the cells of `stages_named_like_units`. Without registrations, a text with
-    a capital on each word is a name if the table does not write its headers so, and its row has another such text
-    that resembles no header.
+    a capital on each word is a name if the table does not write its labels so, and its row has another such text
+    that resembles no label.
     """
-    rows: dict[int, list[str]] = defaultdict(list)
+    texts_by_depth: dict[int, list[str]] = defaultdict(list)
     for texts in headers:
-        for row, text in enumerate(texts):
+        for depth, text in enumerate(texts):
             if len(text) <= MAX_LABEL_LENGTH:
-                rows[row].append(text)
-    alike = {text for texts in rows.values() for text in texts if is_like_header(text)}
-    if not alike or undone("name-is-no-header"):
+                texts_by_depth[depth].append(text)
+    rows = texts_by_depth.values()
+    ambiguous = {text for texts in rows for text in texts if is_like_header(text)}
+    if not ambiguous or undone("name-is-no-header"):
         return frozenset()
     if vocabulary.unit_titles:
-        return frozenset(filter(vocabulary.unit, alike))
-    titles = [text for texts in rows.values() for text in texts if _heads_titles(text)]
-    if not titles or any(map(is_capitalised, titles)):
+        return frozenset(filter(vocabulary.unit, ambiguous))
+    # The label above the criteria shows how this table writes labels: `Nội dung`, or `Nội Dung`.
+    sure_labels = [text for texts in rows for text in texts if _heads_titles(text)]
+    if not sure_labels or any(map(is_capitalised, sure_labels)):
         return frozenset()
     names: set[str] = set()
-    for texts in rows.values():
+    for texts in rows:
         candidates = {text for text in texts if _may_be_name(text, vocabulary)}
+        # A row with `Tự chấm` (self-score) lists stages, and no units.
         holds_stages = any(_SELF_SCORE.search(fold_for_search(text)) for text in texts)
-        if candidates - alike and not holds_stages:
-            names |= candidates & alike
+        if candidates - ambiguous and not holds_stages:
+            names |= candidates & ambiguous
     return frozenset(names)
 
 
@@ -74,19 +84,20 @@ def stages_named_like_units(
     stages = set()
     for depth, text in cells:
         unit = vocabulary.unit(text) if usual_stage(text) else None
-        if unit is None:
+        if unit is None:  # it is not both a stage and a unit
             continue
-        beside = {other for row, other in cells if row == depth} - {text}
+        beside = {other for other_depth, other in cells if other_depth == depth} - {text}
         if any(map(vocabulary.unit, beside)):
             continue
         columns = [texts for texts in headers if (depth, text) in enumerate(texts)]
-        stacked = {other for texts in columns for other in texts} - {text}
-        # That very commune may head its own table with its name.
+        above_or_below = {other for texts in columns for other in texts} - {text}
+        # The commune Thống Nhất may head its own table with its name.
         is_own_name = own_unit == unit and is_capitalised(text)
-        has_owner = own_unit in vocabulary.unit_titles and not is_own_name
-        has_owner |= any(map(vocabulary.unit, stacked))
-        has_stage = any(map(_is_stage, stacked))
-        if any(map(_is_stage, beside)) or (has_owner and not has_stage):
+        table_names_unit = own_unit in vocabulary.unit_titles and not is_own_name
+        column_names_unit = any(map(vocabulary.unit, above_or_below))
+        column_names_stage = any(map(_is_stage, above_or_below))
+        lacks_only_stage = (table_names_unit or column_names_unit) and not column_names_stage
+        if any(map(_is_stage, beside)) or lacks_only_stage:
             stages.add((depth, text))
     return frozenset(stages)
 
@@ -96,7 +107,9 @@ def is_written_as_name(text: str) -> bool:
     name = clean_name(text)
     if _SURE_HEADER.match(name.casefold()):
         return False
-    return place_name(name) != name or any(map(str.istitle, name.partition("(")[0].split()[1:]))
+    names_kind_of_place = place_name(name) != name  # such as `xã` (commune)
+    later_words = name.partition("(")[0].split()[1:]
+    return names_kind_of_place or any(map(str.istitle, later_words))
 
 
 def _is_stage(text: str) -> bool:
@@ -113,6 +126,7 @@ def is_capitalised(text: str) -> bool:
 
 
 def _may_be_name(text: str, vocabulary: Vocabulary) -> bool:
+    """Say whether a text has several words, is capitalised like `xã An Bình`, and is no known label."""
     name = clean_name(text)
     if " " not in name or not is_capitalised(place_name(name)):
         return False

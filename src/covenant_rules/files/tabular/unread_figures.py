@@ -17,13 +17,17 @@ from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import fold_for_search
 from covenant_rules.text.memo import once_per_value
 
+# Labels whose number is no figure: `Mẫu số` (form no.), `Năm báo cáo:` (year), `Điện thoại` (telephone).
 _LETTERHEAD_FIELD = re.compile(
     r"(so|(mau|bieu)( so)?|(nam|ngay|ky)( bao cao| lap)?|(so )?dien thoai|s?dt|fax) ?:?"
 )
 
 
 def holds_figures(row: Sequence[object], vocabulary: Vocabulary) -> bool:
-    """Say whether a row has a number, an answer such as `Đạt`, or the name of a measure."""
+    """Say whether a row has a number, an answer such as `Đạt` (met), or the name of a measure.
+
+    What follows a label of a letterhead, such as `Mẫu số` (form no.), does not count.
+    """
     previous = ""
     for value in row:
         text = cell_text(value)
@@ -40,6 +44,7 @@ def holds_figures(row: Sequence[object], vocabulary: Vocabulary) -> bool:
 
 
 def _is_value(text: str, vocabulary: Vocabulary) -> bool:
+    """Say whether a text is a number, an amount such as `5 tỷ`, a measure's name, or a level or yes of some measure."""
     digits, unit_of_measure = split_amount(text)
     if is_figure(text) or (digits and is_unit_of_measure(unit_of_measure)):
         return True

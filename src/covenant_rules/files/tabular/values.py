@@ -1,4 +1,11 @@
-"""Turn what a person typed, or a spreadsheet holds, into an exact value of a measure."""
+"""Turn what a person typed, or a spreadsheet holds, into an exact value of a measure.
+
+A measure's *quantity* says which values it takes, and its *title* may state a scale, as `Thu (triệu đồng)` does
+(revenue in millions). A *unit* is here always a unit of measure; `InUnit` is a cell with the unit that its table
+states, and a *factor* converts from that unit to the measure's. A `CellNumber` is a spreadsheet's number: `shown` has
+all its digits, `displayed` is as its format rounds it, and `unit` is the word that its format adds.
+`UNITS_IN_WORDS` are the kinds of measures that are no numbers: levels, dates, and yes or no.
+"""
 
 from __future__ import annotations
 
@@ -60,14 +67,14 @@ _PLAIN_ANSWERS = {
     **dict.fromkeys(("1", "có", "True"), Fraction(1)),
     **dict.fromkeys(("0", "không", "False"), Fraction(0)),
 }
-_PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")
-# Such a number cannot mean thousands, and is read alike as text, as a decimal and as a float.
+_PLAIN = re.compile(r"([0-9]{1,18})(?:[.,]([0-9]{1,2}))?")  # `12`, `95,5`, `7.25`
+# A number such as `66.66667` cannot mean thousands, and is read alike as text, as a decimal and as a float.
 LONG_NUMBER = re.compile(r"-?[0-9]{1,9}\.[0-9]{4,28}")
-_FLOAT = re.compile(r"-?[0-9]{1,16}\.[0-9]{1,21}")
+_FLOAT = re.compile(r"-?[0-9]{1,16}\.[0-9]{1,21}")  # `1.0`
 _ISO_DATE = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _DAY_ZERO_OF_EXCEL = date(1899, 12, 30)
 _DAY_NUMBER = re.compile("[345][0-9]{4}")  # 1982 to 2064
-_MAY_BE_THOUSANDS = re.compile(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9]*")
+_MAY_BE_THOUSANDS = re.compile(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9]*")  # `2.500 tỷ`
 
 
 def parse_value(
@@ -93,7 +100,7 @@ def parse_value(
     if isinstance(value, InUnit):
         unit = value.unit
         value = value.value
-    if isinstance(value, ScaledNumber):
+    if isinstance(value, ScaledNumber):  # it stores 1500000 and shows `1.5 triệu`
         value = value.reading(unit, quantity, title)
     if quantity.unit is Unit.DATE:
         _refuse_day_number(value)
@@ -103,18 +110,21 @@ def parse_value(
         return _parse_duration(value, quantity)
     try:
         if not isinstance(value, str):
-            return _parse_typed(value, quantity, _factor(value, unit, quantity, title))
+            return _parse_non_text(value, quantity, _factor(value, unit, quantity, title))
         return quantity.accept(parse_typed_number(value, quantity, title, unit, decimal_mark))
     except NumberError:
+        # A program may have written a yes or a level as `1.0`, which gets a second try as a float.
         if quantity.unit is Unit.DATE or not isinstance(value, str | Decimal):
             raise
         if not is_written_float(str(value)):
             raise
-        return _parse_typed(float(value), quantity, _factor(value, unit, quantity, title))
+        return _parse_non_text(float(value), quantity, _factor(value, unit, quantity, title))
 
 
 def is_written_float(text: str) -> bool:
-    """Say whether *text* is how a program writes a whole number, which may stand for an answer or a level.
+    """Say whether *text* is a whole number as Python prints a float, perhaps with a rounding error.
+
+    Such a text may stand for a yes, a no or a level.
 
     >>> is_written_float("1.0"), is_written_float("56.99999999999999"), is_written_float("1.000")
     (True, True, False)
@@ -123,12 +133,14 @@ def is_written_float(text: str) -> bool:
         return False
     if not undone("computed-number-is-its-fraction"):
         return fit_to_quantity(Fraction(text), Quantity(Unit.NUMBER)).denominator == 1
+    # An old record is replayed, in which any short number with a rounding error counts.
     meant = shortest_decimal(float(text))
     has_trace = meant != Decimal(text) and len(meant.as_tuple().digits) <= DIGITS_BEFORE_TRACE
     return has_trace or text.endswith(".0")
 
 
 def _parse_duration(value: CellDuration, quantity: Quantity) -> Fraction:
+    """Return a time such as `1:30:00` in the minutes or hours of a measure; for minutes, `1:30` is ambiguous."""
     if quantity.unit not in SECONDS:
         raise NumberError(value.problem())
     if value.may_be_minutes and quantity.unit is Unit.MINUTE:
@@ -137,7 +149,7 @@ def _parse_duration(value: CellDuration, quantity: Quantity) -> Fraction:
 
 
 def _refuse_day_number(value: object) -> None:
-    """Name the cause where a date has lost its format."""
+    """Refuse a number such as 46086, which Excel shows for a date that has lost its format, and name that day."""
     if isinstance(value, str | CellNumber) and _DAY_NUMBER.fullmatch(str(value)):
         day = _DAY_ZERO_OF_EXCEL + timedelta(int(str(value)))
         raise NumberError(diagnostic(DAY_NUMBER, value=value, day=f"{day:%d/%m/%Y}"))
@@ -154,22 +166,26 @@ def _unit_of(value: CellNumber, stated: str, quantity: Quantity, title: str) -> 
 
 
 def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic | None:
-    """Return what must be said of a spreadsheet's number that `parse_value` has taken, if anything."""
-    stated = ""
+    """Return a warning if `parse_value` took a spreadsheet's number otherwise than its cell may suggest.
+
+    Either the unit in the cell's format was not applied, or the number was rounded to what the cell displays.
+    """
+    table_unit = ""
     if isinstance(value, InUnit):
-        stated = value.unit
+        table_unit = value.unit
         value = value.value
     if not isinstance(value, CellNumber) or quantity.unit in UNITS_IN_WORDS:
         return None
-    if isinstance(value, ScaledNumber):
-        reading = value.reading(stated, quantity, title)
+    if isinstance(value, ScaledNumber):  # its format shows thousands or millions
+        reading = value.reading(table_unit, quantity, title)
         if value.unit != reading.unit and not value.is_consistent:
             return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
         value = reading
-    factor = _factor(value, _unit_of(value, stated, quantity, title), quantity, title)
+    factor = _factor(value, _unit_of(value, table_unit, quantity, title), quantity, title)
     if value.unit and conversion_factor(value.unit, quantity, title) != factor:
+        # A word such as `người` (people) only says what is counted, unless the table states a unit too.
         is_plain_noun = is_unit_of_measure(value.unit) and not is_currency(value.unit)
-        if not is_plain_noun or stated:
+        if not is_plain_noun or table_unit:
             return diagnostic(UNIT_NOT_APPLIED, value=value, written=value.unit)
     if factor == 1 and is_read_as_displayed(value, quantity):
         return diagnostic(READ_AS_DISPLAYED, value=value.shown, shown=value.displayed)
@@ -177,30 +193,34 @@ def reading_warning(value: object, quantity: Quantity, title: str) -> Diagnostic
 
 
 def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
-    """Return a quick `parse_value` for most cells, such as `12`, `95,5` or a computed rate; None for all others."""
+    """Return a quick parser for the usual texts of a *quantity*, such as `12`, `95,5` or a computed rate.
+
+    It gives what `parse_value` would, or None where that must decide. It remembers the texts that it has seen.
+    """
     if quantity.unit is Unit.YES_NO:
         return _PLAIN_ANSWERS.get
     if quantity.unit in UNITS_IN_WORDS:
         return MemoizedFunction(
             partial(_parse_plain_word, quantity), _REMEMBERED_NUMBERS
         ).__getitem__
-    # Between these ends a whole number needs no further check.
-    ends = quantity.range
-    lowest = 0 if ends.low is None else ceil(ends.low)
-    highest = sys.maxsize if ends.high is None else floor(ends.high)
-    sure_integers = range(lowest, highest + 1) if quantity.step is None else range(0)
-    sure_wholes = sure_integers[:-1]  # with any decimals behind them
-    sure_decimals = 2 if quantity.decimals is None else quantity.decimals
+    # What is valid without the slow check `is_value_of`. From 0 to 100, these are the integers up to 100,
+    # and those up to 99 with decimals behind them. A quantity with a step always needs the check.
+    limits = quantity.range
+    lowest = 0 if limits.low is None else ceil(limits.low)
+    highest = sys.maxsize if limits.high is None else floor(limits.high)
+    valid_integers = range(lowest, highest + 1) if quantity.step is None else range(0)
+    valid_before_decimals = valid_integers[:-1]
+    max_decimals = 2 if quantity.decimals is None else quantity.decimals
 
     def parse(text: str) -> Fraction | None:
         plain = _PLAIN.fullmatch(text)
         if plain is None:
             return _parse_long_number(quantity, text)
         whole, decimals = plain.groups("")
-        if not decimals and (integer := int(whole)) in sure_integers:
+        if not decimals and (integer := int(whole)) in valid_integers:
             return Fraction(integer)
         number = Fraction(int(whole + decimals), 10 ** len(decimals))
-        if len(decimals) <= sure_decimals and int(whole) in sure_wholes:
+        if len(decimals) <= max_decimals and int(whole) in valid_before_decimals:
             return number
         return number if is_value_of(number, quantity) else None
 
@@ -209,7 +229,7 @@ def plain_number_parser(quantity: Quantity) -> Callable[[str], Fraction | None]:
 
 def _parse_long_number(quantity: Quantity, text: str) -> Fraction | None:
     """Return the figure in a number such as `66.66666666666667`; None for any other text."""
-    # Earlier releases read such a number by its type, which the text no longer tells.
+    # An old record is replayed by rules that depend on the number's type, which its text no longer tells.
     if not LONG_NUMBER.fullmatch(text) or is_replay():
         return None
     number = fit_to_quantity(Fraction(*Decimal(text).as_integer_ratio()), quantity)
@@ -227,7 +247,9 @@ def _parse_plain_word(quantity: Quantity, text: str) -> Fraction | None:
 
 
 def parse_points(value: object, maximum: Fraction, decimal_mark: str | None = None) -> Fraction:
-    """Return points given for something worth *maximum*, which only tells thousands from decimals.
+    """Return the points that a cell states for something worth *maximum*.
+
+    The maximum is no limit here. It only rules out an absurd reading: of 30 points, `26.125` is not 26,125.
 
     >>> parse_points("26.125", Fraction(30))
     Fraction(209, 8)
@@ -246,9 +268,14 @@ def canonical_number(text: str) -> str:
     ('2000000.5', '2,500', '1.10')
     """
     digits = text.removesuffix("%").rstrip()
-    is_plain = re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?", digits) or len(text) > LONGEST_NUMBER
-    numbers = set() if is_plain else set(numbers_by_decimal_mark(digits).values())
-    return unambiguous_text(numbers.pop()) + text[len(digits) :] if len(numbers) == 1 else text
+    is_canonical = re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?", digits)
+    if is_canonical or len(text) > LONGEST_NUMBER:
+        return text
+    readings = set(numbers_by_decimal_mark(digits).values())
+    if len(readings) != 1:
+        return text
+    percent_sign = text[len(digits) :]
+    return unambiguous_text(readings.pop()) + percent_sign
 
 
 def may_be_thousands(value: object) -> bool:
@@ -268,13 +295,17 @@ def decimal_mark_of(values: Iterable[object]) -> str | None:
 
 
 def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
-    """Return the only decimal mark under which *value* is a number of *quantity*, or None."""
+    """Return the only decimal mark under which *value* is a number of *quantity*, or None.
+
+    `95,5` shows the comma. `2.500` shows nothing, except as a count: that cannot be 2.5, so the mark is the comma.
+    """
     text = value.value if isinstance(value, InUnit) else value
     if not isinstance(text, str) or text.isdecimal() or quantity.unit in UNITS_IN_WORDS:
         return None
     digits, unit = split_amount(text)
     readings = numbers_by_decimal_mark(digits)
-    if len(readings) > 1 and quantity.decimals == 0 and not unit and text is value:
+    has_unit = unit or text is not value  # in millions, even a count may have decimals
+    if len(readings) > 1 and quantity.decimals == 0 and not has_unit:
         readings = {
             mark: number for mark, number in readings.items() if is_value_of(number, quantity)
         }
@@ -282,13 +313,14 @@ def shown_decimal_mark(value: object, quantity: Quantity) -> str | None:
 
 
 def _factor(number: object, unit: str, quantity: Quantity, title: str) -> Fraction:
+    """Return the factor that converts *number* from *unit* to the unit of its measure."""
     if isinstance(number, CellNumber) and number.unit:
         number = evolve(number, unit="")  # An error names the unit beside the number.
     return unit_factor(number, unit, quantity, title)
 
 
-def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fraction:
-    """Return the value of a cell that is no text."""
+def _parse_non_text(value: object, quantity: Quantity, factor: Fraction) -> Fraction:
+    """Return the value of a cell that holds a number, a date or a program's object, converted by *factor*."""
     if isinstance(value, CellNumber):
         return _parse_cell_number(value, quantity, factor)
     if isinstance(value, BadCell):
@@ -302,26 +334,30 @@ def _parse_typed(value: object, quantity: Quantity, factor: Fraction) -> Fractio
         raise NumberError(diagnostic(DATE_FOR_NUMBER, value=shown, unit=quantity.name))
     is_level = quantity.unit is Unit.LEVEL and not isinstance(value, bool)
     if is_level and isinstance(value, Integral | float | Decimal):
-        value = f"{Decimal(str(value)).normalize():f}"  # the level called 1, not the second one
+        # A number is the name of a level, and not its index: 1.0 is the level called `1`.
+        value = f"{Decimal(str(value)).normalize():f}"
     elif is_level and isinstance(value, UUID | Enum):
         value = str(value)
     return quantity.accept(value if factor == 1 else rescale(exact_from_program(value), factor))
 
 
 def _parse_cell_number(value: CellNumber, quantity: Quantity, factor: Fraction) -> Fraction:
+    """Return the value of a spreadsheet's number, converted by *factor*."""
     if value.percent and quantity.unit is not Unit.PERCENT:
         raise percent_error(value, quantity)
     if quantity.unit in UNITS_IN_WORDS:
-        return quantity.parse(str(value) if str(value) in quantity.names else value.shown)
-    digits = (
-        value.displayed if factor == 1 and is_read_as_displayed(value, quantity) else value.shown
-    )
+        # A level may be named as the format writes the number, such as `1.10` or `Loại 1` (class 1).
+        formatted = str(value)
+        return quantity.parse(formatted if formatted in quantity.names else value.shown)
+    is_rounded = factor == 1 and is_read_as_displayed(value, quantity)
+    digits = value.displayed if is_rounded else value.shown
     return quantity.accept(rescale(Fraction(digits), factor))
 
 
 def is_read_as_displayed(value: CellNumber, quantity: Quantity) -> bool:
-    """Say whether a cell holds more decimals than the measure has, and shows just as many.
+    """Say whether a cell holds more decimals than its measure has, and its format rounds it to just as many.
 
+    So 66.666 that is displayed as 66.7 counts as 66.7 in a measure with one decimal.
     A count is never rounded: 2.5 is rather what Excel made of `2.500`.
     """
     if value.places is None or value.places != quantity.decimals:

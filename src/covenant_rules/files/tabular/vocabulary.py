@@ -1,4 +1,8 @@
-"""The names that the reports of a bloc may use for units, measures and periods."""
+"""The names that the reports of a bloc may use for units, measures and periods.
+
+A *key* says what a reported value is: a measure (`ho_so`), a measure in a period (`ho_so@h1`), or a special row
+(`points:1.2`), whose *mark* is the word before the colon. A table may use titles in place of all ids.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,8 @@ from covenant_rules.text.names import NameIndex, clean_name
 from covenant_rules.text.semantics import undone
 from covenant_rules.text.unit_names import MAX_NAME_LENGTH, UnitNames, without_number_and_footnote
 
-_WITH_PERIOD = re.compile(r"(.+)(?:@|, | [-–] | \()([^@()]+)\)?")
+# `Hồ sơ, Quý I`, `Hồ sơ - Quý I`, `Hồ sơ (Quý I)`, `ho_so@q1`.
+_WITH_PERIOD = re.compile(r"(?P<measure>.+)(?:@|, | [-–] | \()(?P<period>[^@()]+)\)?")
 
 
 @frozen(eq=False)
@@ -39,24 +44,26 @@ class Vocabulary:
     @classmethod
     def of(cls, bloc: Bloc) -> Vocabulary:
         """Return the vocabulary of *bloc*; the last one of each covenant is kept."""
-        recent = _recent_vocabulary(bloc.covenant)
+        recent = _recent_vocabulary(bloc.covenant)  # a list of at most one
         for vocabulary in recent:
             if vocabulary.registrations is bloc.registrations:
                 return vocabulary
+        # It is kept with the covenant, so it gets a copy of that, and no cycle keeps both alive.
         vocabulary = cls(stand_in(bloc.covenant), bloc.registrations)
         recent[:] = [vocabulary]
         return vocabulary
 
     @cached_property
     def unit_titles(self) -> Mapping[str, Text]:
-        """The title of every unit that may report, merged ones included. Empty if any may."""
-        titles = {
+        """The title of each registered unit and of those merged into one. If it is empty, any unit may report."""
+        predecessors = {
             former: registration.former_names.get(former) or Text.same(former)
             for registration in self.registrations
             for former in registration.merged_from
         }
-        own = {registration.unit: registration.title for registration in self.registrations}
-        return own | titles | own
+        registered = {registration.unit: registration.title for registration in self.registrations}
+        # The registered units come first, and keep their titles if a predecessor has the same id.
+        return registered | predecessors | registered
 
     @cached_property
     def measures(self) -> Mapping[str, Measure]:
@@ -97,25 +104,30 @@ class Vocabulary:
         return units[0] if len(units) == 1 else None
 
     def period(self, name: str) -> str | None:
-        """Return the period that *name* means, or None."""
+        """Return the period that *name* means, or None; `Tháng 03` is also tried as `Tháng 3`."""
         index = self._period_index
         return index.find(name) or index.find(re.sub(r"\b0(?=[1-9])", "", name))
 
     def month(self, name: str) -> str | None:
-        """Return the period whose days are the month `03/2026`, which Excel stores as its first day."""
-        written = re.sub(r"^(?:tháng ?|t)?0?", "", clean_name(name).casefold())
-        written = re.sub(r" ?(?:[/.-]|năm) ?", "/", written)
-        periods = self._months.get(written, ())
+        """Return the period that lasts exactly the month which *name* means, or None.
+
+        A month is written `03/2026`, `T3-2026` or `Tháng 3 năm 2026`; Excel stores it as its first day, `2026-03-01`.
+        """
+        without_prefix = re.sub(r"^(?:tháng ?|t)?0?", "", clean_name(name).casefold())
+        with_slashes = re.sub(r" ?(?:[/.-]|năm) ?", "/", without_prefix)
+        periods = self._months.get(with_slashes, ())
         return periods[0] if len(periods) == 1 else None
 
     @cached_property
     def _months(self) -> Mapping[str, Sequence[str]]:
+        """The periods that last exactly one calendar month, under both `3/2026` and `2026/03/01`."""
         months: dict[str, list[str]] = {}
         for period in self.covenant.periods:
             first = period.valid.first
             if first is None or first.day != 1:
                 continue
-            if period.valid.last == first.replace(day=monthrange(first.year, first.month)[1]):
+            _, days_in_month = monthrange(first.year, first.month)
+            if period.valid.last == first.replace(day=days_in_month):
                 for name in (f"{first.month}/{first.year}", f"{first:%Y/%m/%d}"):
                     months.setdefault(name, []).append(period.id)
         return months
@@ -132,27 +144,28 @@ class Vocabulary:
         if len(name) > MAX_NAME_LENGTH:
             return ()
         mark, colon, subject = name.partition(":")
-        if colon and mark.strip().lower() in MARKS:
+        if colon and mark.strip().lower() in MARKS:  # a special row, such as `Points: 1.2`
             return (f"{mark.strip().lower()}:{subject.strip()}",)
         if measures := self._measures_titled(name):
             return measures
-        parts = _WITH_PERIOD.fullmatch(split_unit(clean_name(name))[0])
-        period = parts and self.period(parts[2])
+        # A title may be followed by its period, as in `Hồ sơ, Quý I`.
+        without_unit, _ = split_unit(clean_name(name))
+        parts = _WITH_PERIOD.fullmatch(without_unit)
+        period = parts and self.period(parts["period"])
         if parts and period:
-            return tuple(
-                id_at_period(measure, period) for measure in self._measures_titled(parts[1])
-            )
+            measures = self._measures_titled(parts["measure"])
+            return tuple(id_at_period(measure, period) for measure in measures)
         return ()
 
     def name_with_unit(self, name: str, unit_of_measure: str) -> str | None:
-        """Return *name* with the unit of measure beside it, if only the two together find a measure; else None."""
+        """Return *name* with its unit of measure, as `Diện tích (ha)`, if only both find a measure; else None."""
         if not name or not unit_of_measure or self.measure(name) or undone("name-with-its-unit"):
             return None
         joined = with_unit(name, unit_of_measure.strip("()"))
         return joined if self.measure(joined) else None
 
     def unit_of_measure(self, name: str) -> str:
-        """Return the unit of measure that the name of a measure states in brackets."""
+        """Return the last unit of measure that a name states in brackets: `tỷ đồng` of `Thu (tỷ đồng) (ước)`."""
         if "(" not in name and "[" not in name:
             return ""
         brackets = re.findall(r"[(\[][^()\[\]]*[)\]]", name[:MAX_NAME_LENGTH])
@@ -160,6 +173,11 @@ class Vocabulary:
 
     @once_per_value
     def _measures_titled(self, name: str) -> tuple[str, ...]:
+        """Return the measures with the id or title *name*, leaving out more of it until some match.
+
+        First its list number and footnote mark go, and then its unit of measure and this year.
+        So `2. Thu ngân sách năm 2026 (tỷ đồng)` finds `Thu ngân sách (triệu đồng)`.
+        """
         if measures := self._measure_index.matches(name):
             return measures
         plain = without_number_and_footnote(name)
@@ -186,7 +204,10 @@ class Vocabulary:
 
 
 def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | None:
-    """Return the value of a figure; None if *key* is no id, or *value* is invalid or text that needs interpreting."""
+    """Return a program's *value* of the measure *key* as an exact figure, if that needs no diagnostic.
+
+    It is None if *key* is no measure's id, the value is invalid, or it is text that the quick parser does not take.
+    """
     parser = vocabulary.plain_parsers.get(key)
     if parser is None:
         return None
@@ -203,6 +224,7 @@ def exact_figure(key: str, value: object, vocabulary: Vocabulary) -> Fraction | 
 
 @once_per_value
 def _recent_vocabulary(_covenant: Covenant) -> list[Vocabulary]:
+    """Return the list in which `Vocabulary.of` keeps the last vocabulary of a covenant."""
     return []
 
 
@@ -230,5 +252,6 @@ def _keys_in(covenant: Covenant, unit: Unit) -> Sequence[str]:
 
 
 def _short_titles(measure: Measure) -> Iterable[str]:
+    """Return a measure's titles without their units of measure, and its id as words."""
     titles = [split_unit(title)[0] for title in (measure.title.vi, measure.title.en)]
     return [*titles, measure.id.replace("_", " ")]
