@@ -1,4 +1,9 @@
-"""Units that get nothing for a missing figure, where a reported 0 would be the best of all."""
+"""Warn of a unit that gets no points for a missing figure, although a reported 0 would earn the most.
+
+A unit without late reports may well leave that cell blank. Such a measure is *best at zero*: it counts from 0, less
+is better, and its line gives nothing without it. A *key* is a measure's id with its period, such as `late@h1`.
+Units that fill a slot alike share one formula, and each unit's own numbers are that formula's *arguments*.
+"""
 
 from __future__ import annotations
 
@@ -25,19 +30,21 @@ ABSENT_ZERO = "W529"
 def check_absent_zeros(
     bloc: Bloc, locate_unit: Callable[[str], Span | None]
 ) -> Iterator[Diagnostic]:
-    """Name every unit that lacks such a figure; those with a report come before those without."""
+    """Warn once of each such figure that a unit lacks; units with a report come before those without."""
     if not best_at_zero(bloc.covenant) and not _may_lose_in_a_slot(bloc):
         return
     registered = roster_of(bloc).registrations
-    named: set[tuple[str, str]] = set()
+    warned: set[tuple[str, str]] = set()
     for stage in reversed(bloc.stages):
-        plain = plain_units(bloc, stage)
-        for unit in filter(registered.__contains__, {**bloc.at(stage), **registered}):
-            if plain is not None and unit in plain.ids:
-                continue  # it lacks no figure
+        complete_units = plain_units(bloc, stage)  # in a large bloc, those known to lack no figure
+        for unit in dict.fromkeys([*bloc.at(stage), *registered]):
+            if unit not in registered or (
+                complete_units is not None and unit in complete_units.ids
+            ):
+                continue
             for key in absent_zeros(evidence_of(bloc, stage).of(unit)):
-                if (unit, key) not in named:
-                    named.add((unit, key))
+                if (unit, key) not in warned:
+                    warned.add((unit, key))
                     yield diagnostic(ABSENT_ZERO, locate_unit(unit), unit=unit, measure=key)
 
 
@@ -57,14 +64,17 @@ def absent_zeros(evidence: UnitEvidence) -> list[str]:
 
 
 def keys_at_stake(evidence: UnitEvidence) -> dict[str, list[str]]:
-    """Return the figures that count for a unit and may be best at zero, each with its lines; none was rejected."""
+    """Return the keys that count for a unit and may be best at zero, each with the ids of the lines that use it.
+
+    A figure that was rejected is left out.
+    """
     fillings = evidence.registration.slots.values()
-    with_arguments = [line for filling in fillings for line, _ in filling.arguments]
-    by_line = best_at_zero(evidence.shared, *with_arguments)
+    lines_with_arguments = [line for filling in fillings for line, _ in filling.arguments]
+    measures_by_line = best_at_zero(evidence.shared, *lines_with_arguments)
     keys: dict[str, list[str]] = {}
-    if by_line:
+    if measures_by_line:
         for line, period in live_lines(evidence):
-            for measure in by_line.get(line.id, ()):
+            for measure in measures_by_line.get(line.id, ()):
                 keys.setdefault(id_at_period(measure, period), []).append(line.id)
     return {key: lines for key, lines in keys.items() if key not in evidence.report.invalid}
 
@@ -83,9 +93,9 @@ def best_at_zero(covenant: Covenant, *with_arguments: str) -> Mapping[str, list[
     """
     by_line: dict[str, list[str]] = {}
     for criterion in covenant.criteria:
-        for line, name, found in _directions(criterion):
-            may_fall = found is Direction.UNKNOWN and line.id in with_arguments
-            if (found is Direction.FALLING or may_fall) and _counts_from_zero(name, line, covenant):
+        for line, name, trend in _directions(criterion):
+            may_fall = trend is Direction.UNKNOWN and line.id in with_arguments
+            if (trend is Direction.FALLING or may_fall) and _counts_from_zero(name, line, covenant):
                 by_line.setdefault(line.id, []).append(name)
     return by_line
 
@@ -102,13 +112,14 @@ def _is_lost_without_figure(line: Line) -> bool:
 
 
 def _direction(line: Line, name: str) -> Direction:
-    """Return how the points of a line move with a measure; where that cannot be proved, its rule may declare it."""
+    """Return whether the points of a line rise or fall as the measure *name* grows."""
     proved = direction(line.formula, name)
     if proved is Direction.UNKNOWN:
         proved = direction(rewrite(line.formula, _as_ceiling), name)
+    # The formula proves nothing, but its rule declares that less of its one input is better.
     if proved is Direction.UNKNOWN and line.rule.better is Better.LOWER and len(line.sources) == 1:
         [source] = line.sources.values()
-        if direction(source.node, name) is Direction.RISING:
+        if direction(source.node, name) is Direction.RISING:  # that input grows with the measure
             return Direction.FALLING
     return proved
 
@@ -124,17 +135,18 @@ def _as_ceiling(node: Node) -> Node:
 
 
 def _counts_from_zero(name: str, line: Line, covenant: Covenant) -> bool:
+    """Say whether the measure *name* is a number from 0 on, of which 0 would be a good result in this *line*."""
     measure = covenant.measures.get(name)
     if measure is None or measure.quantity.unit in UNITS_IN_WORDS or measure.quantity.low != 0:
         return False
-    # What lowers such a result is the whole of a share, or a plan.
+    # Where more is better, a measure that lowers the points is a plan or the whole of a share, and 0 is no success.
     return not (line.rule.better is Better.HIGHER and len(line.measures) > 1)
 
 
 def without_other_units(
     warnings: Iterable[Diagnostic], units: Container[str]
 ) -> tuple[Diagnostic, ...]:
-    """Return *warnings* of reports that are only those of *units*, and so cannot show what others lack."""
+    """Drop the warnings of absent zeros, except those about *units*: their reports cannot show what others lack."""
     return tuple(
         warning
         for warning in warnings

@@ -1,4 +1,13 @@
-"""Reports from cells: every cell is taken exactly or refused with its location, nothing is dropped."""
+"""Build reports from cells. Every cell is taken exactly or refused with its location; nothing is dropped.
+
+A *draft* gathers the cells of one unit at one stage, by *key*: a measure (`late`), a measure in a period (`late@h1`),
+or a special row (`waiver:1.2/1`), whose *mark* is the word before the colon. Some cells need more than themselves:
+
+- A number such as `2.500` *waits* until the file's other numbers show its decimal mark.
+- A *lookalike* has an unknown name that resembles a measure. It is a typo or a spare column, which is decided last.
+- The *tasks* of a list are added up into its figures once all are read.
+- A *bundle* is many figures of one unit that are parsed already, for speed. It is taken apart where it meets others.
+"""
 
 from __future__ import annotations
 
@@ -90,36 +99,38 @@ SKIPPED = "W614"
 
 MAX_LISTED = 20  # figures in the help of an unknown one
 ILLUSTRATIVE = ("minh họa", "illustrative")
-# No value of one of these types equals a value of another, as True equals 1.
+# Values of these types can be keys of one cache: none equals a value of another type, as True would equal 1.
 _PARSED_ONCE = (str, CellNumber, int)
 
 
 def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]) -> Bloc:
-    """Return *bloc* with the reports that *cells* make up, and with their units if it has none."""
+    """Return *bloc* with the reports that *cells* make up, and with their units if it has none; check them all."""
     vocabulary = Vocabulary.of(bloc)
     gathered = draft_reports(vocabulary, cells, problems)
     completed = complete_corrections(gathered, bloc.covenant, problems)
     drafts = {(draft.unit, draft.stage): draft for draft in completed}
-    taken = tuple(draft.report() for draft in drafts.values())
+    reports = tuple(draft.report() for draft in drafts.values())
     bloc = evolve(
         bloc,
         registrations=bloc.registrations or gathered.new_registrations(),
-        reports=taken,
-        illustrative=bloc.links.illustrative or any(map(is_illustrative, taken)),
+        reports=reports,
+        illustrative=bloc.links.illustrative or any(map(is_illustrative, reports)),
     )
 
     def locate(unit: str, stage: str, key: str) -> Span:
         return drafts[unit, stage].cells[key].at
 
-    if _mark_agreed_points(bloc, drafts.values(), locate):
+    have_drafts_changed = _mark_agreed_points(bloc, drafts.values(), locate)
+    if have_drafts_changed:
         bloc = evolve(bloc, reports=tuple(draft.report() for draft in drafts.values()))
     for report in bloc.reports:
-        mark_checked(report, bloc.covenant)
+        mark_checked(report, bloc.covenant)  # parsing has checked each figure's limits
+
     check_reports(bloc, locate, problems)
     problems += check_stages(drafts.values())
     problems += check_percentages(drafts.values(), vocabulary, bloc)
     problems += check_points_as_rates(drafts.values(), vocabulary)
-    if not vocabulary.unit_titles:
+    if not vocabulary.unit_titles:  # no units are registered, so a misspelt name made a new one
         problems += check_units(drafts.values())
     if not any(problem.severity is Severity.ERROR for problem in problems):
         problems += check_absent_zeros(bloc, unit_locator(drafts.values()))
@@ -130,7 +141,7 @@ def attach_reports(bloc: Bloc, cells: Iterable[Cell], problems: list[Diagnostic]
 def draft_reports(
     vocabulary: Vocabulary, cells: Iterable[Cell], problems: list[Diagnostic]
 ) -> Drafts:
-    """Return the drafts that *cells* make up, before the figures of a report are held against each other."""
+    """Return the drafts that *cells* make up, without checking their figures against each other."""
     builder = _Builder(vocabulary, problems)
     builder.take_all(builder.without_lookalikes(cells))
     builder.finish()
@@ -141,31 +152,35 @@ def is_illustrative(report: Report) -> bool:
     """Say whether some figure of a report is made up for a demonstration, as its note says."""
     if not report.notes:
         return False
-    key = str.casefold if undone("made-up-in-any-spelling") else name_key
-    markers = tuple(map(key, ILLUSTRATIVE))
-    return any(key(note).startswith(markers) for note in report.notes.values())
+    normalise = str.casefold if undone("made-up-in-any-spelling") else name_key
+    markers = tuple(map(normalise, ILLUSTRATIVE))
+    return any(normalise(note).startswith(markers) for note in report.notes.values())
 
 
 def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> bool:
-    """Mark the points of a form that go beyond the evidence and say who decided; say whether any did."""
+    """Turn points stated on a form into agreed points where they must be, and say whether any draft changed.
+
+    They are agreed if the unit's figures do not give them, and their note says who decided.
+    """
     changed = False
     for draft in drafts:
         if not draft.stated:
             continue
-        cells = {
+        stated_cells = {
             name: draft.cells[f"{STATED}:{name}"]
             for name in draft.stated.keys() - draft.agreed.keys()
         }
-        decided = {
-            name: cell for name, cell in cells.items() if cell.origin.may_agree and cell.note
+        on_form_with_note = {
+            name: cell for name, cell in stated_cells.items() if cell.origin.may_agree and cell.note
         }
-        if not decided or draft.unit not in roster_of(bloc).registrations:
+        if not on_form_with_note or draft.unit not in roster_of(bloc).registrations:
             continue
         evidence = evidence_of(bloc, draft.stage).of(draft.unit)
         if any(check_merged_values(evidence, locate)):
-            continue  # its formulas may have no value
-        for name, cell in sorted(decided.items()):
+            continue  # a merged unit with a faulty figure, for which formulas may have no value
+        for name, cell in sorted(on_form_with_note.items()):
             if not limits_of_evidence(evidence, name).contains(draft.stated[name]):
+                # The key `points:ID` becomes `agreed:ID`.
                 draft.agreed[name] = cell.note
                 draft.cells[f"{AGREED}:{name}"] = draft.cells.pop(cell.measure)
                 draft.notes[f"{AGREED}:{name}"] = draft.notes.pop(cell.measure)
@@ -176,8 +191,11 @@ def _mark_agreed_points(bloc: Bloc, drafts: Iterable[Draft], locate: Locate) -> 
 def borrowed_mark_warning(
     value: object, quantity: Quantity, title: str, decimal_mark: str
 ) -> Diagnostic | None:
-    """Return the warning for a figure whose reading rests on a *decimal_mark* that only other units show."""
-    readings: dict[str | None, Fraction] = {}
+    """Return a warning if a figure such as `2.500` depends on a *decimal_mark* that only other units show.
+
+    It is None if the figure is invalid with that mark, or has no other reading anyway.
+    """
+    readings: dict[str | None, Fraction] = {}  # under None, the reading without a known mark
     for mark in (None, ".", ","):
         with suppress(NumberError):
             readings[mark] = parse_value(value, quantity, title=title, decimal_mark=mark)
@@ -195,6 +213,7 @@ def borrowed_mark_warning(
 
 
 def _skipped_part(cell: Cell) -> Text:
+    """Describe what is skipped with *cell*: its column if the header names the measures, else its row."""
     name = cell.measure.partition("@")[0][:80]
     if cell.origin.measure_column is None:
         return word("files.skipped_column").filled(column_letters(cell.column), name)
@@ -202,7 +221,18 @@ def _skipped_part(cell: Cell) -> Text:
 
 
 class _Builder:
-    """Takes cells one by one. Those that depend on the rest of their file wait until `finish`."""
+    """Takes cells into drafts one by one. Those that depend on other cells are kept until `finish`.
+
+    Attributes:
+        parsed: the figure of each key and cell value that was parsed without a warning.
+        waiting: the cells that wait for the decimal mark of their file.
+        tasks: the cells of single tasks, by draft and by their list as it is written.
+        task_bundles: the bundles of summed tasks that are not yet in their drafts.
+        with_single_tasks: the drafts that have a single task, so that none of their tasks may stay bundled.
+        in_two_files: the pairs of cells that repeat each other, by unit and by their two files.
+        unknown_measures: the places of the unknown names that were refused.
+        lookalikes: the cells of each lookalike, by table and name.
+    """
 
     def __init__(self, vocabulary: Vocabulary, problems: list[Diagnostic]) -> None:
         self.vocabulary = vocabulary
@@ -210,8 +240,8 @@ class _Builder:
         self.problems = problems
         self.drafts = Drafts(vocabulary, problems)
         self.marks = MarkReader(vocabulary, problems)
-        self.parsed: dict[tuple[str, object], Fraction] = {}  # by measure and cell value
-        self.waiting: list[tuple[Cell, Draft]] = []  # for the decimal mark of their file
+        self.parsed: dict[tuple[str, object], Fraction] = {}
+        self.waiting: list[tuple[Cell, Draft]] = []
         self.tasks: dict[tuple[Draft, str], list[Cell]] = defaultdict(list)
         self.task_bundles: dict[Draft, list[tuple[Cell, Bundle]]] = {}
         self.with_single_tasks: set[Draft] = set()
@@ -220,7 +250,7 @@ class _Builder:
         self.lookalikes: dict[tuple[Origin, str], list[Cell]] = defaultdict(list)
 
     def without_lookalikes(self, cells: Iterable[Cell]) -> Iterator[Cell]:
-        """Yield *cells*, but keep back those whose name only the other tables can show to be spare."""
+        """Yield *cells*, but keep back the filled ones of lookalikes until all tables are read."""
         for cell in cells:
             if cell.origin.lookalikes and cell.is_lookalike and cell_text(cell.value):
                 self.lookalikes[cell.origin, cell.measure].append(cell)
@@ -228,29 +258,35 @@ class _Builder:
                 yield cell
 
     def _settle_lookalikes(self) -> None:
-        """Refuse a name that resembles a measure which its units still lack, and skip any other."""
+        """Refuse each lookalike that is a typo, and skip the others with one warning for each table."""
         skipped: dict[Origin, list[Cell]] = defaultdict(list)
         for (origin, _), cells in self.lookalikes.items():
             if self._is_misspelt(cells):
-                self.take_all(cells)
+                self.take_all(cells)  # which refuses the unknown measure
                 continue
             skipped[origin].append(cells[0])
-            if origin.measure_column is None:  # a row lists its unit, also with nothing to report
-                listed = (cell for cell in cells if not self.drafts.beside(cell))
-                self.take_all(cell._replace(value=None, note="") for cell in listed)
+            if origin.measure_column is None:
+                # A column is skipped. A unit that has nothing else is still listed, by a blank cell.
+                without_draft = (cell for cell in cells if not self.drafts.beside(cell))
+                self.take_all(cell._replace(value=None, note="") for cell in without_draft)
         for cells in skipped.values():
             parts = Text.joined("; ", map(_skipped_part, cells))
             self.problems.append(diagnostic(SKIPPED, cells[0].named, parts=parts))
 
     def _is_misspelt(self, cells: list[Cell]) -> bool:
-        """Judge the cells under one name. One unit that gives both it and the measure shows that they differ."""
-        name, _, period = cells[0].measure.partition("@")
-        periods = [period] if period else self.vocabulary.covenant.period_ids
-        measures = cells[0].origin.lookalikes[name]
-        lacking = {id_at_period(measure, own) for measure in measures for own in periods}
+        """Say whether the *cells* of one lookalike are meant for a measure that it resembles, which their units lack.
+
+        One unit that gives both the lookalike and that measure shows that they differ.
+        """
+        name, _, named_period = cells[0].measure.partition("@")
+        periods = [named_period] if named_period else self.vocabulary.covenant.period_ids
+        resembled = cells[0].origin.lookalikes[name]
+        lacking = {id_at_period(measure, period) for measure in resembled for period in periods}
         for cell in cells:
             if drafts := self.drafts.beside(cell):
-                lacking = {key for key in lacking if any(key not in own.cells for own in drafts)}
+                lacking = {
+                    key for key in lacking if any(key not in draft.cells for draft in drafts)
+                }
         return bool(lacking)
 
     def take_all(self, cells: Iterable[Cell]) -> None:
@@ -260,10 +296,12 @@ class _Builder:
         draft = None
         for cell in cells:
             unit, stage, key, value, note, origin, _, _, bloc = cell
-            if type(value) is PlainRows:
+            if (
+                type(value) is PlainRows
+            ):  # many rows of a frame, of which most become drafts at once
                 self.take_all(self.drafts.begin_rows(cell, value))
                 continue
-            if draft is None or owner != (unit, stage, bloc):
+            if draft is None or owner != (unit, stage, bloc):  # else the last cell's draft holds
                 owner = (unit, stage, bloc)
                 draft = self.drafts.of(cell)
                 if draft is None:
@@ -278,6 +316,7 @@ class _Builder:
                 continue
             if note:
                 draft.notes[key] = note
+            # Most cells are a simple number under a new key, for which a quick parser is enough.
             text = value if type(value) is str else plain_text(value)
             is_new = key in parsers and key not in draft.cells
             if is_new and text is not None and (number := parsers[key](text)) is not None:
@@ -287,26 +326,30 @@ class _Builder:
                 self._take(cell, draft)
 
     def _take_bundle(self, first: Cell, bundle: Bundle, draft: Draft) -> None:
-        """Take a bundle whole, unless its cells must be held against others of the same keys or lists."""
+        """Take the *bundle* of the cell *first* whole, or cell by cell if it may repeat what *draft* has."""
+        keys = bundle.values.keys()
         if not first.origin.lists_tasks:
-            if draft.has_any(bundle.values.keys()):
+            if draft.has_any(keys):
                 self.take_all(bundle.cells())
             else:
                 draft.add_bundle(first, bundle)
             return
-        keys = bundle.values.keys()
+        # Sums of tasks are kept until `finish`, since more tasks of their lists may follow.
         earlier = self.task_bundles.get(draft, ())
-        if draft in self.with_single_tasks or any(keys & own.values.keys() for _, own in earlier):
+        shares_a_list = any(keys & other.values.keys() for _, other in earlier)
+        if draft in self.with_single_tasks or shares_a_list:
             self.take_all(bundle.cells())
         else:
             self.task_bundles.setdefault(draft, []).append((first, bundle))
 
     def _unbundle_tasks(self, draft: Draft) -> None:
+        """Take the bundled tasks of *draft* one by one, and all its later ones too."""
         self.with_single_tasks.add(draft)
         for _, bundle in self.task_bundles.pop(draft, ()):
             self.take_all(bundle.cells())
 
     def _take_summed_tasks(self) -> None:
+        """Put the bundles of tasks into their drafts; take them apart where a sum was also reported as a figure."""
         for draft, bundles in list(self.task_bundles.items()):
             if any(draft.has_any(bundle.values.keys()) for _, bundle in bundles):
                 self._unbundle_tasks(draft)
@@ -315,38 +358,48 @@ class _Builder:
                 draft.add_bundle(first, bundle)
 
     def _take(self, cell: Cell, draft: Draft) -> None:
+        """Take one cell that is no task or bundle: put its value into *draft*, let it wait, or refuse it."""
         key = cell.measure
         value = cell.value
-        number = self.parsed.get((key, value)) if type(value) in _PARSED_ONCE else None
-        if number is None and not cell_text(value):
+        is_cacheable = type(value) in _PARSED_ONCE
+        cached = self.parsed.get((key, value)) if is_cacheable else None
+        if cached is None and not cell_text(value):
             self._take_blank(cell, draft)
-        elif (earlier := draft.cells.setdefault(key, cell)) is not cell:
+            return
+        earlier = draft.cells.setdefault(key, cell)
+        if earlier is not cell:
             self._refuse_repeat(earlier, cell, draft)
-        elif number is not None:
-            draft.values[key] = number
+        elif cached is not None:
+            draft.values[key] = cached
         elif isinstance(value, str) and len(value) > LARGEST_CELL:
             self.problems.append(diagnostic(VALUE_TOO_LONG, cell.at, value=value[:40] + "…"))
         elif may_be_thousands(value) and not cell.is_lookalike:
+            # A lookalike gets here only to be refused, after the waiting cells were taken.
             self.waiting.append((cell, draft))
         else:
             number = self._parse(cell, draft, None)
-            if number is None:
+            if number is None:  # a special row, or an error
                 return
             measure = self.measures[key]
             if warning := reading_warning(value, measure.quantity, measure.title.vi):
                 self.problems.append(evolve(warning, span=cell.at))
-            elif type(value) in _PARSED_ONCE:
+            elif is_cacheable:
                 self.parsed[key, value] = number
 
     def finish(self) -> None:
-        """Take the cells that waited, and the sums of the lists of tasks."""
+        """Take all that was kept back, and give each stage and bloc one spelling."""
         if self.waiting:
             self._take_waiting()
         self._take_summed_tasks()
         if self.tasks:
             self._sum_tasks()
         self._settle_lookalikes()
-        for (unit, first, second), pairs in self.in_two_files.items():
+        self._refuse_repeats_in_two_files()
+        self.drafts.settle_names()
+
+    def _refuse_repeats_in_two_files(self) -> None:
+        """Add one error for each unit and pair of files that repeat each other, with the number of such cells."""
+        for (unit, first_file, second_file), pairs in self.in_two_files.items():
             earlier, cell = pairs[0]
             self.problems.append(
                 diagnostic(
@@ -355,16 +408,20 @@ class _Builder:
                     related=(earlier.at,),
                     title=self.vocabulary.unit_titles.get(unit, unit),
                     count=len(pairs),
-                    first=PurePath(first).name,
-                    file=PurePath(second).name,
+                    first=PurePath(first_file).name,
+                    file=PurePath(second_file).name,
                 )
             )
-        self.drafts.settle_names()
 
     def _take_blank(self, cell: Cell, draft: Draft) -> None:
-        """Take a mark that has a reason and no answer as a yes; a waiver needs its authority."""
+        """Ignore a blank cell, but warn of a special row that has a reason and no answer.
+
+        An exemption or rejection then counts as a yes. A waiver does not, since its answer must name the authority.
+        """
         mark = cell.measure.partition(":")[0]
-        if cell.note and cell.origin.measure_column and mark in (WAIVER, NOT_APPLICABLE, INVALID):
+        # Only where each row names its key is the note about this very cell.
+        has_reason = cell.note and cell.origin.measure_column
+        if has_reason and mark in (WAIVER, NOT_APPLICABLE, INVALID):
             holds = mark != WAIVER and not undone("reason-alone-means-yes")
             answer = word("ledger.yes" if holds else "ledger.no")
             self.problems.append(
@@ -374,6 +431,10 @@ class _Builder:
                 self._take(cell._replace(value=True), draft)
 
     def _refuse_repeat(self, earlier: Cell, cell: Cell, draft: Draft) -> None:
+        """Deal with a *cell* that repeats an *earlier* one.
+
+        Repeats between two files get one error in `finish`. Within a file, a task gets a warning and a figure an error.
+        """
         first = earlier.origin.grid.file
         second = cell.origin.grid.file
         if first != second:
@@ -404,7 +465,7 @@ class _Builder:
                 draft.values[cell.measure] = number
                 return number
             mark, colon, _ = cell.measure.partition(":")
-            if colon and " " not in mark:
+            if colon and " " not in mark:  # a special row, and no title that has a colon
                 self.marks.take(cell, draft, decimal_mark)
             elif cell.named not in self.unknown_measures:  # once for a column
                 self.unknown_measures.add(cell.named)
@@ -414,6 +475,7 @@ class _Builder:
         return None
 
     def _wrong_measure(self, cell: Cell) -> Diagnostic:
+        """Return the error for a name that is no key: it is ambiguous, of a computed figure, or unknown."""
         name = cell.measure
         candidates = self.vocabulary.keys(name)
         if name in self.vocabulary.covenant.measures:  # it lacks its period
@@ -424,27 +486,38 @@ class _Builder:
         if name.partition("@")[0] in self.vocabulary.covenant.computed:
             return diagnostic(COMPUTED_MEASURE, cell.named, measure=name[:80])
         titles = {measure.title.vi for measure in self.measures.values()}
-        near = did_you_mean(name, titles if " " in name else self.measures)
+        is_like_title = " " in name
+        near = did_you_mean(name, titles if is_like_title else self.measures)
         code = COMPUTED_MEASURE if name in BUILT_IN_MEASURES else UNKNOWN_MEASURE
         problem = diagnostic(code, cell.named, measure=name[:80], suggestion=near)
-        if code != UNKNOWN_MEASURE or cell.named.path is None or not self.measures:
-            return problem
+        is_from_program = cell.named.path is not None
+        if code == UNKNOWN_MEASURE and is_from_program and self.measures:
+            return with_help(problem, self._help_for_program(name))
+        return problem
+
+    def _help_for_program(self, name: str) -> Text:
+        """Return the help for an unknown *name* in a program's call, which mostly lists the keys that it may use."""
         if name == UNIT:  # only `evaluate` takes it for a figure
-            return with_help(problem, word("calls.unit_is_no_figure"))
+            return word("calls.unit_is_no_figure")
         listed = ", ".join(f"`{key}`" for key in islice(self.measures, MAX_LISTED))
         if len(self.measures) > MAX_LISTED:
             listed += ", …"
-        return with_help(problem, word("calls.figures").filled(listed))
+        return word("calls.figures").filled(listed)
 
     def _take_waiting(self) -> None:
+        """Parse the numbers such as `2.500` with the decimal mark of their table or file.
+
+        Where the unit's own numbers do not show that mark, each measure gets at most one warning.
+        """
         decimal_marks, units_with_a_mark = self._decimal_marks()
         warned = set()
         for cell, draft in self.waiting:
             file = cell.origin.grid.file
             decimal_mark = cell.origin.decimal_mark or decimal_marks.get(file)
             number = self._parse(cell, draft, decimal_mark)
-            is_own_mark = decimal_mark and (file, draft.unit) in units_with_a_mark
-            if number is None or cell.origin.decimal_mark or is_own_mark or cell.measure in warned:
+            unit_shows_mark = decimal_mark and (file, draft.unit) in units_with_a_mark
+            is_mark_certain = cell.origin.decimal_mark or unit_shows_mark
+            if number is None or is_mark_certain or cell.measure in warned:
                 continue
             measure = self.measures[cell.measure]
             quantity = measure.quantity
@@ -459,7 +532,10 @@ class _Builder:
                 self.problems.append(evolve(warning, span=cell.at))
 
     def _decimal_marks(self) -> tuple[dict[str, str], set[tuple[str, str]]]:
-        """Return the decimal mark of each file whose figures agree on one, and each file and unit that shows a mark."""
+        """Return the decimal mark of each file whose figures agree on one, as `95,5` and `7,25` do.
+
+        The second result has the pairs of a file and a unit whose own figures show a mark.
+        """
         shown_mark = cache(
             lambda key, value: shown_decimal_mark(value, self.measures[key].quantity)
         )
@@ -477,12 +553,31 @@ class _Builder:
         return agreed, units_with_a_mark
 
     def _sum_tasks(self) -> None:
+        """Add up the single tasks of each list, without its rows of totals, and take the sums as figures."""
         lists = self.vocabulary.covenant.tasks
-        named = cache(partial(resolve_list_id, lists=lists))
+        for (draft, name, period), cells in self._tasks_by_list().items():
+            for earlier, cell in repeated_tasks(cells):
+                self._refuse_repeat(earlier, cell, draft)
+            totals = [] if undone("total-is-no-task") else total_rows(cells)
+            for total in totals:
+                cells.remove(total)
+                row = word("files.skipped_row").filled(total.row, total.note)
+                self.problems.append(diagnostic(SKIPPED, total.at, parts=row))
+            tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
+            if len(tasks) < len(cells):  # a list with an incomplete task has no sums yet
+                continue
+            for part, value in task_list_figures(tasks, lists[name]).items():
+                key = id_at_period(f"{name}.{part}", period or None)
+                self._take_sum(cells[0], key, value, draft)
+
+    def _tasks_by_list(self) -> dict[tuple[Draft, str, str], list[Cell]]:
+        """Return the single tasks by draft, list id and period, however a list was spelt; refuse an unknown list."""
+        lists = self.vocabulary.covenant.tasks
+        list_id_of = cache(partial(resolve_list_id, lists=lists))
         by_list: dict[tuple[Draft, str, str], list[Cell]] = defaultdict(list)
         for (draft, key), cells in self.tasks.items():
             written, _, period = key.partition("@")
-            name = named(written)
+            name = list_id_of(written)
             if name is None:
                 self.problems.append(
                     unknown_name_diagnostic(
@@ -491,21 +586,10 @@ class _Builder:
                 )
             else:
                 by_list[draft, name, period] += cells
-        for (draft, name, period), cells in by_list.items():
-            for earlier, cell in repeated_tasks(cells):
-                self._refuse_repeat(earlier, cell, draft)
-            for total in () if undone("total-is-no-task") else total_rows(cells):
-                cells.remove(total)
-                row = word("files.skipped_row").filled(total.row, total.note)
-                self.problems.append(diagnostic(SKIPPED, total.at, parts=row))
-            tasks = [cell.value for cell in cells if isinstance(cell.value, Task)]
-            if len(tasks) == len(cells):  # a list with a gap says nothing yet
-                for part, value in task_list_figures(tasks, lists[name]).items():
-                    self._take_sum(
-                        cells[0], id_at_period(f"{name}.{part}", period or None), value, draft
-                    )
+        return by_list
 
     def _take_sum(self, first_task: Cell, key: str, value: Fraction, draft: Draft) -> None:
+        """Take one sum of a list as a figure that stands at its first task; refuse a figure reported under that key."""
         cell = Cell(
             draft.unit,
             draft.stage,
@@ -516,8 +600,8 @@ class _Builder:
             first_task.row,
             first_task.column,
         )
-        earlier = draft.cells.setdefault(key, cell)
-        if earlier is cell:
+        reported = draft.cells.setdefault(key, cell)
+        if reported is cell:
             self._parse(cell, draft, None)
-        else:
-            self._refuse_repeat(cell, earlier, draft)
+        else:  # the error points at the reported figure, as the one that repeats the sum
+            self._refuse_repeat(cell, reported, draft)

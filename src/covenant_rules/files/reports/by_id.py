@@ -1,4 +1,4 @@
-"""Cells straight from figures that a program names by id, with no search for the layout of a table.
+"""A shortcut from a program's mapping, such as `{"late": 2}`, to cells, with no search for the layout of a table.
 
 Each function gives None for anything unusual, which the reader of tables then reads and explains.
 """
@@ -37,7 +37,10 @@ class FigureNames:
 def cells_of_figures(
     unit: str, stage: str, figures: Mapping[str, object], origin: Origin, vocabulary: Vocabulary
 ) -> list[Cell] | None:
-    """Return the *figures* of a registered unit as one bundle; None unless all are valid and named by id."""
+    """Return one cell with all *figures* of a registered unit, parsed; None unless all are valid and named by id.
+
+    They are located as if they stood in one column, from row 1 on.
+    """
     numbers = _numbers(figures, vocabulary)
     if not numbers:
         return None
@@ -55,6 +58,7 @@ def cells_of_figures(
 
 
 def _numbers(figures: Mapping[str, object], vocabulary: Vocabulary) -> dict[str, Fraction] | None:
+    """Return the exact value of each figure; None if one has an unknown id or needs the ordinary reader."""
     parsers = vocabulary.plain_parsers
     numbers = {}
     for key, value in figures.items():

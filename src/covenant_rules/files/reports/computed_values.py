@@ -1,4 +1,8 @@
-"""Checks of the values that a covenant computes from reported ones: ratios, sums, marks of juries."""
+"""Check the values that a covenant computes from reported ones: ratios, sums, and the marks of juries.
+
+A `ValueCheck` has a formula (`node`), the `quantity` whose limits and step its value must keep, and the `code` of its
+diagnostic. If it has a `pair`, it checks that a part does not exceed its whole.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,7 @@ def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Di
         return
     numbers, _ = formulas.compute(evidence)
     for check, place in zip(checks, formulas.calculation.results, strict=True):
-        number = numbers[place]
+        number = numbers[place]  # a numerator and denominator; None while a figure is missing
         if number is not None and check.refuses(number):
             yield from _explain(check, Fraction(*number), evidence, locate)
 
@@ -39,26 +43,37 @@ def check_computed_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Di
 def _explain(
     check: ValueCheck, value: Fraction, evidence: UnitEvidence, locate: Locate
 ) -> Iterator[Diagnostic]:
+    """Yield the diagnostic of a *check* that *value* has failed, unless that does not matter for this unit."""
     if check.pair is not None:
         yield from explain_excess(check.pair, check.period, evidence, locate)
         return
-    roles = [split_variable_name(symbol.name) for symbol in symbols(check.node)]
-    measures = [key[-1] for _, key in roles]
-    is_reported = all(role is None and key[0] in evidence.report.values for role, key in roles)
+    variables = [split_variable_name(symbol.name) for symbol in symbols(check.node)]
+    # A measure has no role, and its name ends any key: `bloc:mean:late` is about `late` too.
+    measures = [key[-1] for _, key in variables]
+    is_all_reported = all(
+        role is None and key[0] in evidence.report.values for role, key in variables
+    )
     code = check.code
-    if code in (OFF_STEP, LINE_OUT_OF_RANGE) and not is_reported:
+    if code in (OFF_STEP, LINE_OUT_OF_RANGE) and not is_all_reported:
+        # These two are errors, but the value does not follow from this report alone.
         if check.quantity.range.contains(value) or code == OFF_STEP:
             return  # a mean of marks need not keep their steps
-        code = OUT_OF_RANGE
-    counts = any(map(evidence.is_compared, measures))
-    if not counts and code not in (OFF_STEP, LINE_OUT_OF_RANGE):
+        code = OUT_OF_RANGE  # a warning
+    do_figures_count = any(map(evidence.is_compared, measures))
+    if not do_figures_count and code not in (OFF_STEP, LINE_OUT_OF_RANGE):
         return
-    if code == NO_JUROR:
+    if code == NO_JUROR:  # point at a row that excuses a juror, in this period or in all
         marks = (*measures, *(measure.partition("@")[0] for measure in measures))
         measures = [f"{NOT_APPLICABLE}:{mark}" for mark in marks]
+    values = _message_values(code, check, value, evidence.registration.unit)
+    at = locate_any(evidence, measures, locate)
+    yield diagnostic(code, at, related=(), suggestion=None, **values)
+
+
+def _message_values(code: str, check: ValueCheck, value: Fraction, unit: str) -> dict[str, object]:
+    """Return what the message of the diagnostic *code* is filled with."""
     quantity = check.quantity
-    unit = evidence.registration.unit
-    values: dict[str, dict[str, object]] = {
+    values_by_code: dict[str, dict[str, object]] = {
         OFF_STEP: {"value": quantity.text(value), "step": quantity.text(quantity.step or value)},
         LINE_OUT_OF_RANGE: {"line": check.name, "value": value, "range": quantity.range_text},
         OUT_OF_RANGE: {
@@ -71,5 +86,4 @@ def _explain(
         MARK_IS_CUT: {"name": check.name, "unit": unit, "value": value, "limit": quantity.high},
         NO_JUROR: {"name": check.name, "unit": unit},
     }
-    at = locate_any(evidence, measures, locate)
-    yield diagnostic(code, at, related=(), suggestion=None, **values[code])
+    return values_by_code[code]

@@ -1,4 +1,9 @@
-"""Checks of what several cells say together, once every cell has been read."""
+"""Check what several cells say together, once every cell has been read.
+
+A unit's *evidence* is its report at one stage with all that follows from it; `evidence.shared` is its covenant.
+Its *participation* says which periods are `counting` for it. The others are *idle*, such as a month of leave, and are
+named by the endings of their keys, such as `@t3`. A *node* is a content or criterion.
+"""
 
 from __future__ import annotations
 
@@ -43,36 +48,48 @@ def check_reports(bloc: Bloc, locate: Locate, problems: list[Diagnostic]) -> Non
 
 
 def _findings(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
-    roster = roster_of(bloc)
-    faultless = {stage: faultless_units(bloc, stage) for stage in bloc.stages}
-    reporting = {
-        (unit, report.stage): None
-        for report in bloc.reports
-        for unit in (report.unit, *roster.successors.get(report.unit, ()))
-        if unit in roster.registrations and unit not in faultless[report.stage]
-    }
-    units = [evidence_of(bloc, stage).of(unit) for unit, stage in reporting]
-    merged = [problem for unit in units for problem in check_merged_values(unit, locate)]
-    yield from merged
-    if any(problem.severity is Severity.ERROR for problem in merged):
-        return  # formulas have no value there
+    """Yield the diagnostics of each single unit, and then those of the bloc as a whole."""
+    units = _evidence_to_check(bloc)
+    merge_problems = [problem for unit in units for problem in check_merged_values(unit, locate)]
+    yield from merge_problems
+    if any(problem.severity is Severity.ERROR for problem in merge_problems):
+        return  # formulas have no value for such merged figures
     for evidence in units:
         if may_fail(evidence):
             yield from check_computed_values(evidence, locate)
             yield from check_far_results(evidence, locate)
-        yield from _check_participation(evidence, locate)
+        yield from _check_idle_periods(evidence, locate)
+        yield from _check_excused_jurors(evidence, locate)
+        yield from _check_post(evidence, locate)
         yield from _check_stated(evidence, locate)
         yield from _check_linked(evidence, locate)
-    if bloc.links.own is not None:
+    if bloc.links.own is not None:  # units take figures from other units of this year
         for stage in bloc.stages:
-            yield from bloc.links.own.settle(bloc, stage)[1]
+            _, link_problems = bloc.links.own.settle(bloc, stage)
+            yield from link_problems
     yield from _check_blocs(bloc, locate)
     yield from check_predecessors(bloc, locate)
     yield from find_outliers(bloc, locate)
 
 
+def _evidence_to_check(bloc: Bloc) -> list[UnitEvidence]:
+    """Return the evidence of each registered unit at each stage at which it or a predecessor reports.
+
+    Units of a large bloc that a quick look has found faultless are left out.
+    """
+    roster = roster_of(bloc)
+    faultless = {stage: faultless_units(bloc, stage) for stage in bloc.stages}
+    units_and_stages = dict.fromkeys(
+        (unit, report.stage)
+        for report in bloc.reports
+        for unit in (report.unit, *roster.successors.get(report.unit, ()))
+        if unit in roster.registrations and unit not in faultless[report.stage]
+    )
+    return [evidence_of(bloc, stage).of(unit) for unit, stage in units_and_stages]
+
+
 def _check_linked(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
-    """Refuse a typed figure that another year gives otherwise, or has not settled."""
+    """Refuse a reported figure that a link takes from another year, if that gives another value or none yet."""
     report = evidence.report
     for measure, figure in evidence.linked.items():
         if measure in report.values and report.values[measure] != figure.value.exact:
@@ -87,93 +104,117 @@ def _first_cell(report: Report, locate: Locate) -> Span | None:
 
 
 def _check_stated(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
-    """Hold stated points against the evidence beside them, and agreed points against the covenant."""
+    """Check stated points against what the unit's figures allow, and agreed points against what the covenant does.
+
+    Also warn of points for something from which the unit is exempt, and of points that escape the rounding.
+    """
     report = evidence.report
     if evidence.idle and not evidence.participation.counting:
-        return  # no period counts, so every range is 0..0; the points are named as unused
+        return  # no period counts, so every range is 0..0; `_check_idle_periods` names the points
     exempt = evidence.participation.exempt
-    for mark, points in report.stated.items():
-        if mark in report.agreed:
-            key = f"{AGREED}:{mark}"
+    for name, points in report.stated.items():  # a name is like `1.2`, or `1.2@h1` for one period
+        if name in report.agreed:
+            key = f"{AGREED}:{name}"
             code = AGREED_BEYOND_RANGE
-            limits = limits_of_node(evidence, mark)
+            limits = limits_of_node(evidence, name)
         else:
-            key = f"{STATED}:{mark}"
+            key = f"{STATED}:{name}"
             code = IMPOSSIBLE_POINTS
-            limits = limits_of_evidence(evidence, mark)
-        node, _, period = mark.partition("@")
-        periods = [period] if period else evidence.participation.counting
+            limits = limits_of_evidence(evidence, name)
+        node, _, named_period = name.partition("@")
+        periods = [named_period] if named_period else evidence.participation.counting
         if not limits.contains(points):
             at = locate(report.unit, report.stage, key)
-            yield diagnostic(code, at, node=mark, value=points, range=limits)
-        elif any(is_marked(exempt, node, within) for within in periods):
+            yield diagnostic(code, at, node=name, value=points, range=limits)
+        elif any(is_marked(exempt, node, period) for period in periods):
             at = locate(report.unit, report.stage, key)
-            yield diagnostic(POINTS_AND_EXEMPTION, at, node=mark, unit=report.unit)
+            yield diagnostic(POINTS_AND_EXEMPTION, at, node=name, unit=report.unit)
         if _escapes_rounding(points, node, evidence.shared):
             at = locate(report.unit, report.stage, key)
             decimals = evidence.shared.rounding.decimals
-            yield diagnostic(UNROUNDED_POINTS, at, node=mark, unit=report.unit, decimals=decimals)
+            yield diagnostic(UNROUNDED_POINTS, at, node=name, unit=report.unit, decimals=decimals)
 
 
 def _escapes_rounding(points: Fraction, node: str, covenant: Covenant) -> bool:
-    """Say whether stated *points* keep digits that earned points lose, up to the total that ranks compare."""
+    """Say whether the stated *points* of a node carry decimals into the ranking that earned points would lose."""
     rounding = covenant.rounding
-    if rounding.at is Stage.TOTAL or 10**rounding.decimals % points.denominator == 0:
+    has_few_decimals = 10**rounding.decimals % points.denominator == 0
+    if rounding.at is Stage.TOTAL or has_few_decimals:
         return False
-    if rounding.and_total and covenant.ranking.rounded:
+    if rounding.and_total and covenant.ranking.rounded:  # ranks compare a rounded total
         return False
-    return rounding.at is not Stage.CONTENT or isinstance(covenant.nodes[node], Content)
+    if rounding.at is Stage.CONTENT:  # the points of a criterion are rounded with its content
+        return isinstance(covenant.nodes[node], Content)
+    return True
 
 
-def _check_participation(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
-    """Name what a unit reports for periods and jurors that do not count, and a post that is not stated."""
+def _check_idle_periods(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Warn once if a unit reports something for periods that do not count for it."""
+    idle_endings = evidence.idle
+    if not idle_endings:
+        return
     report = evidence.report
-    covenant = evidence.shared
-    if idle := evidence.idle:
-        unused = [key for key in keys_of(report) if key.endswith(idle)]
-        unused = [key for key in unused if not key.startswith(f"{NOT_APPLICABLE}:")]
-        marks = {key[key.index("@") :] for key in unused}
-        if report.stated and not evidence.participation.counting:
-            unused += [key for key in keys_of(report) if key.partition(":")[0] in (STATED, AGREED)]
-            marks = set(idle)
-        if unused:
-            titles = [period.title for period in covenant.periods if period.mark in marks]
-            at = locate(report.unit, report.stage, unused[0])
-            periods = Text.joined(", ", titles)
-            yield diagnostic(IDLE_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
-    for measure in covenant.jurors:
+    # An exemption is no unused figure: it may be what makes the period idle.
+    unused = [
+        key
+        for key in keys_of(report)
+        if key.endswith(idle_endings) and not key.startswith(f"{NOT_APPLICABLE}:")
+    ]
+    endings = {key[key.index("@") :] for key in unused}
+    if report.stated and not evidence.participation.counting:
+        # No period counts, so points for the whole year are unused too.
+        unused += [key for key in keys_of(report) if key.partition(":")[0] in (STATED, AGREED)]
+        endings = set(idle_endings)
+    if unused:
+        titles = [period.title for period in evidence.shared.periods if period.mark in endings]
+        at = locate(report.unit, report.stage, unused[0])
+        periods = Text.joined(", ", titles)
+        yield diagnostic(IDLE_FIGURES, at, unit=report.unit, measure=unused[0], periods=periods)
+
+
+def _check_excused_jurors(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Warn of each mark by a juror who is absent, or who is the unit itself."""
+    report = evidence.report
+    for measure in evidence.shared.jurors:
         for period in evidence.participation.counting:
             name = id_at_period(measure, period)
             if name in report.values and evidence.is_excused(measure, period):
                 at = locate(report.unit, report.stage, name)
                 yield diagnostic(EXCUSED_MARK, at, measure=name, unit=report.unit)
+
+
+def _check_post(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
+    """Warn if a person's post is unknown in some period, although it decides which criteria apply."""
     if evidence.participation.lacks_post:
-        posts = "; ".join(f"{post} ({', '.join(nodes)})" for post, nodes in covenant.posts.items())
+        report = evidence.report
+        nodes_by_post = evidence.shared.posts
+        posts = "; ".join(f"{post} ({', '.join(nodes)})" for post, nodes in nodes_by_post.items())
         yield diagnostic(NO_POST, _first_cell(report, locate), unit=report.unit, posts=posts)
 
 
 def _check_blocs(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
-    """Where several blocs share the covenant, every unit must be in exactly one."""
+    """Where reports name the blocs that share one covenant, refuse a unit that is in two of them, or in none."""
     roster = roster_of(bloc)
-    naming = [report for report in bloc.reports if report.bloc]
-    if not naming:
+    reports_with_bloc = [report for report in bloc.reports if report.bloc]
+    if not reports_with_bloc:
         return
-    first_names: dict[str, str] = {}
-    for report in naming:
+    first_bloc_of: dict[str, str] = {}  # by unit: the registered one, or else the first reported
+    for report in reports_with_bloc:
         name = report.bloc or ""
         registration = roster.registrations.get(report.unit)
         registered = registration.bloc if registration else None
-        first = first_names.setdefault(report.unit, registered or name)
+        first = first_bloc_of.setdefault(report.unit, registered or name)
         if name_key(first) != name_key(name):
             at = _first_cell(report, locate)
             yield diagnostic(TWO_BLOCS, at, unit=report.unit, first=first, second=name)
-    every = evidence_of(bloc, naming[0].stage)
-    if len(every.bloc_names) > 1:
-        lacking = [
-            unit for unit in roster.without_bloc if not every.bloc_of(roster.registrations[unit])
-        ]
-        if lacking:
-            units = ", ".join(lacking[:MAX_UNITS_NAMED])
-            yield diagnostic(
-                NO_BLOC, _first_cell(naming[0], locate), units=units, count=len(lacking)
-            )
+    first_report = reports_with_bloc[0]
+    evidence = evidence_of(bloc, first_report.stage)
+    if len(evidence.bloc_names) <= 1:
+        return
+    lacking = [
+        unit for unit in roster.without_bloc if not evidence.bloc_of(roster.registrations[unit])
+    ]
+    if lacking:
+        units = ", ".join(lacking[:MAX_UNITS_NAMED])
+        at = _first_cell(first_report, locate)
+        yield diagnostic(NO_BLOC, at, units=units, count=len(lacking))

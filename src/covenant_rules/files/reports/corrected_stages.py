@@ -1,4 +1,9 @@
-"""A stage that holds only corrections takes everything else from the stage that it corrects."""
+"""Complete a stage that holds only corrections with everything else from the stage that it corrects.
+
+A covenant may say that the appraisal `corrects` the self-assessment, so that the appraisal lists only what it changes.
+A *draft* is a report in the making, with the cell of each *key*: a measure (`late`), or a special row
+(`waiver:1.2/1`), whose *mark* is the word before the colon.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,8 @@ from covenant_rules.text.stages import corrected_stages, stage_key
 
 NOTHING_TO_CORRECT = "W656"
 INHERITED_DECISIONS = "W658"
-_PARTS = {
+# By the mark of a key, the attributes of a draft that hold its value. A measure has no mark.
+_ATTRIBUTES_BY_MARK = {
     "": ("values",),
     STATED: ("stated",),
     AGREED: ("stated", "agreed"),
@@ -26,42 +32,49 @@ _PARTS = {
 def complete_corrections(
     drafts: Iterable[Draft], covenant: Covenant, problems: list[Diagnostic]
 ) -> Iterable[Draft]:
-    """Return *drafts*, those of correcting stages completed, also for units that needed no correction."""
+    """Return *drafts* with those of correcting stages completed, and new ones for units that needed no correction."""
     if not covenant.corrects:
         return drafts
-    stages: dict[str, dict[str, Draft]] = {}
+    stages: dict[str, dict[str, Draft]] = {}  # the drafts by stage, and then by unit
     for draft in drafts:
         stages.setdefault(stage_key(draft.stage), {})[draft.unit] = draft
+    # A stage's chain is the stage that it corrects, the one that this corrects, and so on.
     chains = {stage: corrected_stages(stage, covenant.corrects) for stage in stages}
+    # Short chains come first, so that a stage is complete before another inherits from it.
     for stage in sorted(stages, key=lambda stage: len(chains[stage])):
+        chain = chains[stage]
         first = next(iter(stages[stage].values()))
-        earlier = next((stages[name] for name in chains[stage] if name in stages), {})
-        if chains[stage] and not earlier:
+        # It inherits from the nearest stage of its chain that has reports.
+        originals = next((stages[name] for name in chain if name in stages), {})
+        if chain and not originals:
             at = next((cell.at for cell in first.cells.values()), None)
-            problems.append(
-                diagnostic(NOTHING_TO_CORRECT, at, stage=first.stage, earlier=chains[stage][0])
-            )
-        for unit, original in earlier.items():
+            problems.append(diagnostic(NOTHING_TO_CORRECT, at, stage=first.stage, earlier=chain[0]))
+        for unit, original in originals.items():
             draft = stages[stage].setdefault(unit, Draft(unit, first.stage))
-            own_cell = next(iter(draft.cells.values()), None)
-            inherited = [f"`{key}`" for key in _inherit(draft, original)]
-            inherited += _changed_waivers(draft, original)
-            if own_cell is not None and inherited:
-                problems.append(
-                    diagnostic(
-                        INHERITED_DECISIONS,
-                        own_cell.at,
-                        unit=unit,
-                        stage=draft.stage,
-                        earlier=original.stage,
-                        rows=", ".join(inherited),
-                    )
-                )
+            _complete(draft, original, problems)
     return [draft for units in stages.values() for draft in units.values()]
 
 
+def _complete(draft: Draft, original: Draft, problems: list[Diagnostic]) -> None:
+    """Complete *draft* from *original*. If it corrects something, warn of the special rows that stay in force."""
+    first_correction = next(iter(draft.cells.values()), None)  # before it inherits any cell
+    kept_rows = [f"`{key}`" for key in _inherit(draft, original)]
+    kept_rows += _changed_waivers(draft, original)
+    if first_correction is not None and kept_rows:
+        problems.append(
+            diagnostic(
+                INHERITED_DECISIONS,
+                first_correction.at,
+                unit=draft.unit,
+                stage=draft.stage,
+                earlier=original.stage,
+                rows=", ".join(kept_rows),
+            )
+        )
+
+
 def _changed_waivers(draft: Draft, original: Draft) -> list[str]:
-    """Name the waivers that now have another authority: `Hủy` in that cell was meant to withdraw one."""
+    """Describe the waivers whose authority has changed: `Hủy` (cancel) in that cell was meant to withdraw one."""
     return [
         f"`{WAIVER}:{line}` (“{earlier.authority}” → “{draft.waivers[line].authority}”)"
         for line, earlier in original.waivers.items()
@@ -70,10 +83,11 @@ def _changed_waivers(draft: Draft, original: Draft) -> list[str]:
 
 
 def _inherit(draft: Draft, original: Draft) -> list[str]:
-    """Complete *draft* from *original*, and return the keys of the special rows that it took over."""
+    """Copy into *draft* all of *original* that it does not replace; return the keys of the copied special rows."""
     replaced = set(draft.cells)
-    # A rejection was about the earlier figure.
+    # A new figure also ends a rejection, which was about the earlier one.
     replaced.update(f"{INVALID}:{measure}" for measure in draft.values)
+    # Stated and agreed points replace each other.
     for key in draft.cells:
         mark, _, node = key.partition(":")
         if mark in (STATED, AGREED):
@@ -81,12 +95,13 @@ def _inherit(draft: Draft, original: Draft) -> list[str]:
     draft.bloc = draft.bloc or original.bloc
     for key, cell in original.cells.items():
         mark, _, name = key.rpartition(":")
-        if key in replaced or mark not in _PARTS:
+        if key in replaced or mark not in _ATTRIBUTES_BY_MARK:  # a self-score is not inherited
             continue
         draft.cells[key] = cell
         if key in original.notes:
             draft.notes.setdefault(key, original.notes[key])
-        for part in _PARTS[mark]:
-            if name in getattr(original, part):
-                getattr(draft, part)[name] = getattr(original, part)[name]
+        for attribute in _ATTRIBUTES_BY_MARK[mark]:
+            values = getattr(original, attribute)
+            if name in values:
+                getattr(draft, attribute)[name] = values[name]
     return [key for key in special_keys(original) if key not in replaced]

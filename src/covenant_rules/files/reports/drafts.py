@@ -1,4 +1,10 @@
-"""Reports while their cells are gathered, filed by unit and stage."""
+"""Drafts: reports while their cells are gathered, filed by unit and stage.
+
+A *key* says what a value is, such as `late@h1` or `waiver:1.2/1`, and its *place* is where it stood, as text.
+There are two shortcuts for large tables. A *bundle* is many figures of one unit that are parsed already; it is kept
+with the cell that carried it, called `first`. A *plain row* is a row of a long frame that holds only valid figures.
+Its draft is *frozen*: it shares the row's figures, and must be *thawed* before anything is added.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +52,7 @@ BLANK_UNIT = "E803"
 
 
 class _Rows(NamedTuple):
-    """Plain rows with their table, and as much of that as their reports may keep."""
+    """Plain rows with their table, and a *locator* of its cells that reports may keep, since it holds no values."""
 
     plain: PlainRows
     origin: Origin
@@ -70,13 +76,16 @@ class Draft:
     notes: dict[str, str] = field(factory=dict)
     self_scores: dict[str, Fraction] = field(factory=dict)
     agreed: dict[str, str] = field(factory=dict)
-    # While it is only one of these rows, it shares that row's frozen figures and has no bundle yet.
+    # While it is frozen: the plain rows, and which of them it is.
     _rows: _Rows | None = None
     _index: int = 0
 
     @classmethod
     def of_row(cls, unit: str, stage: str, rows: _Rows, index: int) -> Draft:
-        """Return the frozen draft of one plain row. Empty parts of its own would keep the garbage collector busy."""
+        """Return the frozen draft of one plain row.
+
+        Its other parts are one shared empty mapping, since thousands of them would keep the garbage collector busy.
+        """
         nothing: Any = frozen_dict({})
         return cls(
             unit,
@@ -96,10 +105,10 @@ class Draft:
         )
 
     def thaw(self) -> None:
-        """Make an ordinary draft of one that is only a plain row, so that more can be added to it."""
+        """Turn a frozen draft into an ordinary one, with its row as a bundle, so that more can be added to it."""
         if self._rows is not None:
             first = self._rows.plain.cell(self._index)
-            Draft.__init__(self, self.unit, self.stage, self.bloc)
+            Draft.__init__(self, self.unit, self.stage, self.bloc)  # resets every other field
             self.add_bundle(first, cast("Bundle", first.value))
 
     @property
@@ -112,12 +121,13 @@ class Draft:
         return self._cells
 
     def each_cell(self) -> Iterator[Cell]:
-        """Yield the cells without keeping those of bundles."""
+        """Yield all cells. Unlike `cells`, this does not store those of bundles, which saves memory."""
         self.thaw()
         yield from self._cells.values()
         yield from self._bundled_cells()
 
     def _bundled_cells(self) -> Iterator[Cell]:
+        """Yield a cell for each figure in the bundles. Of tasks these are the sums, each at its list's first task."""
         for first, bundle in self._bundles:
             if not first.origin.lists_tasks:
                 yield from bundle.cells()
@@ -158,8 +168,8 @@ class Draft:
         self.notes.update(bundle.notes)
 
     def report(self) -> Report:
-        """Return the finished report."""
-        if self._rows is not None:
+        """Return the finished report. The places of bundled figures are worked out only when somebody reads them."""
+        if self._rows is not None:  # it is frozen
             plain, _, locator = self._rows
             row = plain.rows[self._index]
             find_places = partial(_places_in_row, locator, plain.columns, self.values, row)
@@ -182,14 +192,15 @@ class Draft:
             bloc=self.bloc or None,
         )
         if self._bundles:
-            located = [
-                (_unfilled(first.origin.grid), own.positions) for first, own in self._bundles
+            bundle_positions = [
+                (_without_values(first.origin.grid), bundle.positions)
+                for first, bundle in self._bundles
             ]
-            defer_field(report, "places", partial(_places, places, located))
+            defer_field(report, "places", partial(_places, places, bundle_positions))
         return report
 
 
-def _unfilled(grid: Locator) -> Locator:
+def _without_values(grid: Locator) -> Locator:
     """Return as much of a grid as names its cells, so that a report does not keep a whole file alive."""
     return _grid_of(grid.file, grid.sheet, tuple(grid.keys)) if isinstance(grid, Grid) else grid
 
@@ -200,11 +211,12 @@ def _grid_of(file: str, sheet: Sheet | None, keys: tuple[str, ...]) -> Grid:
 
 
 def _places(
-    known: Mapping[str, str],
-    located: Iterable[tuple[Locator, Callable[[], Iterable[FigurePosition]]]],
+    single_places: Mapping[str, str],
+    bundle_positions: Iterable[tuple[Locator, Callable[[], Iterable[FigurePosition]]]],
 ) -> Mapping[str, str]:
-    places = dict(known)
-    for grid, positions in located:
+    """Return the place of each key of a report: those of its single cells, and those within its bundles."""
+    places = dict(single_places)
+    for grid, positions in bundle_positions:
         places.update((key, grid.noted(row, column)) for key, row, column in positions())
     return FrozenDict(places)
 
@@ -221,11 +233,11 @@ class Drafts:
     def __init__(self, vocabulary: Vocabulary, problems: list[Diagnostic]) -> None:
         self.vocabulary = vocabulary
         self.problems = problems
-        self._by_spelling: dict[tuple[str, str], Draft] = {}
-        self._by_key: dict[tuple[str, str], Draft] = {}
-        self._stage_spellings: dict[str, set[str]] = {}
+        self._by_spelling: dict[tuple[str, str], Draft] = {}  # by unit and stage as written
+        self._by_key: dict[tuple[str, str], Draft] = {}  # by the unit's id and the `stage_key`
+        self._stage_spellings: dict[str, set[str]] = {}  # by `stage_key`
         self._bloc_spellings: set[str] = set()
-        self._new_units: dict[str, str] = {}  # the first spelling, by key
+        self._new_units: dict[str, str] = {}  # the first spelling of each, by `name_key`
         self._refused: set[Span] = set()
 
     def __iter__(self) -> Iterator[Draft]:
@@ -233,11 +245,16 @@ class Drafts:
         return iter(self._by_key.values())
 
     def of(self, cell: Cell) -> Draft | None:
-        """Return the draft that *cell* belongs to, or None with the reason added to the problems."""
-        draft = self._by_spelling.get(cell[:2]) or self._open(cell)
-        if draft is not None:
-            draft.thaw()
-        if cell.bloc and draft and cell.bloc != draft.bloc and not undone("bloc-column-obeyed"):
+        """Return the draft that *cell* belongs to, begun if need be; or None with the reason added to the problems.
+
+        The draft also takes the bloc that the cell names; it is an error if it had another.
+        """
+        unit_and_stage = cell[:2]
+        draft = self._by_spelling.get(unit_and_stage) or self._open(cell)
+        if draft is None:
+            return None
+        draft.thaw()
+        if cell.bloc and cell.bloc != draft.bloc and not undone("bloc-column-obeyed"):
             if draft.bloc and name_key(draft.bloc) != name_key(cell.bloc):
                 self.problems.append(
                     diagnostic(
@@ -249,17 +266,18 @@ class Drafts:
         return draft
 
     def begin_rows(self, cell: Cell, plain: PlainRows) -> Iterator[Cell]:
-        """Begin a draft for each of the *plain* rows in *cell*, and yield the bundles that need a closer look.
+        """Begin a frozen draft for each of the *plain* rows in *cell*, but yield as bundles those that need more.
 
-        These are the first, which opens the stage, and those whose unit is unknown or has a draft already.
+        These are the first, by which the caller opens the stage, and those whose unit is unknown or has a draft.
         """
         yield plain.cell(0)
-        rows = _Rows(plain, cell.origin, _unfilled(cell.origin.grid))
+        rows = _Rows(plain, cell.origin, _without_values(cell.origin.grid))
         stage = stage_key(cell.stage)
         spellings = self._stage_spellings
-        is_open = cell.stage in spellings.get(stage, ()) and len(spellings) <= MAX_STAGES
+        # The stage is not open if the first row was refused, or if there are too many stages.
+        is_stage_open = cell.stage in spellings.get(stage, ()) and len(spellings) <= MAX_STAGES
         for index in range(1, len(plain.rows)):
-            unit = self._unit_named(plain.units[index]) if is_open else None
+            unit = self._unit_named(plain.units[index]) if is_stage_open else None
             if unit is None or (unit, stage) in self._by_key:
                 yield plain.cell(index)
             else:
@@ -268,8 +286,8 @@ class Drafts:
     def beside(self, cell: Cell) -> list[Draft]:
         """Return the draft that *cell* would join, or else those of its unit at other stages. None is begun."""
         unit = self._new_units.get(name_key(cell.unit)) or self.vocabulary.unit(cell.unit) or ""
-        if own := self._by_key.get((unit, stage_key(cell.stage))):
-            return [own]
+        if draft := self._by_key.get((unit, stage_key(cell.stage))):
+            return [draft]
         keys = ((unit, stage) for stage in self._stage_spellings)
         return [self._by_key[key] for key in keys if key in self._by_key]
 
@@ -282,7 +300,11 @@ class Drafts:
         )
 
     def settle_names(self) -> None:
-        """Give each stage and bloc one name, whatever the order of its spellings."""
+        """Give all drafts one spelling of each stage and bloc, whichever of them the files had first.
+
+        It is the first in alphabetical order, or the id of a usual stage that is spelt in several ways.
+        """
+        # The last entry under a key stays, hence the reversed order.
         blocs = {name_key(name): name for name in sorted(self._bloc_spellings, reverse=True)}
         for (_, key), draft in self._by_key.items():
             draft.bloc = draft.bloc and blocs[name_key(draft.bloc)]
@@ -291,6 +313,7 @@ class Drafts:
                 draft.stage = usual_stage(draft.stage) or min(spellings)
 
     def _open(self, cell: Cell) -> Draft | None:
+        """Find or begin the draft for a new spelling of a unit and stage; None if either is refused."""
         unit = self._unit(cell)
         if unit is None:
             return None
@@ -306,11 +329,13 @@ class Drafts:
         return draft
 
     def _unit_named(self, name: str) -> str | None:
+        """Return the unit that *name* means, or None. Where none is registered, any name becomes a new unit."""
         if not self.vocabulary.unit_titles and 0 < len(name) <= MAX_NAME_LENGTH:
             return self._new_units.setdefault(name_key(name), clean_name(name))
         return self.vocabulary.unit(name)
 
     def _unit(self, cell: Cell) -> str | None:
+        """Return the unit of *cell*, or None with an error added for the place that names it."""
         unit = self._unit_named(cell.unit)
         if unit is None and cell.who not in self._refused:  # once for a row of a wide table
             self._refused.add(cell.who)
@@ -318,12 +343,14 @@ class Drafts:
         return unit
 
     def _wrong_unit(self, cell: Cell) -> Diagnostic:
+        """Return the error for a unit's name that is blank, means several units, or is unknown."""
         if not cell.unit:
             return diagnostic(BLANK_UNIT, cell.who, column=UNIT)
         titles = self.vocabulary.unit_titles
         if candidates := self.vocabulary.units(cell.unit):
             meanings = ", ".join(f"`{unit}` ({titles[unit].vi})" for unit in candidates)
             return diagnostic(AMBIGUOUS_NAME, cell.who, name=cell.unit, meanings=meanings)
+        # The message offers titles for a name like `An Bình`, and ids for one like `an-binh`.
         is_title = " " in cell.unit or not cell.unit.isascii()
         names = [title.vi for title in titles.values()] if is_title else list(titles)
         return unknown_name_diagnostic(UNKNOWN_UNIT, cell.who, unit=cell.unit, units=names)

@@ -1,4 +1,7 @@
-"""What was typed or uploaded, in the one spelling that a program can store and give back."""
+"""Turn what was typed or uploaded into rows of text, in the one spelling that a program can store and give back.
+
+A *key* is what such a row has as its `measure`: a figure (`late@h1`) or a special row (`waiver:1.2/1`).
+"""
 
 from __future__ import annotations
 
@@ -78,8 +81,9 @@ def read_value(text: str, quantity: Quantity | None = None, *, title: str = "") 
     if quantity is None or not text:
         return text
     value = parse_value(text, quantity, title=title)
+    # `2.500` may also be 2500, and here no other number tells which decimal mark its writer uses.
     grouped = value
-    if may_be_thousands(text) and "." in text:  # no other number tells which mark its writer uses
+    if may_be_thousands(text) and "." in text:
         with suppress(NumberError):
             grouped = parse_value(text, quantity, title=title, decimal_mark=",")
     if grouped != value:
@@ -120,35 +124,36 @@ def read_entries(
         return Entries(tuple(_figure_rows(bloc)))
     source: Path | Given = Given(name, reports) if isinstance(reports, bytes) else Path(reports)
     if isinstance(source, Path) and source.is_dir():
+        # The folder of a bloc-year has its reports inside; any other is itself a folder of reports.
         source = next(iter(report_files(source)), source)
     problems = Findings()
     cells = list(expand_bundles(read_reports(source, bloc, problems, {})))
     filled = attach_reports(bloc, cells, problems)
-    if carry and errors_among(problems):
+    if carry and errors_among(problems):  # try it again as an outdated form
         problems = Findings()
         filled, cells = office_input.carry_reports(bloc, source, problems)
     if errors := errors_among(problems):
         raise SpecError(errors)
     units = {report.unit for report in filled.reports}
     tasks = tuple(_task_rows(filled, (cell for cell in cells if cell.origin.lists_tasks)))
-    sums = {
-        (
-            task["unit"],
-            task["stage"],
-            id_at_period(f"{task['list']}.{part}", task["period"] or None),
-        )
-        for task in tasks
-        for part in SUMS
-    }
-    figures = (
-        row
-        for row in _figure_rows(filled, tells_every_no=True)
-        if (row["unit"], row["stage"], row["measure"]) not in sums
-    )
-    return Entries(tuple(figures), tasks, without_other_units(problems, units))
+    figures = _without_task_sums(_figure_rows(filled, with_every_no=True), tasks)
+    return Entries(figures, tasks, without_other_units(problems, units))
+
+
+def _without_task_sums(
+    figures: Iterable[dict[str, str]], tasks: Iterable[dict[str, str]]
+) -> tuple[dict[str, str], ...]:
+    """Return the rows of *figures* except the sums of *tasks*, which would else be reported twice."""
+    sums = set()
+    for task in tasks:
+        for part in SUMS:
+            key = id_at_period(f"{task['list']}.{part}", task["period"] or None)
+            sums.add((task["unit"], task["stage"], key))
+    return tuple(row for row in figures if (row["unit"], row["stage"], row["measure"]) not in sums)
 
 
 def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:
+    """Return a value as text that has only one reading: a date, a level's name, `có` or `không`, or a number."""
     if not isinstance(value, Fraction):
         return value or ""
     match quantity:
@@ -161,16 +166,20 @@ def _spell(value: Fraction | str | None, quantity: Quantity | None) -> str:
     return unambiguous_text(value)
 
 
-def _figure_rows(bloc: Bloc, *, tells_every_no: bool = False) -> Iterator[dict[str, str]]:
+def _figure_rows(bloc: Bloc, *, with_every_no: bool = False) -> Iterator[dict[str, str]]:
+    """Yield a row for each figure and special row in the reports of *bloc*.
+
+    *with_every_no* adds the special rows that a file answered with a no. They may withdraw what only the caller
+    has stored.
+    """
     for report in bloc.reports:
-        said = answers_by_key(report, bloc)
-        if tells_every_no:
-            # A file may correct figures that only the caller has stored.
-            holding = set(special_keys(report))
-            for key in report.places:
-                if kind_of_key(key) is not Kind.MEASURE and key not in holding:
-                    said[key] = (NO, report.notes.get(key, ""))
-        for key, (value, note) in said.items():
+        answers = answers_by_key(report, bloc)
+        if with_every_no:
+            in_force = set(special_keys(report))
+            for key in report.places:  # every key that had a cell
+                if kind_of_key(key) is not Kind.MEASURE and key not in in_force:
+                    answers[key] = (NO, report.notes.get(key, ""))
+        for key, (value, note) in answers.items():
             measure = bloc.covenant.measures.get(key.partition("@")[0])
             yield {
                 "unit": report.unit,
@@ -182,27 +191,31 @@ def _figure_rows(bloc: Bloc, *, tells_every_no: bool = False) -> Iterator[dict[s
 
 
 def _task_rows(bloc: Bloc, cells: Iterable[Cell]) -> Iterator[dict[str, str]]:
+    """Yield a row for each task, list by list, with ids for its names; rows of totals are left out.
+
+    The cell of a task has its list and period as the measure, its numbers as the value, and its name as the note.
+    """
     vocabulary = Vocabulary.of(bloc)
     stages = {stage_key(stage): stage for stage in bloc.stages}
     lists = bloc.covenant.tasks
     index = NameIndex({name: task_list.title for name, task_list in lists.items()})
-    grouped: dict[tuple[str, ...], list[Cell]] = {}
+    by_list: dict[tuple[str, ...], list[Cell]] = {}
     for cell in cells:
         written, _, period = cell.measure.partition("@")
         unit = vocabulary.unit(cell.unit) or cell.unit
-        task_list = index.find(written) or next(iter(lists))
-        owner = (unit, stages[stage_key(cell.stage)], task_list, period)
-        grouped.setdefault(owner, []).append(cell)
-    for names, members in grouped.items():
-        common = dict(zip(("unit", "stage", "list", "period"), names, strict=True))
-        totals = total_rows(members)
-        for cell in members:
+        task_list = index.find(written) or next(iter(lists))  # a blank means the only list
+        stage = stages[stage_key(cell.stage)]
+        by_list.setdefault((unit, stage, task_list, period), []).append(cell)
+    for (unit, stage, task_list, period), tasks in by_list.items():
+        common = {"unit": unit, "stage": stage, "list": task_list, "period": period}
+        totals = total_rows(tasks)
+        for cell in tasks:
             if cell not in totals:
                 yield {**common, "task": cell.note, **_task_numbers(cell.value)}
 
 
 def _task_numbers(task: object) -> dict[str, str]:
-    """Return the numbers of a task; none of one with a gap, which a warning names."""
+    """Return the five numbers of a task as text; all are blank if it is incomplete, of which a warning tells."""
     if not isinstance(task, Task):
         return dict.fromkeys(TASK_NUMBERS, "")
     numbers = (unambiguous_text(Fraction(number)) for number in task)

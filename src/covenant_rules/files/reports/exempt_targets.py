@@ -1,4 +1,4 @@
-"""A unit needs no target for a criterion from which all its reports exempt it."""
+"""Drop the warning that a unit registered no target, where all its reports exempt it from that criterion."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from covenant_rules.text.memo import once_per_value
 Exemptions = dict[str, set[str]]  # the ids of criteria and of their lines, by unit
 
 
-def without_needless_targets(found: Sequence[Diagnostic], bloc: Bloc) -> list[Diagnostic]:
-    """Return *found* without the warnings of missing targets that the reports of *bloc* make needless."""
-    if all(problem.code != MISSING_TARGET for problem in found):
-        return list(found)
+def without_needless_targets(problems: Sequence[Diagnostic], bloc: Bloc) -> list[Diagnostic]:
+    """Return *problems* without the warnings of missing targets that the reports of *bloc* make needless."""
+    if all(problem.code != MISSING_TARGET for problem in problems):
+        return list(problems)
     exemptions = _exemptions(bloc)
-    return [problem for problem in found if not _is_needless(problem, exemptions)]
+    return [problem for problem in problems if not _is_needless(problem, exemptions)]
 
 
 @once_per_value  # a service asks with each request, and its bloc may have thousands of units
@@ -38,6 +38,7 @@ def _is_needless(problem: Diagnostic, exemptions: Exemptions) -> bool:
 
 
 def _exemptions(bloc: Bloc) -> Exemptions:
+    """Return for each unit the criteria and lines from which it is exempt at every stage that it reports."""
     exemptions: Exemptions = {}
     for report in bloc.reports:
         ids = set(_exempt_ids(report, bloc))
@@ -46,6 +47,7 @@ def _exemptions(bloc: Bloc) -> Exemptions:
 
 
 def _exempt_ids(report: Report, bloc: Bloc) -> Iterator[str]:
+    """Yield the criteria, and their lines, from which *report* exempts its unit in every period."""
     registration = roster_of(bloc).registrations.get(report.unit)
     if registration is None or not report.not_applicable:
         return

@@ -1,4 +1,7 @@
-"""Results that are about a hundred times off their targets, so that one of the two is in another scale."""
+"""Warn of results that are about a hundred times off their targets, or more: one of the two is in another scale.
+
+A unit may have registered 5 for 5 billion đồng, and then report 4,000 in millions.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,7 @@ from fractions import Fraction
 from attrs import frozen
 
 from covenant_rules.compiled.covenant import Covenant, Criterion
-from covenant_rules.compiled.switches import Role, formula_in_period, split_variable_name
+from covenant_rules.compiled.switches import Role, formula_in_period
 from covenant_rules.compiled.targets import Target, targets_of
 from covenant_rules.compiler.target_check import (
     FINER_THAN_RESULTS,
@@ -16,10 +19,10 @@ from covenant_rules.compiler.target_check import (
     target_name,
 )
 from covenant_rules.compiler.target_doubts import TargetChecker
-from covenant_rules.files.reports.locating import Locate, locate_any
+from covenant_rules.files.reports.locating import Locate, locate_any, measures_in
 from covenant_rules.formula import rationals
 from covenant_rules.formula.ranges import range_of
-from covenant_rules.formula.tree import Node, symbols
+from covenant_rules.formula.tree import Node
 from covenant_rules.scoring.evaluation import Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
@@ -30,7 +33,13 @@ FAR_RESULT = "W424"
 
 @frozen
 class Comparison:
-    """A *result* of one period beside the *number* of its target, and the condition that they are far apart."""
+    """A result of one period beside its target, as formulas.
+
+    Attributes:
+        result: the figure that is compared with the target.
+        number: the value of the target.
+        is_far: the condition that they are far apart; it is 1 if they are.
+    """
 
     criterion: str
     target: Target
@@ -41,7 +50,7 @@ class Comparison:
 
 
 def own_targets(covenant: Covenant) -> Iterator[tuple[Criterion, Target]]:
-    """Yield the targets that a unit's own figures are held against, each with its criterion."""
+    """Yield the targets that a unit's own figures are compared with, each with its criterion."""
     for criterion in covenant.criteria:
         for target in _targets_in(criterion):
             yield criterion, target
@@ -49,47 +58,56 @@ def own_targets(covenant: Covenant) -> Iterator[tuple[Criterion, Target]]:
 
 def _targets_in(criterion: Criterion) -> Iterator[Target]:
     for line in criterion.lines:
-        # The figures of other units are no promise of this one.
+        # A line that uses the whole bloc's figures, such as their mean, measures no promise of this unit.
         if not any(role is Role.BLOC for role, _ in line.roles):
             yield from targets_of(line)
 
 
 @once_per_value
 def comparisons_of(covenant: Covenant) -> tuple[Comparison, ...]:
-    """Return the comparisons that some figures could fail."""
+    """Return the comparisons that some figures could fail; equal ones of several lines count once."""
     periods = covenant.period_ids
     comparisons = {}
     for criterion in covenant.criteria:
-        by_periods = _comparisons_so_far(criterion)
-        if periods not in by_periods:
-            by_periods[periods] = tuple(_comparisons_in(criterion, covenant))
-        for comparison in by_periods[periods]:
+        cache = _cached_comparisons(criterion)  # many covenants may share one criterion
+        if periods not in cache:
+            cache[periods] = tuple(_comparisons_in(criterion, covenant))
+        for comparison in cache[periods]:
             comparisons[comparison.is_far, comparison.period] = comparison
     return tuple(comparisons.values())
 
 
 @once_per_value
-def _comparisons_so_far(_criterion: Criterion) -> dict[Hashable, tuple[Comparison, ...]]:
-    """Return the comparisons of a criterion by the periods, which are all that they take from a covenant."""
+def _cached_comparisons(_criterion: Criterion) -> dict[Hashable, tuple[Comparison, ...]]:
+    """Return the dict that keeps a criterion's comparisons by a covenant's periods, on which alone they depend."""
     return {}
 
 
 def _comparisons_in(criterion: Criterion, covenant: Covenant) -> Iterator[Comparison]:
+    """Yield a comparison for each target of *criterion* and each period, where the figures decide its outcome."""
     for target in _targets_in(criterion):
         is_far = TargetChecker(target, covenant).far_result()
-        if range_of(is_far).exact is not None or target.figure is None:
+        is_constant = range_of(is_far).exact is not None
+        if is_constant or target.figure is None:
             continue
         for period in covenant.period_ids:
-            nodes = (
-                formula_in_period(node, period) for node in (target.figure, target.node, is_far)
+            yield Comparison(
+                criterion.id,
+                target,
+                period,
+                result=formula_in_period(target.figure, period),
+                number=formula_in_period(target.node, period),
+                is_far=formula_in_period(is_far, period),
             )
-            yield Comparison(criterion.id, target, period, *nodes)
 
 
 @once_per_value
 def _formulas(covenant: Covenant) -> Formulas:
-    comparisons = comparisons_of(covenant)
-    return Formulas(node for one in comparisons for node in (one.is_far, one.result, one.number))
+    """Return three formulas for each comparison in turn: its condition, its result and its target."""
+    nodes: list[Node] = []
+    for comparison in comparisons_of(covenant):
+        nodes += [comparison.is_far, comparison.result, comparison.number]
+    return Formulas(nodes)
 
 
 def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
@@ -101,14 +119,13 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
     formulas = _formulas(covenant)
     numbers, _ = formulas.compute(evidence)
     values = [numbers[place] for place in formulas.calculation.results]
+    # Each comparison has three values in turn. They are None where a figure is missing.
     rows = zip(comparisons, values[::3], values[1::3], values[2::3], strict=True)
     for comparison, is_far, result, number in rows:
         if is_far != rationals.ONE or result is None or number is None:
             continue
-        measures = [
-            split_variable_name(symbol.name)[1][-1] for symbol in symbols(comparison.result)
-        ]
-        if any(map(evidence.is_compared, measures)):
+        measures = measures_in(comparison.result)
+        if any(map(evidence.is_compared, measures)):  # else these figures do not count for the unit
             yield diagnostic(
                 FAR_RESULT,
                 locate_any(evidence, measures, locate),
@@ -119,12 +136,15 @@ def check_far_results(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagno
             )
 
 
-def without_advice_to_round(found: Sequence[Diagnostic]) -> list[Diagnostic]:
-    """Drop the warning about the digits of a target that is far off: 2.125 may mean 2,125, and rounding hides that."""
-    far_off = {_named_target(problem) for problem in found if problem.code == FAR_RESULT}
+def without_advice_to_round(problems: Sequence[Diagnostic]) -> list[Diagnostic]:
+    """Drop the warning that a target has too many decimals, where it is also far off its result.
+
+    The target 2.125 may be meant as 2,125, and rounding it would hide that.
+    """
+    far_off = {_named_target(problem) for problem in problems if problem.code == FAR_RESULT}
     return [
         problem
-        for problem in found
+        for problem in problems
         if problem.code != FINER_THAN_RESULTS or _named_target(problem) not in far_off
     ]
 

@@ -1,7 +1,10 @@
-"""The rows of a form: everything that the covenant asks of a unit, each with the id that a report gives it.
+"""Lay out a form: the pages and rows on which a unit reports everything that the covenant asks of it.
 
-Writing and reading share them. A row is known by its unit and its key, which is what a report has in its
-column `measure`; the key of a row that only says something begins with `#`.
+Writing and reading a form share this layout. There is a page for each content, and a *last page* for special rows
+and for figures that earn no points. A row is known by its unit and its *key*, which is what a report has in its
+column `measure`: a figure (`late`, or `late@h1` in a period) or a special row (`waiver:1.2/1`). A heading or remark
+asks for nothing, and its key begins with `SAYS`, which is `#`. A *node* is a content or criterion, and a period's
+`mark` is the ending that it gives to keys, such as `@h1`.
 """
 
 from __future__ import annotations
@@ -84,12 +87,12 @@ class Kind(StrEnum):
     MEASURE = "measure"
 
 
-ASKED = tuple(Kind)[5:]
+ASKED = (Kind.NOT_APPLICABLE, Kind.WAIVER, Kind.POINTS, Kind.INVALID, Kind.MEASURE)
 CHOICES = (Kind.NOT_APPLICABLE, Kind.INVALID)  # filled in by choosing one word, and a reason
 
 
 def has_made_up_number(row: Row) -> bool:
-    """Say whether `import` named the section of a row, so that a form prints no number for it."""
+    """Say whether the command `import` made up the number of a heading, such as `muc-2`; a form prints none then."""
     return row.kind is not Kind.CRITERION and row.number.startswith("muc-")
 
 
@@ -213,8 +216,9 @@ def questions(
 
 
 def _further_keys(covenant: Covenant) -> Iterator[str]:
+    """Yield all keys that a report may have beyond a usual form: `period_marks`, agreed points, and every measure."""
     yield from period_marks(covenant)
-    for period in dict.fromkeys((None, *covenant.period_ids)):
+    for period in dict.fromkeys((None, *covenant.period_ids)):  # None is the whole year
         yield from (f"{AGREED}:{id_at_period(node, period)}" for node in covenant.nodes)
     for period in covenant.period_ids:
         yield from (id_at_period(measure, period) for measure in covenant.measures)
@@ -247,30 +251,33 @@ def lay_out_pages(
     more: Mapping[str, Sequence[str]],
     stage: str,
 ) -> tuple[Page, ...]:
-    """Return `form_pages` without the words on how a row is scored, which reading a form does not need."""
-    known = Vocabulary.of(bloc).reporters
-    deciding = _deciding(bloc)
-    inherited = _figures_of_successors(bloc)
+    """Return the pages of a form for *units*, without the words on how a row is scored, which reading does not need.
+
+    Each page has the rows of all units in turn. *more* has by unit the further keys that must get a row.
+    """
+    registrations = Vocabulary.of(bloc).reporters
+    deciding = _deciding_figures(bloc)
+    for_successors = _figures_of_successors(bloc)
     same_months = same_months_figures(bloc.covenant) if is_half_year(stage) else set()
     forms = [
-        _Unit(
-            fill(bloc.covenant, known[one]),
-            one,
-            known[one],
-            language,
-            more.get(one, ()),
-            list(dict.fromkeys([*deciding, *inherited.get(one, ())])),
-            _linked(bloc, one, stage),
-            same_months,
+        _UnitForm(
+            covenant=fill(bloc.covenant, registrations[unit]),
+            unit=unit,
+            registration=registrations[unit],
+            language=language,
+            more=more.get(unit, ()),
+            deciding=list(dict.fromkeys([*deciding, *for_successors.get(unit, ())])),
+            linked=_linked(bloc, unit, stage),
+            same_months=same_months,
         )
-        for one in units
+        for unit in units
     ]
-    found = []
-    for place, content in enumerate(bloc.covenant.contents):
-        rows = tuple(row for form in forms for row in form.content(place))
-        found.append(Page(say("papers.content", language, content.id), content, rows))
-    others = tuple(row for form in forms for row in form.others())
-    return (*found, Page(say("papers.others", language), None, others))
+    pages = []
+    for index, content in enumerate(bloc.covenant.contents):
+        rows = tuple(row for form in forms for row in form.content_rows(index))
+        pages.append(Page(say("papers.content", language, content.id), content, rows))
+    last_rows = tuple(row for form in forms for row in form.last_page_rows())
+    return (*pages, Page(say("papers.others", language), None, last_rows))
 
 
 def require_reporting_unit(bloc: Bloc, unit: str) -> str:
@@ -279,14 +286,15 @@ def require_reporting_unit(bloc: Bloc, unit: str) -> str:
     Raises:
         ReportError: no such unit is registered.
     """
-    known = Vocabulary.of(bloc).reporters
-    if unit not in known:
-        raise ReportError(unknown_unit_error(unit, {one: known[one].title for one in known}))
+    reporters = Vocabulary.of(bloc).reporters
+    if unit not in reporters:
+        titles = {name: registration.title for name, registration in reporters.items()}
+        raise ReportError(unknown_unit_error(unit, titles))
     return unit
 
 
 def reporting_unit_name(unit: str, registration: Registration, language: Language) -> str:
-    """Return the name of a reporting unit."""
+    """Return the name of a reporting unit; that of a merged unit's predecessor also names its successor."""
     title = registration.title.in_(language)
     if unit == registration.unit:
         return title
@@ -305,24 +313,28 @@ def task_sums(covenant: Covenant) -> set[str]:
 
 
 def period_marks(covenant: Covenant) -> Iterator[str]:
-    """Yield the keys for a period away, an absent juror, and marks that hold for one period only."""
-    for period in covenant.period_ids:
+    """Yield the keys of the special rows for an absent juror, a period of leave, and anything of one period only."""
+    for period_id in covenant.period_ids:
         for juror in covenant.jurors:
-            yield f"{Kind.NOT_APPLICABLE}:{id_at_period(juror, period)}"
-    for part in covenant.periods:
-        if part.valid != ALWAYS:
-            yield f"{Kind.NOT_APPLICABLE}:{part.mark}"
+            yield f"{Kind.NOT_APPLICABLE}:{id_at_period(juror, period_id)}"
+    for period in covenant.periods:
+        if period.valid != ALWAYS:  # only a period with dates can be one of leave
+            yield f"{Kind.NOT_APPLICABLE}:{period.mark}"
         for name, node in covenant.nodes.items():
-            yield f"{Kind.POINTS}:{name}{part.mark}"
-            if node.not_applicable is not None:
-                yield f"{Kind.NOT_APPLICABLE}:{name}{part.mark}"
+            yield f"{Kind.POINTS}:{name}{period.mark}"
+            if node.not_applicable is not None:  # the covenant allows an exemption from it
+                yield f"{Kind.NOT_APPLICABLE}:{name}{period.mark}"
         for line in covenant.lines:
             if line.effect in (Effect.PENALTY, Effect.VETO):
-                yield f"{Kind.WAIVER}:{line.id}{part.mark}"
+                yield f"{Kind.WAIVER}:{line.id}{period.mark}"
 
 
 def kind_of_key(key: str) -> Kind:
-    """Return what a key of a report asks for."""
+    """Return the kind of row that asks for a key of a report.
+
+    >>> [kind_of_key(key).value for key in ("late@h1", "waiver:1.2/1", "agreed:1.2")]
+    ['measure', 'waiver', 'points']
+    """
     mark, separator, _ = key.partition(":")
     if separator and mark == AGREED:
         return Kind.POINTS
@@ -330,31 +342,36 @@ def kind_of_key(key: str) -> Kind:
 
 
 def answers_by_key(report: Report, bloc: Bloc) -> dict[str, tuple[Fraction | str | None, str]]:
-    """Return everything that *report* says by its key: the value, or by whom it is waived, and the note.
+    """Return by key everything that *report* says, as the value and the note that a form would have.
 
+    The value of a waiver is its authority, and that of an exemption or rejection is `YES`.
     A special row that a correction withdrew has the value `NO`, since an empty cell would inherit it again.
     """
-    found: dict[str, tuple[Fraction | str | None, str]] = {
-        **{key: (value, "") for key, value in report.values.items()},
-        **{
-            f"{AGREED if name in report.agreed else Kind.POINTS}:{name}": (points, "")
-            for name, points in report.stated.items()
-        },
-        **{f"{SELF_SCORE}:{name}": (points, "") for name, points in report.self_scores.items()},
-        **{f"{Kind.WAIVER}:{name}": (w.authority, w.reason) for name, w in report.waivers.items()},
+    answers: dict[str, tuple[Fraction | str | None, str]] = {
+        key: (value, "") for key, value in report.values.items()
     }
-    for kind, said in zip(CHOICES, (report.not_applicable, report.invalid), strict=True):
-        found |= {f"{kind}:{name}": (YES, why) for name, why in said.items()}
+    for name, points in report.stated.items():
+        mark = AGREED if name in report.agreed else Kind.POINTS
+        answers[f"{mark}:{name}"] = (points, "")
+    for name, points in report.self_scores.items():
+        answers[f"{SELF_SCORE}:{name}"] = (points, "")
+    for name, waiver in report.waivers.items():
+        answers[f"{Kind.WAIVER}:{name}"] = (waiver.authority, waiver.reason)
+    for name, reason in report.not_applicable.items():
+        answers[f"{Kind.NOT_APPLICABLE}:{name}"] = (YES, reason)
+    for name, reason in report.invalid.items():
+        answers[f"{Kind.INVALID}:{name}"] = (YES, reason)
     for key, note in report.notes.items():
-        if key in found:
-            found[key] = (found[key][0], note)
+        if key in answers:
+            value, _ = answers[key]
+            answers[key] = (value, note)
         elif kind_of_key(key) in (*CHOICES, Kind.WAIVER):
-            found[key] = (NO, note)  # a reason without an answer would be read as a yes
+            answers[key] = (NO, note)  # a reason without an answer would be read as a yes
         else:
-            found[key] = (None, note)
+            answers[key] = (None, note)
     for key in _withdrawn(report, bloc):
-        found[key] = (NO, report.notes.get(key, ""))
-    return found
+        answers[key] = (NO, report.notes.get(key, ""))
+    return answers
 
 
 def _withdrawn(report: Report, bloc: Bloc) -> Iterator[str]:
@@ -362,15 +379,17 @@ def _withdrawn(report: Report, bloc: Bloc) -> Iterator[str]:
     stages = corrected_stages(report.stage, bloc.covenant.corrects)
     if not stages:
         return
-    holding = set(special_keys(report))
+    in_force = set(special_keys(report))
+    # New points replace earlier stated or agreed ones, and a new figure replaces the rejection of the old one.
     replacing = {Kind.POINTS: report.stated, Kind.INVALID: report.values}
     for stage in stages:
         earlier = _by_unit_and_stage(bloc).get((report.unit, stage))
         if not earlier:
             continue
         for key in special_keys(earlier):
-            is_replaced = key.partition(":")[2] in replacing.get(kind_of_key(key), ())
-            if key not in holding and not is_replaced:
+            _, _, name = key.partition(":")
+            is_replaced = name in replacing.get(kind_of_key(key), ())
+            if key not in in_force and not is_replaced:
                 yield key
 
 
@@ -381,14 +400,17 @@ def _by_unit_and_stage(bloc: Bloc) -> dict[tuple[str, str], Report]:
 
 @frozen
 class RuleColumn:
-    """Says on the rows of forms how they are scored, and which documents to hand in."""
+    """Fills in the column `how` of forms: how each row is scored, and which documents to hand in.
+
+    Attributes:
+        worded: the texts of each criterion that was worded so far, with the same filling and targets.
+        quotations: by unit, since each gets its own pages, what was quoted from the covenant so far.
+    """
 
     bloc: Bloc
     language: Language
     worded: dict[object, RuleTexts] = field(factory=dict)
-    quotations: dict[str, Quotations] = field(
-        factory=dict
-    )  # by unit, since each gets its own pages
+    quotations: dict[str, Quotations] = field(factory=dict)
 
     def add_to(self, page: Page) -> Page:
         """Return a page of `lay_out_pages` with its rules; the last page has none."""
@@ -396,26 +418,34 @@ class RuleColumn:
             return page
         reporters = Vocabulary.of(self.bloc).reporters
         rows: list[Row] = []
-        for unit, own_rows in groupby(page.rows, key=attrgetter("unit")):
-            rows += self._add_to_unit(own_rows, reporters[unit])
+        for unit, unit_rows in groupby(page.rows, key=attrgetter("unit")):
+            rows += self._add_to_unit(unit_rows, reporters[unit])
         return evolve(page, rows=tuple(rows))
 
     def _add_to_unit(self, rows: Iterable[Row], registration: Registration) -> Iterator[Row]:
+        """Yield the rows of one unit with their rules.
+
+        A figure that is scored by itself gets its own rule. The rest of a criterion's rules stand on the criterion's
+        row, to which the other figures refer.
+        """
         covenant = fill(self.bloc.covenant, registration)
         criteria = {criterion.id: criterion for criterion in covenant.criteria}
         quotations = self.quotations.setdefault(registration.unit, Quotations(self.language))
-        number = ""  # of the criterion above
+        # These two are of the criterion under which the current row stands.
+        number = ""
         texts = RuleTexts({}, "")
         for row in rows:
             if row.kind is Kind.CRITERION:
                 number = row.number
                 criterion = criteria[number]
                 texts = self._texts(criterion, covenant, registration)
+                # The covenant's own words are quoted, unless `import` turned all of them into lines.
                 quoted = [] if criterion.is_read_whole else quotations.of(criterion)
-                # In full on every row, since the clerk gathers them there.
+                # Documents are named in full for every criterion, since the clerk gathers them there.
                 documents = documents_text(criterion.documents, self.language)
                 yield _with_rule(row, "\n".join(filter(None, [*quoted, texts.rest, documents])))
             elif row.kind in (Kind.MEASURE, Kind.REMARK) and criteria[number].items:
+                # A remark in place of a figure has a key like `#1.2:late@h1`. An unfilled slot has no items.
                 measure = row.key.removeprefix(f"{SAYS}{number}:").partition("@")[0]
                 if own_rule := texts.by_measure.get(measure):
                     yield _with_rule(row, own_rule)
@@ -430,12 +460,14 @@ class RuleColumn:
     ) -> RuleTexts:
         """Word a criterion once for all units that signed it with the same targets."""
         signed = registration.targets
-        keys = ((line.id, one.name) for line in criterion.lines for one in line.rule.settings)
+        keys = (
+            (line.id, setting.name) for line in criterion.lines for setting in line.rule.settings
+        )
         targets = {key: signed[key] for key in keys if key in signed}
-        alike = (criterion.id, registration.slots.get(criterion.id), *targets.items())
-        if alike not in self.worded:
-            self.worded[alike] = rule_texts(Method(criterion, covenant, self.language, targets))
-        return self.worded[alike]
+        cache_key = (criterion.id, registration.slots.get(criterion.id), *targets.items())
+        if cache_key not in self.worded:
+            self.worded[cache_key] = rule_texts(Method(criterion, covenant, self.language, targets))
+        return self.worded[cache_key]
 
 
 def _with_rule(row: Row, rule: str, *, shared: bool = False) -> Row:
@@ -445,8 +477,17 @@ def _with_rule(row: Row, rule: str, *, shared: bool = False) -> Row:
 
 
 @frozen
-class _Unit:
-    """The rows of one unit, page by page; a measure is asked for where it first occurs."""
+class _UnitForm:
+    """Makes the rows of one unit, page by page and in order, since a figure is asked for where it first occurs.
+
+    Attributes:
+        covenant: the covenant with the unit's slots filled.
+        more: further keys that must get a row.
+        deciding: the keys that are needed even if they earn no points, as for an award.
+        linked: the figures that links give, which are not asked for.
+        same_months: on a mid-year form, the keys that mean the same months of last year.
+        asked: the keys that were asked for so far, each with the criterion under which it was.
+    """
 
     covenant: Covenant
     unit: str
@@ -456,7 +497,7 @@ class _Unit:
     deciding: Sequence[str]
     linked: Mapping[str, LinkedValue]
     same_months: set[str]
-    asked: dict[str, str] = field(factory=dict)  # measure, with its period: who asks for it
+    asked: dict[str, str] = field(factory=dict)
 
     @cached_property
     def nodes(self) -> Mapping[str, Content | Criterion]:
@@ -466,173 +507,217 @@ class _Unit:
     def lines(self) -> Mapping[str, Line]:
         return {line.id: line for line in self.covenant.lines}
 
-    def content(self, place: int) -> list[Row]:
-        """Return the rows of one content."""
-        content = self.covenant.contents[place]
-        rows = [self._heading(content.id), self._node(content, Kind.CONTENT)]
+    def content_rows(self, index: int) -> list[Row]:
+        """Return the rows of one content: the unit's name, the content, and its criteria under their headings."""
+        content = self.covenant.contents[index]
+        rows = [self._unit_row(content.id), self._node_row(content, Kind.CONTENT)]
         for headings, criterion in content.outline():
-            rows += [self._node(heading, Kind.SECTION) for heading in headings]
-            rows += self._criterion(criterion)
+            rows += [self._node_row(heading, Kind.SECTION) for heading in headings]
+            rows += self._criterion_rows(criterion)
         return rows
 
-    def _heading(self, page: str) -> Row:
+    def _unit_row(self, page: str) -> Row:
         name = reporting_unit_name(self.unit, self.registration, self.language)
-        return self._row(f"{SAYS}unit:{page}", Kind.UNIT, "", name)
+        return self._row(f"{SAYS}unit:{page}", Kind.UNIT, title=name)
 
-    def _row(
-        self, key: str, kind: Kind, *texts: str | Text, quantity: Quantity | None = None
+    def _row(  # noqa: PLR0913  (one for each printed column)
+        self,
+        key: str,
+        kind: Kind,
+        *,
+        title: str | Text,
+        number: str = "",
+        points: str = "",
+        target: str = "",
+        how: str = "",
+        quantity: Quantity | None = None,
     ) -> Row:
-        """Return a row with *texts* from the left on, and the unit of its *quantity*."""
-        said = [one.in_(self.language) if isinstance(one, Text) else one for one in texts]
-        said += [""] * (len(COLUMNS) - len(said))
-        if kind is Kind.MEASURE and quantity and _needs_unit(quantity, said[1]):
-            asked, unit = said[1], quantity.name.in_(self.language)
-            said[1] = asked if asked.endswith(f"{unit})") else f"{asked} ({unit})"
+        """Return a row with these printed texts. A figure's title gets the unit of its *quantity* where it needs it."""
+        if isinstance(title, Text):
+            title = title.in_(self.language)
+        if kind is Kind.MEASURE and quantity and _needs_unit(quantity, title):
+            unit_of_measure = quantity.name.in_(self.language)
+            if not title.endswith(f"{unit_of_measure})"):
+                title = f"{title} ({unit_of_measure})"
         if key in self.same_months:
-            said[1] += say("links.same_months", self.language)
-        return Row(self.unit, key, kind, tuple(said), quantity)
+            title += say("links.same_months", self.language)
+        to_fill_in = [""] * (len(COLUMNS) - PRINTED_COLUMN_COUNT)
+        texts = (number, title, points, target, how, *to_fill_in)
+        return Row(self.unit, key, kind, texts, quantity)
 
-    def _node(self, node: Content | Criterion | Heading, kind: Kind, target: str = "") -> Row:
+    def _node_row(self, node: Content | Criterion | Heading, kind: Kind, target: str = "") -> Row:
         points = number_text(node.points, self.language)
-        return self._row(f"{SAYS}{node.id}", kind, node.id, node.title, points, target)
+        return self._row(
+            f"{SAYS}{node.id}", kind, number=node.id, title=node.title, points=points, target=target
+        )
 
-    def _criterion(self, criterion: Criterion) -> Iterator[Row]:
+    def _criterion_rows(self, criterion: Criterion) -> Iterator[Row]:
+        """Yield the row of a criterion, and one for each of its measures in each period.
+
+        A target stands beside the one measure that its line rests on, or else on the criterion's row.
+        """
         lines_by_measure = defaultdict(list)  # under None, those that rest on no single one
         for line in criterion.lines:
             lines_by_measure[only_measure(line)].append(line)
-        yield self._node(criterion, Kind.CRITERION, self._targets(lines_by_measure[None]))
-        if not criterion.items and criterion.slot is not None:
+        yield self._node_row(criterion, Kind.CRITERION, self._targets(lines_by_measure[None]))
+        is_unfilled_slot = not criterion.items and criterion.slot is not None
+        if is_unfilled_slot:
             key = f"{SAYS}{criterion.id}:unfilled"
-            yield self._row(key, Kind.REMARK, "", word("papers.unfilled"))
-        for measure in dict.fromkeys(
-            m for line in criterion.lines for m in _measures(line, self.covenant)
-        ):
+            yield self._row(key, Kind.REMARK, title=word("papers.unfilled"))
+        names = (name for line in criterion.lines for name in _measures(line, self.covenant))
+        for measure in dict.fromkeys(names):
             if measure in self.covenant.measures:
                 targets = self._targets(lines_by_measure[measure])
                 for period in self.covenant.period_ids:
-                    yield self._measure(id_at_period(measure, period), criterion.id, targets)
+                    yield self._figure_row(id_at_period(measure, period), criterion.id, targets)
 
-    def _measure(self, key: str, criterion: str, target: str) -> Row:
-        title, quantity = self._title(key), self.covenant.measures[key.partition("@")[0]].quantity
+    def _figure_row(self, key: str, criterion: str, target: str) -> Row:
+        """Return the row that asks for a figure; a remark instead if a link gives it, or it was asked for before."""
+        title = self._title(key)
+        quantity = self.covenant.measures[key.partition("@")[0]].quantity
+        remark_key = f"{SAYS}{criterion}:{key}"
         if key in self.linked:
-            said = word("links.not_asked").filled(title, self.linked[key].origin).in_(self.language)
-            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said)
+            from_link = word("links.not_asked").filled(title, self.linked[key].origin)
+            return self._row(remark_key, Kind.REMARK, title=from_link)
         if key in self.asked:
-            said = say("papers.once", self.language, title, self.asked[key])
-            return self._row(f"{SAYS}{criterion}:{key}", Kind.REMARK, "", said)
+            asked_above = say("papers.once", self.language, title, self.asked[key])
+            return self._row(remark_key, Kind.REMARK, title=asked_above)
         self.asked[key] = criterion
-        return self._row(key, Kind.MEASURE, "", title, "", target, quantity=quantity)
+        return self._row(key, Kind.MEASURE, title=title, target=target, quantity=quantity)
 
     def _title(self, key: str) -> str:
-        """Return the title of a measure, with that of its period."""
-        bare, _, period = key.partition("@")
-        measure = self.covenant.measures.get(bare)
+        """Return the title of a measure, with that of its period; the key stands for an unknown measure."""
+        name, _, period_id = key.partition("@")
+        measure = self.covenant.measures.get(name)
         title = key if measure is None else measure.title.in_(self.language)
-        named: dict[str, str] = {p.id: p.title.in_(self.language) for p in self.covenant.periods}
-        return f"{title}, {named.get(period, period)}" if period else title
+        period_titles: dict[str, str] = {
+            period.id: period.title.in_(self.language) for period in self.covenant.periods
+        }
+        return f"{title}, {period_titles.get(period_id, period_id)}" if period_id else title
 
     def _targets(self, lines: Iterable[Line]) -> str:
-        """Return the targets of *lines* as the unit signed them, each once.
+        """Return the targets of *lines* as the unit signed them, each once and parted by semicolons.
 
         A form that comes back is compared with this text, so its spelling is part of the file format.
         """
-        found: dict[str, None] = {}
+        texts = []
         for line in lines:
-            for parameter in line.rule.settings:
-                value = self.registration.targets.get((line.id, parameter.name))
-                if value is None and parameter.name == "target":
+            for setting in line.rule.settings:
+                value = self.registration.targets.get((line.id, setting.name))
+                if value is None and setting.name == "target":  # the covenant may fix it for all
                     value = line.settings.get("target")
-                if value is not None:
-                    like = line.sources.get(parameter.like or "")
-                    quantity = parameter.quantity if like is None else like.quantity
-                    is_bare = quantity.unit in (*UNPRINTED_UNITS, Unit.COUNT)
-                    unit = "" if is_bare else f" {quantity.name.in_(self.language)}"
-                    found[quantity.format(value, self.language) + unit] = None
-        return "; ".join(found)
+                if value is None:
+                    continue
+                # A setting that is `like` one of the line's figures is written in that figure's unit.
+                figure = line.sources.get(setting.like or "")
+                quantity = setting.quantity if figure is None else figure.quantity
+                is_bare = quantity.unit in (*UNPRINTED_UNITS, Unit.COUNT)
+                unit_of_measure = "" if is_bare else f" {quantity.name.in_(self.language)}"
+                texts.append(quantity.format(value, self.language) + unit_of_measure)
+        return "; ".join(dict.fromkeys(texts))
 
-    def others(self) -> list[Row]:
-        """Return the rows for what is seldom needed, and for every further key."""
+    def last_page_rows(self) -> list[Row]:
+        """Return the rows of the last page, once those of all contents are made.
+
+        First come the deciding figures that no criterion asked for, and last year's figures that only papers need.
+        A numbered section for each kind of special row follows. Each further key joins the section of its kind.
+        """
         sections = {
-            kind: [self._other(f"{kind}:{name}") for name in self._names(kind)] for kind in ASKED
+            kind: [self._last_page_row(f"{kind}:{name}") for name in self._names(kind)]
+            for kind in ASKED
         }
         deciding = [
-            self._other(key)
+            self._last_page_row(key)
             for key in self.deciding
             if key not in self.asked and key not in self.linked
         ]
-        last_year = [self._other(key) for key in self._unscored_baselines()]
-        known = {row.key for rows in (deciding, last_year, *sections.values()) for row in rows}
-        known |= self.asked.keys()
-        known |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.covenant.criteria}
+        last_year = [self._last_page_row(key) for key in self._unscored_baselines()]
+
+        with_row = {row.key for rows in (deciding, last_year, *sections.values()) for row in rows}
+        with_row |= self.asked.keys()
+        # A self-score stands on the row of its criterion.
+        with_row |= {f"{SELF_SCORE}:{criterion.id}" for criterion in self.covenant.criteria}
         for key in self.more:
-            if key not in known:
-                sections[kind_of_key(key)].append(evolve(self._other(key), extra=True))
-        rows, filled = [self._heading("")], [kind for kind in sections if sections[kind]]
+            if key not in with_row:
+                sections[kind_of_key(key)].append(evolve(self._last_page_row(key), extra=True))
+
+        rows = [self._unit_row("")]
         if deciding:
-            head = self._row(f"{SAYS}deciding", Kind.SECTION, "", word("papers.section_deciding"))
-            rows += [head, *deciding]
+            title = word("papers.section_deciding")
+            rows += [self._row(f"{SAYS}deciding", Kind.SECTION, title=title), *deciding]
         if last_year:
-            head = self._row(f"{SAYS}last_year", Kind.SECTION, "", word("papers.section_last_year"))
-            rows += [head, *last_year]
-        for roman, kind in zip(("I", "II", "III", "IV", "V"), filled, strict=False):
-            head = self._row(f"{SAYS}{kind}", Kind.SECTION, roman, word(f"papers.section_{kind}"))
-            rows += [head, *sections[kind]]
+            title = word("papers.section_last_year")
+            rows += [self._row(f"{SAYS}last_year", Kind.SECTION, title=title), *last_year]
+        filled_kinds = [kind for kind in sections if sections[kind]]
+        for numeral, kind in zip(("I", "II", "III", "IV", "V"), filled_kinds, strict=False):
+            title = word(f"papers.section_{kind}")
+            heading = self._row(f"{SAYS}{kind}", Kind.SECTION, number=numeral, title=title)
+            rows += [heading, *sections[kind]]
         return rows
 
     def _unscored_baselines(self) -> list[str]:
-        """Return last year's figures that only papers need, for the figures that this unit reports."""
-        given = {*self.asked, *self.deciding, *self.linked}
+        """Return the keys of last year's figures that only papers need, for the figures that this unit reports."""
+        covered = {*self.asked, *self.deciding, *self.linked}
         baselines = baselines_of(self.covenant)
-        return [key for name, key in baselines.items() if name in self.asked and key not in given]
+        return [key for name, key in baselines.items() if name in self.asked and key not in covered]
 
     def _names(self, kind: Kind) -> list[str]:
-        """Return the nodes, lines or measures of which the last page asks for *kind*."""
+        """Return the nodes, lines or figures for which the covenant allows a special row of this *kind*."""
         nodes = self.nodes
         lines = self.lines.values()
         match kind:
             case Kind.NOT_APPLICABLE:
                 return [name for name, node in nodes.items() if node.not_applicable is not None]
             case Kind.WAIVER:
-                return [x.id for x in lines if x.effect in (Effect.PENALTY, Effect.VETO)]
+                return [line.id for line in lines if line.effect in (Effect.PENALTY, Effect.VETO)]
             case Kind.POINTS:
                 return list(nodes)
             case Kind.INVALID:
-                judged = {m for x in lines if x.when_invalid is None for m in x.measures}
-                return [key for key in self.asked if key.partition("@")[0] not in judged]
+                # A figure can be rejected only if each of its lines says what happens then.
+                not_rejectable = {
+                    name for line in lines if line.when_invalid is None for name in line.measures
+                }
+                return [key for key in self.asked if key.partition("@")[0] not in not_rejectable]
         return []
 
-    def _other(self, key: str) -> Row:
+    def _last_page_row(self, key: str) -> Row:
+        """Return the row that asks for *key*, with the title of the node, line or measure that it is about."""
         kind = kind_of_key(key)
         name = key if kind is Kind.MEASURE else key.partition(":")[2]
         period = next((part for part in self.covenant.periods if name.endswith(part.mark)), None)
         if period and kind in (Kind.NOT_APPLICABLE, Kind.WAIVER, Kind.POINTS):
-            row = self._other(key.removesuffix(period.mark))
-            title = ", ".join(filter(None, (row.title, period.title.in_(self.language))))
-            return evolve(row, key=key, texts=(row.number, title, *row.texts[2:]))
+            # `points:1.2@h1` gets the row of `points:1.2`, with the period added to its title.
+            row = self._last_page_row(key.removesuffix(period.mark))
+            number, title, *other_texts = row.texts
+            title = ", ".join(filter(None, (title, period.title.in_(self.language))))
+            return evolve(row, key=key, texts=(number, title, *other_texts))
         node = self.nodes.get(name)
-        lines = self.lines
         if kind in (Kind.POINTS, Kind.NOT_APPLICABLE) and node is not None:
-            unit = STATED_POINTS if kind is Kind.POINTS else None
+            quantity = STATED_POINTS if kind is Kind.POINTS else None
             points = number_text(node.points, self.language)
-            return self._row(key, kind, node.id, node.title, points, quantity=unit)
-        if kind is Kind.WAIVER and name in lines:
-            title, rule = lines[name].title.in_(self.language), lines[name].rule.title
-            # Two penalties of one criterion may differ in nothing but what they count.
-            counted = "; ".join(
-                self._title(m) for m in lines[name].measures if m in self.covenant.measures
-            )
             return self._row(
-                key, kind, name, f"{title} ({rule.in_(self.language)})", "", "", counted
+                key, kind, number=node.id, title=node.title, points=points, quantity=quantity
             )
+        if kind is Kind.WAIVER and name in self.lines:
+            return self._waiver_row(key, self.lines[name])
+        # What is left is about a measure: a figure, its rejection, or an absent juror.
         measure = self.covenant.measures.get(name.partition("@")[0])
         quantity = None if measure is None or kind in CHOICES else measure.quantity
-        return self._row(key, kind, "", self._title(name), quantity=quantity)
+        return self._row(key, kind, title=self._title(name), quantity=quantity)
+
+    def _waiver_row(self, key: str, line: Line) -> Row:
+        """Return the row that waives *line*. It names what is counted, in which alone two penalties may differ."""
+        title = f"{line.title.in_(self.language)} ({line.rule.title.in_(self.language)})"
+        counted = "; ".join(
+            self._title(name) for name in line.measures if name in self.covenant.measures
+        )
+        return self._row(key, Kind.WAIVER, number=line.id, title=title, how=counted)
 
 
 def _linked(bloc: Bloc, unit: str, stage: str) -> dict[str, LinkedValue]:
-    """Return the figures that links give a unit at *stage*.
+    """Return the figures that links give a unit at *stage*, so that its form does not ask for them.
 
-    A unit that has just taken up an indicator has no figure in last year's results, so it is asked.
+    A unit that has just taken up an indicator has no figure in last year's results, so that one is left out.
     """
     figures = bloc.links.figures_of(unit, stage)
     return {
@@ -643,7 +728,10 @@ def _linked(bloc: Bloc, unit: str, stage: str) -> dict[str, LinkedValue]:
 
 
 def _needs_unit(quantity: Quantity, title: str) -> bool:
-    """Say whether a question names its unit. The title of a count says what is counted, unless it is a rule."""
+    """Say whether the unit of measure must be added to the *title* of a figure.
+
+    The title of a count says what is counted, unless it is a rule such as "2 points off for each late report".
+    """
     if quantity.unit is Unit.COUNT:
         return states_points(title)
     if quantity.unit is Unit.MONEY:
@@ -657,7 +745,11 @@ def _has_scaled_unit(title: str) -> bool:
 
 
 def without_hints(text: str, language: Language) -> str:
-    """Return a title or a target without the words that the forms of some releases add to it."""
+    """Return a title or a target without the words that the forms of some releases add to it.
+
+    These are the hint at the same months of last year, the unit of a count, and `(đồng)` after a scaled unit.
+    Several targets are parted by semicolons.
+    """
     cases = Quantity(Unit.COUNT).name.in_(language)
     text = text.removesuffix(say("links.same_months", language)).removesuffix(f" ({cases})")
     bare = text.removesuffix(f" ({Quantity(Unit.MONEY).name.in_(language)})")
@@ -676,11 +768,14 @@ def _figures_without_points(bloc: Bloc) -> set[str]:
 
 @once_per_value
 def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
-    """Return for each divided unit the figures of its successors' slots, since its form follows only one of them."""
+    """Return for each unit that was divided the keys that the slots of its successors need.
+
+    Its form follows the registration of only one successor, but its figures count for all.
+    """
     covenant = bloc.covenant
     figures: dict[str, list[str]] = {}
     for successor in bloc.registrations:
-        for former in successor.shares:
+        for former in successor.shares:  # each divided unit of which it takes a share
             lines = [line for filling in successor.slots.values() for line in filling.lines]
             names = [
                 name
@@ -693,17 +788,20 @@ def _figures_of_successors(bloc: Bloc) -> dict[str, list[str]]:
     return figures
 
 
-def _deciding(bloc: Bloc) -> list[str]:
-    """Return the reported measures that decide on classes, awards and places, or bound a part; in their order."""
+def _deciding_figures(bloc: Bloc) -> list[str]:
+    """Return the keys that a form must ask for even if they earn no points, in the order of the measures.
+
+    They decide on classes, awards and ties, or are a whole that another figure must not exceed.
+    """
     covenant = bloc.covenant
     needed = _figures_without_points(bloc)
     wholes = [pair.whole for pair in covenant.parts if pair.is_binding]
     for whole, period in product(wholes, covenant.period_ids):
         needed.update(underlying_measures(id_at_period(whole, period), covenant))
-    every = (
+    all_keys = (
         id_at_period(name, period) for name in covenant.measures for period in covenant.period_ids
     )
-    return [key for key in every if key in needed]
+    return [key for key in all_keys if key in needed]
 
 
 def _measures(line: Line, covenant: Covenant) -> Iterator[str]:

@@ -1,4 +1,7 @@
-"""How a check finds the cell that a finding is about."""
+"""Find the cell that a diagnostic is about, by its *key*.
+
+A key is a figure (`rate@h1`) or a special row (`agreed:1.2`). A *node* is a content or criterion.
+"""
 
 from __future__ import annotations
 
@@ -6,14 +9,16 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from covenant_rules.compiled.bloc import Report
+from covenant_rules.compiled.switches import split_variable_name
 from covenant_rules.files.tabular.cells import AGREED, INVALID, NOT_APPLICABLE, STATED, WAIVER
+from covenant_rules.formula.tree import Node, symbols
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.text.diagnostics import Span
 
 if TYPE_CHECKING:
     from covenant_rules.files.reports.drafts import Draft
 
-# From unit, stage, and a key such as `rate@h1` or `agreed:1.2`.
+# Gives the location of a cell from its unit, stage and key.
 Locate = Callable[[str, str, str], Span | None]
 
 
@@ -37,6 +42,12 @@ def _decisions(report: Report | Draft) -> Iterator[str]:
         yield f"{WAIVER}:{line}"
     for node in report.not_applicable:
         yield f"{NOT_APPLICABLE}:{node}"
+
+
+def measures_in(formula: Node) -> list[str]:
+    """Return the keys of the figures in *formula*; an aggregate such as `bloc:mean:late` gives `late`."""
+    variables = (split_variable_name(symbol.name) for symbol in symbols(formula))
+    return [name_parts[-1] for _, name_parts in variables]
 
 
 def locate_any(evidence: UnitEvidence, keys: Iterable[str], locate: Locate) -> Span | None:

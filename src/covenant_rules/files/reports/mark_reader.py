@@ -1,4 +1,7 @@
-"""What a report says beside its figures, in the column of the measure.
+"""Read special rows: what a report says beside its figures, in the column of the measure.
+
+The word before the colon is the row's *mark*, and what follows is its *name*, which may end in a period: `1.2@h1`.
+A *node* is a content or criterion. The marks are:
 
 `points:ID` the points of a whole content or criterion, stated and not derived;
 `agreed:ID` such points that a meeting agreed on beyond what the covenant gives, the note saying who decided;
@@ -61,7 +64,10 @@ NO_IS_NOT_ZERO = "W659"
 
 
 def _holds_its_reason(mark: str, cell: Cell) -> bool:
-    """Say whether the value of an exemption or rejection is its reason. One unknown word may be a mistyped answer."""
+    """Say whether an exemption or rejection without a note has its reason in place of its value.
+
+    That takes several words, since one unknown word may be a mistyped answer.
+    """
     if cell.note or is_clear_answer(mark, cell.value):
         return False
     return len(cell_text(cell.value).split()) > 1
@@ -69,47 +75,26 @@ def _holds_its_reason(mark: str, cell: Cell) -> bool:
 
 @frozen
 class MarkReader:
-    """Puts cells with a mark into their drafts."""
+    """Puts special rows into their drafts, or adds to *problems* why they cannot be taken."""
 
     vocabulary: Vocabulary
     problems: list[Diagnostic]
 
     def take(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
-        """Take one cell, or add why it cannot be taken.
+        """Take one special row, by its mark.
 
         Raises:
             NumberError: its value cannot be read.
         """
         mark, _, name = cell.measure.partition(":")
-        switches = {
-            WAIVER: self._waiver,
-            NOT_APPLICABLE: self._not_applicable,
-            INVALID: self._invalid,
-        }
         if mark in (STATED, AGREED) and withdraws_points(cell.value):
-            self._no_points(cell, name, draft)
+            self._check_no_points(cell, name, draft)
         elif mark in (STATED, AGREED):
-            self._points(cell, draft, decimal_mark)
+            self._take_points(cell, draft, decimal_mark)
         elif mark == SELF_SCORE:
-            self._self_score(cell, name, draft)
-        elif mark in switches:
-            holds = parse_mark(mark, cell.value)
-            if _holds_its_reason(mark, cell):
-                cell = cell._replace(note=cell_text(cell.value))
-                draft.notes[cell.measure] = cell.note
-            if not is_clear_answer(mark, cell.value):
-                answer = word("ledger.yes" if holds else "ledger.no")
-                self.problems.append(
-                    diagnostic(
-                        UNCLEAR_ANSWER,
-                        cell.at,
-                        value=cell.value,
-                        measure=cell.measure,
-                        answer=answer,
-                    )
-                )
-            if holds:
-                switches[mark](cell, name, draft)
+            self._take_self_score(cell, name, draft)
+        elif mark in (WAIVER, NOT_APPLICABLE, INVALID):
+            self._take_yes_or_no(cell, draft)
         else:
             marks = ", ".join(f"{known}:" for known in MARKS)
             near = did_you_mean(mark, MARKS)
@@ -119,11 +104,35 @@ class MarkReader:
                 )
             )
 
-    def _points(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
+    def _take_yes_or_no(self, cell: Cell, draft: Draft) -> None:
+        """Take a waiver, exemption or rejection if its value means yes, and warn if that value is unclear."""
+        mark, _, name = cell.measure.partition(":")
+        holds = parse_mark(mark, cell.value)
+        if _holds_its_reason(mark, cell):
+            cell = cell._replace(note=cell_text(cell.value))
+            draft.notes[cell.measure] = cell.note
+        if not is_clear_answer(mark, cell.value):
+            answer = word("ledger.yes" if holds else "ledger.no")
+            self.problems.append(
+                diagnostic(
+                    UNCLEAR_ANSWER, cell.at, value=cell.value, measure=cell.measure, answer=answer
+                )
+            )
+        if not holds:
+            return
+        if mark == WAIVER:
+            self._take_waiver(cell, name, draft)
+        elif mark == NOT_APPLICABLE:
+            self._take_exemption(cell, name, draft)
+        else:
+            self._take_rejection(cell, name, draft)
+
+    def _take_points(self, cell: Cell, draft: Draft, decimal_mark: str | None) -> None:
+        """Take the stated or agreed points of a node; agreed ones need a note that says who decided."""
         mark, _, name = cell.measure.partition(":")
         if mark == AGREED and not cell.note:
             self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
-        elif name in draft.stated:  # stated and agreed on
+        elif name in draft.stated:  # it has both `points:` and `agreed:`
             self.problems.append(
                 diagnostic(REPORTED_TWICE, cell.at, unit=draft.unit, measure=cell.measure)
             )
@@ -132,9 +141,13 @@ class MarkReader:
             if mark == AGREED:
                 draft.agreed[name] = cell.note
 
-    def _no_points(self, cell: Cell, name: str, draft: Draft) -> None:
-        """Check a no in place of points. `không` also means zero, which only a correction or a form rules out."""
-        if self._node(cell, name) is None or cell.origin.may_agree:
+    def _check_no_points(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Warn that `không` in place of points is read as "no points are stated", since the word also means zero.
+
+        On a form, or at a stage that corrects another, it clearly withdraws points and needs no warning.
+        """
+        is_on_form = cell.origin.may_agree
+        if self._node(cell, name) is None or is_on_form:
             return
         if not corrected_stages(draft.stage, self.vocabulary.covenant.corrects):
             self.problems.append(
@@ -143,8 +156,8 @@ class MarkReader:
                 )
             )
 
-    def _self_score(self, cell: Cell, name: str, draft: Draft) -> None:
-        """Take a self-score; it is no evidence, so a mistake in it stops nothing."""
+    def _take_self_score(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Take the self-score of a criterion. It never counts, so a value that is no number gets only a warning."""
         covenant = self.vocabulary.covenant
         criterion = covenant.nodes.get(name)
         if not isinstance(criterion, Criterion):
@@ -160,7 +173,8 @@ class MarkReader:
                 diagnostic(SELF_SCORE_IS_NO_NUMBER, cell.at, value=str(cell.value)[:40], node=name)
             )
 
-    def _waiver(self, cell: Cell, name: str, draft: Draft) -> None:
+    def _take_waiver(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Take the waiver of a penalty or veto, with the value as its authority and the note as its reason."""
         penalties = [
             line.id for line in self._lines(draft) if line.effect in (Effect.PENALTY, Effect.VETO)
         ]
@@ -172,17 +186,19 @@ class MarkReader:
         else:
             draft.waivers[name] = Waiver(cell_text(cell.value), cell.note)
 
-    def _not_applicable(self, cell: Cell, name: str, draft: Draft) -> None:
+    def _take_exemption(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Take an exemption with its reason. Its *name* is a period of leave (`@t3`), an absent juror, or a node."""
         covenant = self.vocabulary.covenant
         period = next((period for period in covenant.periods if period.mark == name), None)
-        if period is not None and period.valid == ALWAYS:
+        if period is not None and period.valid == ALWAYS:  # nobody is on leave without dates
             self.problems.append(diagnostic(PERIOD_WITHOUT_DATES, cell.at, period=period.id))
             return
-        if period is None and self._without_period(name) not in covenant.jurors:
+        is_of_node = period is None and self._without_period(name) not in covenant.jurors
+        if is_of_node:
             node = self._node(cell, name)
             if node is None:
                 return
-            if node.not_applicable is None:
+            if node.not_applicable is None:  # the covenant does not say what the node earns then
                 self.problems.append(diagnostic(EXEMPTION_NOT_FORESEEN, cell.at, node=node.id))
                 return
         if cell.note:
@@ -190,7 +206,8 @@ class MarkReader:
         else:
             self.problems.append(diagnostic(NO_REASON, cell.at, node=name))
 
-    def _invalid(self, cell: Cell, name: str, draft: Draft) -> None:
+    def _take_rejection(self, cell: Cell, name: str, draft: Draft) -> None:
+        """Take the rejection of a figure with its reason; each line that uses it must say what happens then."""
         measures = self.vocabulary.measures
         if name not in measures:
             near = did_you_mean(name, measures)
@@ -208,10 +225,12 @@ class MarkReader:
             draft.invalid[name] = cell.note
 
     def _without_period(self, name: str) -> str:
+        """Return `1.2` for `1.2@h1`. An unknown period stays, so that the name is not found."""
         subject, _, period = name.partition("@")
         return subject if period in self.vocabulary.covenant.period_ids else name
 
     def _node(self, cell: Cell, name: str) -> Content | Criterion | None:
+        """Return the content or criterion that *name* means, or None with an error added."""
         nodes = self.vocabulary.covenant.nodes
         node = nodes.get(self._without_period(name))
         if node is None:
@@ -220,7 +239,10 @@ class MarkReader:
         return node
 
     def _unknown_period(self, cell: Cell, name: str) -> Diagnostic | None:
-        """Return the error of a wrong period; to suggest the bare id would mark the whole year."""
+        """Return the error for an unknown period in *name*, or None.
+
+        It comes before that of an unknown id, whose suggestion of the bare id would apply to the whole year.
+        """
         periods = [period.id for period in self.vocabulary.covenant.periods]
         _, _, period = name.partition("@")
         if not periods or not period or period in periods:
@@ -228,6 +250,7 @@ class MarkReader:
         return unknown_name_diagnostic(UNKNOWN_PERIOD, cell.named, period=period, periods=periods)
 
     def _lines(self, draft: Draft) -> Iterable[Line]:
+        """Return the lines that score the unit of *draft*, with those that it registered for its slots."""
         covenant = self.vocabulary.covenant
         registration = self.vocabulary.reporters.get(draft.unit)
         if registration is None:

@@ -1,4 +1,8 @@
-"""Checks of the figures that a merged unit takes from its predecessors."""
+"""Check the figures that a merged unit takes from its predecessors.
+
+A measure's `merge` says how their figures are put together, for example as a sum or a mean. The result may be
+a value that no single unit could report: beyond the measure's limits, or between two of its steps or levels.
+"""
 
 from __future__ import annotations
 
@@ -27,17 +31,21 @@ CANNOT_BE_MERGED = "W654"
 
 
 def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diagnostic]:
-    """Hold each merged value against its measure: the limits and tables of lines were proved for that alone."""
+    """Yield a diagnostic for each merged figure that its measure does not allow.
+
+    A line was checked only for allowed values. So it is an error if some line cannot score this one, else a warning.
+    """
     if not evidence.registration.merged_from or undone("merged-figures-validated"):
         return
     report = evidence.report
     for name, value in evidence.merged_figures.items():
         if name in report.values and name not in report.invalid:
-            continue
+            continue  # the unit's own figure counts instead
         measure, _, period = name.partition("@")
         quantity = evidence.shared.measures[measure].quantity
         in_range = quantity.range.contains(value)
-        if in_range and not (quantity.grain and value % quantity.grain):
+        is_between_steps = quantity.grain and value % quantity.grain
+        if in_range and not is_between_steps:
             continue
         lines = [line for line in evidence.covenant.lines if measure in line.measures]
         broken = [line.id for line in lines if not _keeps_limits(line, evidence, period or None)]
@@ -51,10 +59,12 @@ def check_merged_values(evidence: UnitEvidence, locate: Locate) -> Iterator[Diag
             limits = quantity.range_text
             yield diagnostic(BEYOND_MEASURE, at, measure=name, unit=unit, value=value, range=limits)
         elif quantity.unit in UNITS_IN_WORDS or any(_is_looked_up(measure, line) for line in lines):
+            # Between two steps matters only for a level, a date or a yes, or for a rule's table.
             yield diagnostic(BETWEEN_VALUES, at, measure=name, unit=unit, value=value)
 
 
 def _keeps_limits(line: Line, evidence: UnitEvidence, period: str | None) -> bool:
+    """Say whether *line* has points for the unit's figures, and these are within what it can give for any others."""
     known: dict[str, Interval] = {}
     for measure in line.measures:
         if value := evidence.measure_value(id_at_period(measure, period)):
@@ -66,6 +76,7 @@ def _keeps_limits(line: Line, evidence: UnitEvidence, period: str | None) -> boo
 
 
 def _is_looked_up(measure: str, line: Line) -> bool:
+    """Say whether *line* looks up *measure* in a table, rather than computing with it."""
     tables = [
         node for node in arrange([line.formula]) if isinstance(node, Apply) and node.op is Op.TABLE
     ]
@@ -73,28 +84,27 @@ def _is_looked_up(measure: str, line: Line) -> bool:
 
 
 def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
-    """Name, once for each key, what predecessors report and their successor does not take over."""
+    """Warn, once for each key, of what predecessors report and their successor does not take over."""
     successors = roster_of(bloc).successors
-    named = set()
+    warned = set()
     for report in bloc.reports:
         for unit in successors.get(report.unit, ()):
-            own_values = evidence_of(bloc, report.stage).of(unit).report.values
+            successor_values = evidence_of(bloc, report.stage).of(unit).report.values
             for key in keys_of(report):
                 measure = bloc.covenant.measures.get(key.partition("@")[0])
-                if measure is None or (measure.merge and key in own_values):
+                if measure is None or (measure.merge and key in successor_values):
+                    # A special row is never taken over, and the successor's own figure comes first.
                     code = NOT_TAKEN_OVER
                     name = key
-                elif not measure.merge and key not in own_values:
-                    code = (
-                        NO_MERGE_RULE
-                        if _is_declared(measure.id, bloc.covenant)
-                        else CANNOT_BE_MERGED
-                    )
+                elif not measure.merge and key not in successor_values:
+                    # Nothing says how to merge the figure, so the successor lacks it.
+                    may_declare = _may_declare_merge(measure.id, bloc.covenant)
+                    code = NO_MERGE_RULE if may_declare else CANNOT_BE_MERGED
                     name = measure.id
                 else:
                     continue
-                if key not in named:
-                    named.add(key)
+                if key not in warned:
+                    warned.add(key)
                     at = locate(report.unit, report.stage, key)
                     stage = stage_name(report.stage)
                     yield diagnostic(
@@ -102,7 +112,8 @@ def check_predecessors(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
                     )
 
 
-def _is_declared(measure: str, covenant: Covenant) -> bool:
-    """Return whether `merge:` can be written at a measure; not at a grade, nor at a sum of tasks."""
+def _may_declare_merge(measure: str, covenant: Covenant) -> bool:
+    """Say whether a covenant can write `merge:` at a measure; it cannot at a grade, nor at a sum of tasks."""
     is_grade = any(line.id == measure and line.rule.id == "core.graded" for line in covenant.lines)
-    return not is_grade and measure.rpartition(".")[0] not in covenant.tasks
+    is_sum_of_tasks = measure.rpartition(".")[0] in covenant.tasks  # named like `LIST.done`
+    return not (is_grade or is_sum_of_tasks)

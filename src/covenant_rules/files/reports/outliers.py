@@ -1,4 +1,8 @@
-"""Figures that were likely written in another scale than those of the other units."""
+"""Warn of figures that were likely written in another scale than those of the other units.
+
+A 1 among percentages near 100 may be Excel's 100 %. A 2.5 among amounts in the thousands may be `2.500`, whose point
+was read as a decimal mark. An *amount* is money or a bare number whose measure sets one or more decimals.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +19,13 @@ OTHER_SCALE = "W655"
 FEWEST_OTHERS = 2
 THOUSAND = 1000
 FULL_PERCENT = 100
-# No other unit may be below these for a figure to stand out.
+# A figure stands out only beside others of at least this *usual* size.
 USUAL_PERCENT = 70
 USUAL_AMOUNT = 200
 
 
 def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
-    """Name a 1 among per cents near 100, and a 2.5 among amounts in the thousands."""
+    """Yield a warning for each such figure, with the value that was probably meant."""
     if len(bloc.reports) <= FEWEST_OTHERS:
         return
     for stage in bloc.stages:
@@ -35,7 +39,7 @@ def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
             for period in bloc.covenant.period_ids:
                 name = id_at_period(measure.id, period)
                 if is_amount and not _has_large_and_small(distinct_figures(figures, name)):
-                    continue
+                    continue  # a shortcut: most amounts are all of one size
                 for report, meant in _misscaled(reports, name, quantity):
                     at = locate(report.unit, stage, name)
                     value = report.values[name]
@@ -45,8 +49,8 @@ def find_outliers(bloc: Bloc, locate: Locate) -> Iterator[Diagnostic]:
 
 
 def distinct_figures(figures: Iterable[Mapping[str, Fraction]], key: str) -> list[Fraction]:
-    """Return each object that some unit has under *key* once; readers give one object to all equal cells."""
-    column = [own.get(key) for own in figures]
+    """Return the figures that the units have under *key*, each object once; equal cells mostly share one object."""
+    column = [unit_figures.get(key) for unit_figures in figures]
     by_identity = dict(zip(map(id, column), column, strict=True))
     return [figure for figure in by_identity.values() if figure is not None]
 
@@ -60,26 +64,35 @@ def _has_large_and_small(amounts: Sequence[Fraction]) -> bool:
 def _misscaled(
     reports: Sequence[Report], name: str, quantity: Quantity
 ) -> list[tuple[Report, Fraction]]:
-    """Return the reports whose figure is far below the others, and among them once it is scaled."""
+    """Return each report whose figure *name* is far below the others, with the scaled value that would fit them.
+
+    A *suspect* is a percentage of exactly 1, or an amount from 1 up to the usual size. Either all suspects are
+    returned, or none.
+    """
     is_percent = quantity.unit is Unit.PERCENT
+    usual_size = USUAL_PERCENT if is_percent else USUAL_AMOUNT
     suspects = []
     others = []
     for report in reports:
-        top, bottom = report.values.get(name, 0).as_integer_ratio()
-        if top >= bottom * (USUAL_PERCENT if is_percent else USUAL_AMOUNT):
-            others.append(top // bottom)
-        elif top == bottom or (top > bottom and not is_percent):
+        # Integers compare faster than fractions. Figures below 1, and missing ones, are ignored.
+        numerator, denominator = report.values.get(name, 0).as_integer_ratio()
+        if numerator >= denominator * usual_size:
+            others.append(numerator // denominator)
+        elif numerator == denominator or (numerator > denominator and not is_percent):
             suspects.append(report)
-        elif top > bottom:
-            return []
+        elif numerator > denominator:
+            return []  # some unit has a low percentage, so 1 % may be true as well
     if len(others) < max(FEWEST_OTHERS, len(suspects)):
         return []
     factor = FULL_PERCENT if is_percent else THOUSAND
     scaled = [(report, report.values[name] * factor) for report in suspects]
     least = min(others)
     most = max(others)
-    fit = all(
-        least <= 3 * meant <= 9 * most and quantity.range.contains(meant) for _, meant in scaled
+    # Once scaled, a suspect must lie between a third of the least other figure and three times the greatest.
+    fit_others = all(
+        least <= 3 * meant and meant <= 3 * most and quantity.range.contains(meant)
+        for _, meant in scaled
     )
+    # As written, it must be as far below them as 1 % is below the usual percentage.
     stand_apart = all(report.values[name] * USUAL_PERCENT <= least for report in suspects)
-    return scaled if fit and stand_apart else []
+    return scaled if fit_others and stand_apart else []

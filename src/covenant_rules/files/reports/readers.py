@@ -1,4 +1,8 @@
-"""Reports from whatever they come in: a table, a form, a filled scoring table, or a folder of these."""
+"""Read the cells of reports from whatever they come in: a table, a form, a filled scoring table, or a folder of these.
+
+A source is a `Path`, or what a program has `Given`: bytes, rows or a frame. *shown* is its name in messages.
+A *long* table has one figure or task in each row; a large one is read by a shortcut, `LongTable`.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +52,9 @@ REPORTS_CSV = f"{NAME}.csv"
 LARGE_CSV_BYTES = 100_000
 LARGE_FRAME_ROWS = 2000
 _LEFT_BEHIND = ("thumbs.db", "desktop.ini", "_success", "_metadata", "_common_metadata")
-_PREFERRED = (".csv", ".xlsx", ".parquet", "")
+_PREFERRED = (".csv", ".xlsx", ".parquet", "")  # no suffix is the folder `reports`
+# Without diacritics: `điểm` (points), `chấm` (to score), `đánh giá` (to assess), `thẩm định` (to appraise).
+_WORDS_OF_SCORING = ("diem", "cham", "danh gia", "tham dinh", "point", "score")
 
 
 def report_files(folder: Path) -> tuple[Path, ...]:
@@ -69,14 +75,14 @@ def read_reports(
 
     Args:
         path: a file, or a folder all of whose files are read together.
-        bloc: what the reports are held against; without one, the files are only opened.
+        bloc: the covenant and units that the reports are about; without one, the files are only opened.
         problems: where diagnostics are added.
         texts: where the text of a single CSV file in UTF-8 is kept.
     """
     files = (
         report_files_in(path, problems)
         if isinstance(path, Path) and path.is_dir()
-        else _tables(path)
+        else _split_into_tables(path)
     )
     for file in files:
         try:
@@ -85,8 +91,11 @@ def read_reports(
             problems += error.diagnostics
 
 
-def _tables(source: Path | Given) -> list[Path | Given]:
-    """Return each table of a list of uploads and lists of rows; they are read together like a folder's files."""
+def _split_into_tables(source: Path | Given) -> list[Path | Given]:
+    """Return each table of a program's list of tables, to be read like a folder's files; else *source* alone.
+
+    Such a list holds only the bytes of files, and lists of rows.
+    """
     content: object = source.content if isinstance(source, Given) else None
     if (
         isinstance(content, list | tuple)
@@ -98,7 +107,7 @@ def _tables(source: Path | Given) -> list[Path | Given]:
 
 
 def report_files_in(folder: Path, problems: list[Diagnostic]) -> list[Path | Given]:
-    """Return the files of a folder that may be reports, and name the others."""
+    """Return the files of a folder that may be reports, and warn of the others."""
     files: list[Path | Given] = []
     for path in sorted(folder.iterdir()):
         if _is_hidden(path.name):
@@ -125,26 +134,32 @@ def _is_hidden(name: str) -> bool:
 def _read(
     path: Path | Given, bloc: Bloc | None, problems: list[Diagnostic], texts: dict[str, str]
 ) -> Iterable[Cell]:
+    """Return the cells of one file or frame, and keep the text of a CSV file in UTF-8 in *texts*.
+
+    A file is tried as a large long table, as a form, as a scoring table, and last as any table of figures.
+    """
     shown = str(path)
-    if isinstance(path, Given) and not path.is_text:
+    if isinstance(path, Given) and not path.is_text:  # rows or a frame
         return frame_cells(path.content, shown, bloc, problems)
     if isinstance(path, Path) and path.suffix.lower() not in SUFFIXES:
         raise unknown_format_error(shown, path.suffix.lower())
     data = path.data if isinstance(path, Given) else read_data(path, shown)
     if bloc is None:
-        read_grids(data, shown)
+        read_grids(data, shown)  # only to raise if the file cannot be opened
         return ()
-    table = None
+
+    parquet = None
     if data.startswith(PARQUET_MAGIC):
-        table = report_table(parquet_table(data, shown), shown, Vocabulary.of(bloc), problems)
-    cells = _read_long_file(data, table, shown, bloc, problems)
+        parquet = report_table(parquet_table(data, shown), shown, Vocabulary.of(bloc), problems)
+    cells = _read_long_file(data, parquet, shown, bloc, problems)
     if cells is not None:
-        if table is None and len(data) <= MAX_TEXT_BYTES:
+        if parquet is None and len(data) <= MAX_TEXT_BYTES:
             texts[REPORTS_CSV] = data.decode()
         return cells
-    grids = read_grids(data, shown) if table is None else (read_arrow(table, shown),)
+
+    grids = read_grids(data, shown) if parquet is None else (read_arrow(parquet, shown),)
     problems += [warning for grid in grids if not grid.hidden for warning in grid.warnings]
-    if any(grid.sheet for grid in grids):
+    if any(grid.sheet for grid in grids):  # a workbook or a document
         answers = office_input.read_form(grids, bloc, problems)
         if answers is not None:
             return answers
@@ -152,7 +167,9 @@ def _read(
         scores = office_input.read_scoring_tables(grids, bloc, problems)
         if scores is not None:
             return scores
-    if any(grid.lines for grid in grids) and b"\0" not in data:
+
+    is_csv_file = any(grid.lines for grid in grids)
+    if is_csv_file and b"\0" not in data:  # zero bytes show UTF-16
         with suppress(UnicodeDecodeError):
             texts[REPORTS_CSV] = data.decode()
     return _search_tables(grids, shown, bloc, problems)
@@ -188,7 +205,7 @@ def frame_cells(
 def _read_long_file(
     data: bytes, table: Sized | None, shown: str, bloc: Bloc, problems: list[Diagnostic]
 ) -> Iterable[Cell] | None:
-    """Return the cells of a large CSV file, or of the *table* of a Parquet file, as `_read_long_table` does."""
+    """Return the cells of a large long table in CSV *data*, or in the *table* of a Parquet file; else None."""
     if table is not None:
         if len(table) < LARGE_FRAME_ROWS:
             return None
@@ -211,7 +228,7 @@ def _read_long_table(
         else:
             blocks = arrow_blocks.ArrowBlocks(content, shown)
         table = long_tables.LongTable(blocks, Vocabulary.of(bloc))
-        if is_file and _speaks_of_points(table.head):
+        if is_file and _speaks_of_points(table.head):  # it may be a scoring table
             return None
         return table.cells(problems)
     except csv_blocks.IrregularError:
@@ -219,15 +236,17 @@ def _read_long_table(
 
 
 def _speaks_of_points(grid: Grid) -> bool:
-    """Tell at a glance whether a grid may be a scoring table, so that plain figures do not wait."""
+    """Say whether a grid's top rows have a word for points or scoring, so that it may be a scoring table.
+
+    This quick look spares other tables the slow search for one.
+    """
     from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS  # noqa: PLC0415
 
-    if UNIT in next(iter(grid.values.values()), ()):
+    first_row = next(iter(grid.values.values()), ())
+    if UNIT in first_row:  # a program's header
         return False
     rows = islice(grid.values.values(), MAX_TITLE_ROWS)
     words = fold_for_search(
         " ".join(value[:100] for row in rows for value in row[:20] if isinstance(value, str))
     )
-    return any(
-        sign in words for sign in ("diem", "cham", "danh gia", "tham dinh", "point", "score")
-    )
+    return any(sign in words for sign in _WORDS_OF_SCORING)

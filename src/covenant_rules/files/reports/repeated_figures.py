@@ -2,7 +2,11 @@
 
 Which figures a unit gives decides its status and most diagnostics. Their values decide only its points, the conditions
 of `failed_checks`, and whether a per cent looks like a fraction. So after many sound reports with the same names, these
-are compiled. As for large tables, that only picks out suspect figures: the ordinary checks then judge them.
+are compiled into one function. If that finds a figure suspect, the ordinary checks then judge it.
+
+The *example* is the evidence of the last such report. The function's *arguments* are the figures and the unit's
+registered targets; all else is as in the example. A `Pair` is a numerator and a denominator. *Roots* are whole
+formulas, and a formula is *open* if a missing figure leaves it without a number.
 """
 
 from __future__ import annotations
@@ -42,6 +46,8 @@ Function = Callable[[Iterable[Pair], Iterable[object]], Sequence[Pair | None] | 
 
 @frozen(eq=False)
 class _Compiled:
+    """The function for one set of names, the keys of the *targets* that it takes, and what all its cards share."""
+
     function: Function
     targets: Sequence[tuple[str, ...]]
     status: Status
@@ -68,6 +74,7 @@ class Shortcuts:
             return None
         targets = map(self._targets.__getitem__, compiled.targets)
         results = compiled.function(targets, figures.values())
+        # The last result is 1 if some check fails.
         if results is None or results[-1] != rationals.ZERO:
             return None
         return computed_card(results[:-1], compiled.status, compiled.applies, score)
@@ -75,10 +82,13 @@ class Shortcuts:
     def count(
         self, names: tuple[str, ...], keys: Sequence[str], evidence: UnitEvidence, status: Status
     ) -> None:
-        """Note that the figures *keys* of *evidence*, given under *names*, got a total and no diagnostic."""
+        """Count an ordinary call that gave a total and no diagnostic, and compile its shortcut after `MANY_CALLS`.
+
+        The program gave its figures under *names*; *keys* are their ids.
+        """
         if names in self._compiled:
             return
-        if len(self._counts) >= MAX_RESULTS:
+        if len(self._counts) >= MAX_RESULTS:  # ever new names must not fill the memory
             self._counts.clear()
             self._compiled.clear()
         count = self._counts.get(names, 0) + 1
@@ -96,7 +106,8 @@ def shortcuts_of(bloc: Bloc, unit: str, stage: str) -> Shortcuts | None:
         key: target.as_integer_ratio() for key, target in all_targets(registration).items()
     }
     if unit in bloc.links.figures or unit in bloc.covenant.jurors.values():
-        return Shortcuts(targets)  # no other unit is like it
+        return Shortcuts(targets)  # with linked figures, or as a juror, it is like no other unit
+    # All that decides its points besides the values of its targets. Units of one kind share their functions.
     title = word("standings.unit")
     nameless = evolve(
         registration, unit="", title=title, bloc=None, signed=None, slots={}, targets={}
@@ -118,32 +129,38 @@ def _shared_shortcuts(_covenant: Covenant, _kind_of_unit: Hashable) -> Shortcuts
 
 
 def _compile(keys: Sequence[str], example: UnitEvidence, status: Status) -> _Compiled | None:
-    """Return the shortcut for reports with the figures *keys*; None for a title, a mark or a linked figure."""
+    """Return the shortcut for reports with the figures *keys*; None for a title, a special row or a linked figure."""
     vocabulary = Vocabulary.of(example.bloc)
     if not set(keys) <= vocabulary.measures.keys() - example.linked.keys():
         return None
+
+    # The formulas of the total, the unrounded total and the contents, and then those of the checks.
     compiled = compile_covenant(example.shared, frozenset())
     contents = compiled.points.roots[compiled.sections["contents"]]
-    formula = compiled.formula
-    numbers = [formula.total, formula.overall.points, *contents]
+    card_formulas = [compiled.formula.total, compiled.formula.overall.points, *contents]
     conditions = failure_conditions(example.shared).values()
-    roots = _of_arguments_alone([*numbers, *conditions], example)
+    roots = _of_arguments_alone([*card_formulas, *conditions], example)
     if roots is None:
         return None
-    failures = roots[len(numbers) :]
+    points = roots[: len(card_formulas)]
+    failures = roots[len(card_formulas) :]
+
     figures = [Symbol(key, vocabulary.measures[key].quantity) for key in keys]
     targets = [symbol for symbol in tree.symbols(*roots) if _is_signed(symbol, example)]
-    given = _names([*figures, *targets])
-    # What needs a missing figure is never checked, and what no argument moves is as in the example.
-    unchecked = _always_open(failures, given)
-    failures = [node for node in failures if node not in unchecked and _names([node]) & given]
+    arguments = [*figures, *targets]
+    argument_names = _names(arguments)
+    # A check that needs a missing figure is never made, and one without an argument passes as in the example.
+    unchecked = _always_open(failures, argument_names)
+    failures = [
+        node for node in failures if node not in unchecked and _names([node]) & argument_names
+    ]
     readers = [partial(_read, key, vocabulary) for key in keys]
-    function = _function(roots[: len(numbers)], failures, [*figures, *targets], readers)
+    function = _function(points, failures, arguments, readers)
+
+    target_keys = [key for _, key in (split_variable_name(target.name) for target in targets)]
     exempt = example.participation.exempt_throughout
     applies = {content: content not in exempt for content in compiled.node_ids["contents"]}
-    return _Compiled(
-        function, [split_variable_name(target.name)[1] for target in targets], status, applies
-    )
+    return _Compiled(function, target_keys, status, applies)
 
 
 def _is_signed(symbol: Symbol, example: UnitEvidence) -> bool:
@@ -153,36 +170,42 @@ def _is_signed(symbol: Symbol, example: UnitEvidence) -> bool:
 
 
 def _of_arguments_alone(roots: Sequence[Node], example: UnitEvidence) -> list[Node] | None:
-    """Return *roots* with facts, linked figures and switches in place; None if they compare with the bloc."""
+    """Return *roots* with the example's number for each variable that is no argument, such as a fact or a switch.
+
+    It is None if they use an aggregate of the bloc, such as its mean.
+    """
     nodes = tree.arrange(roots)
-    known = {}
+    constants = {}
     for node in nodes:
         if isinstance(node, Symbol) and node.name not in example.report.values:
             role, key = split_variable_name(node.name)
             if role is Role.BLOC:
                 return None
+            # A missing figure has its whole range, and stays a variable.
             value = example.symbol_value(role, key) or node.quantity.range
             if value.exact is not None and not _is_signed(node, example):
-                known[node.name] = value.exact
-    done: dict[Node, Node] = {}
+                constants[node.name] = value.exact
+    rewritten: dict[Node, Node] = {}
     try:
-        tree.put_in(nodes, known, done)
+        tree.put_in(nodes, constants, rewritten)
     except ZeroDivisionError:  # in a branch that is never taken
         return None
-    return [done[root] for root in roots]
+    return [rewritten[root] for root in roots]
 
 
-def _always_open(roots: Sequence[Node], given: Container[str]) -> set[Node]:
-    """Return the nodes that `Calculation.run` leaves without a number, whatever the *given* figures are."""
+def _always_open(roots: Sequence[Node], arguments: Container[str]) -> set[Node]:
+    """Return the nodes that `Calculation.run` leaves open, whatever values the *arguments* have."""
     open_nodes: set[Node] = set()
-    for node in tree.arrange(roots):
+    for node in tree.arrange(roots):  # operands come before their operation
         if isinstance(node, Symbol):
-            is_open = node.name not in given
+            is_open = node.name not in arguments
         elif not isinstance(node, Apply):
             is_open = False
         elif node.op is Op.WHEN:
-            is_open = node.args[0] in open_nodes or open_nodes.issuperset(node.args[1:])
-        elif node.op is Op.MULTIPLY:  # any known factor may be zero, but a constant is not
+            condition, *branches = node.args
+            is_open = condition in open_nodes or open_nodes.issuperset(branches)
+        elif node.op is Op.MULTIPLY:
+            # A known factor may be 0, which decides the product. A constant factor is never 0.
             is_open = all(arg in open_nodes or isinstance(arg, Constant) for arg in node.args)
         else:
             is_open = not open_nodes.isdisjoint(node.args)
@@ -201,7 +224,11 @@ def _function(
     inputs: Sequence[Symbol],
     readers: Sequence[Callable[[object], Pair | None]],
 ) -> Function:
-    """Return straight-line code or, where a figure is missing or a root is taken, a walk of the formulas."""
+    """Return the function that computes *points* from the arguments *inputs*, and last whether a check fails.
+
+    It is generated code if possible. Where a figure is missing, or a formula takes a mathematical root,
+    it walks the formulas instead. *readers* parse the figures as the program gives them.
+    """
     from covenant_rules.formula.program import UnsupportedFormulaError  # noqa: PLC0415  (a few calls never need these)
     from covenant_rules.formula.straight_line import compile_formulas  # noqa: PLC0415
 
@@ -211,20 +238,25 @@ def _function(
             return compile_formulas([*points, tree.any_of(*failures)], inputs, {}, readers)
 
     calculation = Calculation.of([*points, *failures])
-    given = [(place, positions[name]) for place, name in calculation.symbols if name in positions]
-    read = compile_formulas(inputs, inputs, {}, readers)
+    # For each argument, its place among the calculation's numbers and its position among the inputs.
+    argument_places = [
+        (place, positions[name]) for place, name in calculation.symbols if name in positions
+    ]
+    has_gaps = len(argument_places) < len(calculation.symbols)
+    read = compile_formulas(inputs, inputs, {}, readers)  # it only parses the arguments
 
     def walk(targets: Iterable[Pair], cells: Iterable[object]) -> list[Pair | None] | None:
         pairs = read(targets, cells)
         if pairs is None:
             return None
         numbers = list(calculation.start)
-        for place, position in given:
+        for place, position in argument_places:
             numbers[place] = pairs[position]
-        calculation.run(numbers, has_gaps=len(given) < len(calculation.symbols))
+        calculation.run(numbers, has_gaps=has_gaps)
         results = [numbers[place] for place in calculation.results]
-        is_total_open = None in results[:2]
-        if is_total_open or rationals.ONE in results[len(points) :]:
+        is_total_open = None in results[:2]  # the total and the unrounded total
+        has_failure = rationals.ONE in results[len(points) :]
+        if is_total_open or has_failure:
             return None
         return [*results[: len(points)], rationals.ZERO]
 
@@ -232,16 +264,16 @@ def _function(
 
 
 def _read(key: str, vocabulary: Vocabulary, value: object) -> Pair | None:
-    """Return the exact value of a figure, or None where it is invalid or doubtful."""
+    """Return the exact value of a figure; None if it is invalid, or a percentage such as 0.95 that needs a warning."""
     number = exact_figure(key, value, vocabulary)
     if number is None:
         return None
-    top, bottom = number.as_integer_ratio()
-    if 0 < top < bottom:
+    numerator, denominator = number.as_integer_ratio()
+    if 0 < numerator < denominator:
         quantity = vocabulary.measures[key].quantity
-        share = (number, "", Span(FIGURES, 1, 1))
+        share = (number, "", Span(FIGURES, 1, 1))  # its unit and place do not matter here
         if quantity.unit is Unit.PERCENT and any(
             fraction_scale_warnings(key, quantity.high, [share], ())
         ):
             return None
-    return top, bottom
+    return numerator, denominator

@@ -1,4 +1,4 @@
-"""Measures whose id, as the header of a column, means something else."""
+"""Warn of a measure whose id, such as `note` or `stage`, means something else as the header of a column."""
 
 from __future__ import annotations
 

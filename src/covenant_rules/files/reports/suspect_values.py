@@ -1,7 +1,7 @@
-"""A first look at the numbers of a unit, before any check is put into formulas of its own and worded.
+"""A quick first look at the numbers of a unit, which tells whether the slower checks could find anything.
 
 Units with slots each have a covenant of their own. What all have in common is prepared once, and only the filled
-slots for each.
+slots for each. A `Pair` is a numerator and a denominator.
 """
 
 from __future__ import annotations
@@ -27,7 +27,8 @@ def is_suspect(evidence: UnitEvidence) -> bool:
     common = covenant_with_empty_slots(covenant)
     if _look_at_all(common).finds_fault(evidence):
         return True
-    return common is not covenant and _look_at_slots(covenant).finds_fault(evidence)
+    has_filled_slots = common is not covenant
+    return has_filled_slots and _look_at_slots(covenant).finds_fault(evidence)
 
 
 class _Look:
@@ -43,13 +44,17 @@ class _Look:
         self._formulas = Formulas(nodes)
 
     def finds_fault(self, evidence: UnitEvidence) -> bool:
+        """Say whether a unit fails one of the checks, or has a result that is far off its target."""
         numbers, _ = self._formulas.compute(evidence)
+        # First comes a value for each check, and then results and targets in turn.
         values = [numbers[place] for place in self._formulas.calculation.results]
         for check, value in zip(self._checks, values, strict=False):
             if value is not None and check.refuses(value):
                 return True
         compared = values[len(self._checks) :]
-        return any(map(_are_far_apart, compared[::2], compared[1::2]))
+        results = compared[::2]
+        targets = compared[1::2]
+        return any(map(_are_far_apart, results, targets))
 
 
 @once_per_value
@@ -69,7 +74,7 @@ def _results_and_targets(criterion: Criterion, covenant: Covenant) -> list[Node]
     for line in criterion.lines:
         for target in targets_of(line):
             figure = TargetChecker(target, covenant).promised_figure
-            # A figure of the whole bloc is no promise of one unit, and is dear to compute.
+            # A figure of the whole bloc is no promise of one unit, and is slow to compute.
             if figure is None or _is_of_bloc(figure) or _is_of_bloc(target.node):
                 continue
             for period in covenant.period_ids:
@@ -82,11 +87,15 @@ def _is_of_bloc(node: Node) -> bool:
 
 
 def _are_far_apart(result: Pair | None, target: Pair | None) -> bool:
-    """Say whether two positive numbers are as far apart as every far result is from its target."""
+    """Say whether both numbers are known and positive, and one is more than `FAR_OFF_FACTOR` times the other."""
     if result is None or target is None:
         return False
-    result_top, result_bottom = result
-    target_top, target_bottom = target
-    one = result_top * target_bottom
-    other = target_top * result_bottom
-    return 0 < FAR_OFF_FACTOR * one < other or 0 < FAR_OFF_FACTOR * other < one
+    result_numerator, result_denominator = result
+    target_numerator, target_denominator = target
+    # Over a common denominator, they compare as integers.
+    scaled_result = result_numerator * target_denominator
+    scaled_target = target_numerator * result_denominator
+    return (
+        0 < FAR_OFF_FACTOR * scaled_result < scaled_target
+        or 0 < FAR_OFF_FACTOR * scaled_target < scaled_result
+    )
