@@ -3,6 +3,7 @@
 A unit without late reports may well leave that cell blank. Such a measure is *best at zero*: it counts from 0, less
 is better, and its line gives nothing without it. A *key* is a measure's id with its period, such as `late@h1`.
 Units that fill a slot alike share one formula, and each unit's own numbers are that formula's *arguments*.
+A unit's *evidence* is its report at one stage with all that follows from it, and `evidence.shared` is its covenant.
 """
 
 from __future__ import annotations
@@ -35,12 +36,11 @@ def check_absent_zeros(
         return
     registered = roster_of(bloc).registrations
     warned: set[tuple[str, str]] = set()
-    for stage in reversed(bloc.stages):
+    for stage in reversed(bloc.stages):  # the last stage first
         complete_units = plain_units(bloc, stage)  # in a large bloc, those known to lack no figure
         for unit in dict.fromkeys([*bloc.at(stage), *registered]):
-            if unit not in registered or (
-                complete_units is not None and unit in complete_units.ids
-            ):
+            is_complete = complete_units is not None and unit in complete_units.ids
+            if is_complete or unit not in registered:
                 continue
             for key in absent_zeros(evidence_of(bloc, stage).of(unit)):
                 if (unit, key) not in warned:
@@ -125,7 +125,10 @@ def _direction(line: Line, name: str) -> Direction:
 
 
 def _as_ceiling(node: Node) -> Node:
-    """Return `count == 0` as `count <= 0`, which is the same condition and has a direction."""
+    """Rewrite `count == 0` as `0 >= count`, and leave any other node as it is.
+
+    For a count that cannot be negative they are the same, but only the second can be proved to fall as it grows.
+    """
     match node:
         case Apply(Op.EQUAL, (Symbol() as count, limit)) if (
             limit == ZERO and count.quantity.low == 0

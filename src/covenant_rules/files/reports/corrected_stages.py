@@ -74,7 +74,10 @@ def _complete(draft: Draft, original: Draft, problems: list[Diagnostic]) -> None
 
 
 def _changed_waivers(draft: Draft, original: Draft) -> list[str]:
-    """Describe the waivers whose authority has changed: `Hủy` (cancel) in that cell was meant to withdraw one."""
+    """Describe, for a warning, the waivers whose authority differs between the two drafts.
+
+    Who types `Hủy` (cancel) there means to withdraw the waiver, but it stays, with that word as its authority.
+    """
     return [
         f"`{WAIVER}:{line}` (“{earlier.authority}” → “{draft.waivers[line].authority}”)"
         for line, earlier in original.waivers.items()

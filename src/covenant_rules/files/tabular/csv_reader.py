@@ -90,7 +90,7 @@ def _rows(lines: Sequence[str], delimiter: str, shown: str) -> dict[int, tuple[s
     reader = csv.reader(ended, delimiter=delimiter, strict=True, skipinitialspace=True)
     rows = {}
     distinct: dict[str, str] = {}  # equal cells share one string
-    number = 1
+    number = 1  # of the line on which the next row begins; a quoted cell may span several
     try:
         for row in reader:
             if "".join(row).strip():

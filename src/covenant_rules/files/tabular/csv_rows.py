@@ -2,6 +2,7 @@
 
 Under the header `unit,measure,value,note`, the row `an-binh,rate,95,5` has the value 95 and the note 5.
 Such a number is *parted*. A *role* is what a column holds besides figures, such as the stage or the note.
+A *key* is a measure's id, perhaps with a period: `rate@h1`.
 """
 
 from __future__ import annotations

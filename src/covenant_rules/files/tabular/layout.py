@@ -7,6 +7,7 @@ A column's *labels* are its texts in the header, from the top down. A column hol
 something that a row says of all its figures, such as its unit or note. `UNIT in header.names` means that each row
 names its unit, and likewise for `MEASURE` and `TASK`. A header that `uses_ids` is a program's.
 `vocabulary.unit_titles` has the registered units; if it is empty, any name may be a new unit.
+A *key* is a measure's id, perhaps with a period: `ho_so@h1`.
 """
 
 from __future__ import annotations
@@ -367,9 +368,9 @@ def new_unit(
     labels = header.labels[column]
     figures = Figures()
     for label in reversed(plain_labels(labels, vocabulary)):
-        if qualified := _qualified(figures, label, header, vocabulary):
+        if qualified := _qualified(figures, label, header, vocabulary):  # such as `Quý I`
             figures = qualified
-        elif names_other_figures(label, vocabulary.covenant.edition):
+        elif names_other_figures(label, vocabulary.covenant.edition):  # a plan, or another year
             return None
         elif not figures.unit:
             is_no_new_unit = (

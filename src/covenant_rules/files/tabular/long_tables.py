@@ -65,9 +65,11 @@ class LongTable:
     """
 
     def __init__(self, blocks: CsvBlocks | ArrowBlocks, vocabulary: Vocabulary) -> None:
+        """Find the header in the first rows, and prepare to bundle the rows under it."""
         self._start = Span(blocks.shown, 1, 1)
         self._file = blocks
         self._vocabulary = vocabulary
+        # Enough for the most titles that are searched, the header, and a few rows under it.
         self.head = self._file.grid(blocks.first_lines()[: MAX_TITLE_ROWS + 5])
         tables = find_tables(self.head, vocabulary)
         if len(tables) != 1 or not is_long_table(tables[0]):
@@ -76,13 +78,14 @@ class LongTable:
             raise ReportError(diagnostic(TOO_MANY_VALUES, self._start, limit=MAX_PLAIN_LINES))
         self._table = tables[0]
         roles = self._table.layout.roles
-        kind = TaskBundler if TASK in roles else FigureBundler
-        self._bundler = kind(self._table, vocabulary)
+        bundler_class = TaskBundler if TASK in roles else FigureBundler
+        self._bundler = bundler_class(self._table, vocabulary)
         self._owner_roles = [role for role in (UNIT, STAGE, BLOC) if role in roles]
         self._header_lines = [line for line in self.head.values if line <= self._table.header_end]
         # Rows may be wider than the header: Excel pads them all with blank cells if one is longer.
         lengths = [len(self.head.values[line]) for line in self._table.rows]
-        self._width = max(self._table.layout.width, mode(lengths or [0]))
+        usual_length = mode(lengths or [0])
+        self._width = max(self._table.layout.width, usual_length)
         self._unnamed_columns = set(range(1, self._width + 1)) - self._table.layout.read_columns
 
         # These are filled while the blocks are read.

@@ -1,7 +1,7 @@
 """Warn where a table gives a figure in another unit of measure than its measure's title, and it is not converted.
 
 A column `ĐVT` (unit of measure) may say `tạ` (100 kg) for the measure `Sản lượng (tấn)`, which is in tonnes.
-In this module, *unit* always means a unit of measure.
+In this module, *unit* always means a unit of measure. A *key* is a measure's id, perhaps with a period: `thu@h1`.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ OTHER_UNIT_THAN_TITLE = "W636"
 
 
 def check_other_units(table: Table, vocabulary: Vocabulary) -> Iterator[Diagnostic]:
-    """Yield one warning for each measure and each such unit."""
+    """Yield one warning for each measure and each unit that differs from its title's, at the first such row."""
     seen = set()
     for name, unit, position in _stated_units(table):
         if (name, unit) in seen:
