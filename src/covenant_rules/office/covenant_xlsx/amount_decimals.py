@@ -1,7 +1,8 @@
-"""The decimals of the amounts in tỷ đồng, ha or km that a workbook's sentences and slots bring into being.
+"""The setting `amount_decimals`: how many decimals a figure in tỷ đồng (billions), ha or km gets if nobody declared it.
 
-Those cells are read anew at every load, so the workbook itself must say how many decimals they mean.
-One that lacks the row was written when such amounts had two, and keeps its results.
+Such figures come from a workbook's typed rules and slots. Those cells are read anew at every load, so the workbook
+itself must say how many decimals they mean. One that lacks the row was written when such amounts had two, and keeps
+its results.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from covenant_rules.formula.units_of_measure import FINE_DECIMALS, USUAL_DECIMALS
+from covenant_rules.office.covenant_xlsx.cell_syntax import UNKNOWN_WORD
 from covenant_rules.office.rule_text.typed import scored_criteria
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 
@@ -25,18 +27,23 @@ def take_amount_decimals(values: dict[str, Any], at: Span | None) -> int:
     """
     stated = values.pop(AMOUNT_DECIMALS, str(USUAL_DECIMALS))
     if stated not in _ALLOWED:
-        raise SpecError(diagnostic("E216", at, word=stated, words=", ".join(_ALLOWED)))
+        raise SpecError(diagnostic(UNKNOWN_WORD, at, word=stated, words=", ".join(_ALLOWED)))
     return int(stated)
 
 
-def limit_new_indicators(values: dict[str, Any], declared: Mapping[str, Any], most: int) -> None:
-    """Give at *most* so many decimals to each indicator's figure that was not *declared* before rules were typed."""
+def limit_new_indicators(
+    values: dict[str, Any], declared: Mapping[str, Any], most_decimals: int
+) -> None:
+    """Lower three decimals to *most_decimals* in each indicator's measure that a typed rule has added or retitled.
+
+    *declared* are the measures as they were before the typed rules were applied.
+    """
     measures = values.get("measures") or {}
     for name in _indicator_figures(values.get("contents")):
         measure = measures.get(name, {})
         is_new = measure.get("title") != declared.get(name, {}).get("title")
         if is_new and measure.get("decimals") == str(FINE_DECIMALS):
-            measure["decimals"] = str(most)
+            measure["decimals"] = str(most_decimals)
 
 
 def _indicator_figures(nodes: object) -> Iterator[str]:

@@ -1,4 +1,7 @@
-"""Warnings for rows that an edit has left with figures that may be another row's."""
+"""Warnings for rows of criteria that an edit has left with figures that may be another row's.
+
+Whoever copies a row to make a new criterion also copies the ids of its measures. A criterion's *number* is its id.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,10 @@ OTHER_HEADING = "W983"
 def check_borrowed_figures(
     covenant: Mapping[str, Any], renumbering: Renumbering, locate: Callable[[PathKey], Span]
 ) -> Iterator[Diagnostic]:
-    """Warn of each new row that reads only the figures of an older one, and of each under a new heading."""
+    """Warn of each new row that reads only the figures of an older one.
+
+    Also warn of each row that only its heading tells from others of the same title, where that heading has changed.
+    """
     spans = {}
     figures = {}
     for path, criterion in criteria_with_paths(covenant.get("contents"), ("contents",)):
@@ -27,22 +33,25 @@ def check_borrowed_figures(
     titles = renumbering.titles
     older = [number for number in figures if number not in renumbering.new]
     for number in renumbering.new:
-        models = [other for other in older if figures[number] <= figures[other]]
-        if figures[number] and models:
+        original = next((other for other in older if figures[number] <= figures[other]), None)
+        if figures[number] and original is not None:
             yield diagnostic(
                 COPIED_ROW,
                 spans[number],
                 criterion=number,
                 title=titles[number],
-                other=models[0],
-                other_title=titles[models[0]],
+                other=original,
+                other_title=titles[original],
             )
     for number in renumbering.under_new_heading:
         yield diagnostic(OTHER_HEADING, spans[number], criterion=number, title=titles[number])
 
 
 def _figures_of(row: Mapping[str, Any]) -> set[str]:
-    """Return what a criterion or a line reads. A ready criterion stands for its sector's figures."""
+    """Return the ids of the measures that a criterion or a line reads, also through its lines.
+
+    A ready criterion (`use`) reads its sector's figures, so its name and its `from` together stand for those.
+    """
     figures: set[str] = set()
     if row.get("use"):
         figures.add(f"{row['use']} {row.get('from')}")

@@ -1,10 +1,13 @@
-"""What a cell of `covenant.xlsx` says: values in lines instead of YAML, and words instead of ids; see `worksheets`."""
+"""How a cell of `covenant.xlsx` holds a list or a mapping: in lines such as `>= 90: 5`, or else as YAML in brackets.
+
+The form depends on the cell's *key*: that of its column, or of its row among the general settings.
+*Facts* are what `awards.yaml` holds under `facts`, in *sections* such as `ballots` and `violations`; a cell tells them
+by unit. The words that stand for ids are defined in `cell_words`, and may be imported from here too.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
-from functools import cache
 from itertools import groupby
 from typing import Any
 
@@ -13,227 +16,54 @@ from attrs import evolve
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml
 from covenant_rules.files.tabular.values import canonical_number
-from covenant_rules.formula.quantity import Unit
-from covenant_rules.model.policy import Below
 from covenant_rules.model.values import Plain, Scalar
 from covenant_rules.office.covenant_xlsx import exclusions
+from covenant_rules.office.covenant_xlsx.cell_words import (
+    CORRECTS,
+    OWN_WORDS,
+    choice_words,
+    correction_in_words,
+    ids_to_words,
+    rename_values,
+    words_to_ids,
+)
+from covenant_rules.office.covenant_xlsx.phrases import count_from_words, earlier_award_from_words
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
-from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import Language, Text, id_of, word, words
-from covenant_rules.text.names import name_key
-from covenant_rules.text.stages import FINAL, usual_stage
+from covenant_rules.text.language import id_of, word
 
-CLOSED = (
-    "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
-    "ranked", "not_applicable", "quota.rounding", "quota.order", "quota.ties",
-    "slot.below", "slot.counted", "slot.steps_of", "slot.better", "slot.merge", "themed",
-)  # fmt: skip
-"""The keys of which only the choices may stand in a cell."""
+__all__ = [
+    "BY_UNIT", "CORRECTS", "LISTED", "NAMES", "UNKNOWN_WORD", "WRITTEN_TWICE", "cell_text", "cell_value",
+    "choice_words", "correction_in_words", "facts_from_lines", "facts_in_lines", "flatten_award_parts", "ids_to_words",
+    "rename_values", "to_plain_values", "unit_lines", "words_to_ids",
+]  # fmt: skip
+
+WRITTEN_TWICE = "E113"
+UNKNOWN_WORD = "E216"
+
 LISTED = ("when", "ranking.tie_breakers")
 """The keys whose cells hold a line for each entry of a list."""
 NAMES = ("merged_from", "registered", "member_of")
 """Those whose cells hold names with commas between them."""
 BY_UNIT = ("violations", "decided", *exclusions.SECTIONS)
 """The facts whose cells hold lines that begin with a unit; a unit may have several."""
-OWN_WORDS = (
-    "id",
-    "title.vi",
-    "title.en",
-    "title",
-    "source",
-    "note",
-    "because",
-    "authority",
-    "wording",
-    "documents",
-)
-SHALLOW = ("with", "from")  # below their keys stand names that people gave
-_COUNT = (
-    "present",
-    "written",
-    "spoilt",
-    "votes",
-    "stated",
-    "illustrative",
-    "source",
-)  # of a ballot
-_NO_CONDITION = ("-", "none", "không")
-_DECISION = ("class", "authority", "because")
-_REGISTERED = ("đăng ký", "theo đăng ký", "tự đăng ký", "đã đăng ký", "do đơn vị đăng ký")
-_TIE_BREAKERS = {
-    "points": r"điểm (?:của )?(?:nội dung|tiêu chí|mục|phần) (\S+)(?: cao hơn)?",
-    "bonus": "nhiều điểm (?:thưởng|cộng) hơn|điểm (?:thưởng|cộng) (?:cao|nhiều) hơn",
-    "penalty": "ít điểm trừ hơn|điểm trừ (?:ít|thấp) hơn",
-}
-_SHARE_KEYS = ("passes", "quorum/share", "non_leaders")
-_SHARES = (
-    ("(?:trên|quá|hơn) {}", ">"),
-    ("(?:từ|ít nhất|tối thiểu) {}(?: trở lên)?", ">="),
-    ("{} trở lên", ">="),
-)
-_PAPERS = r"([0-9]+)(?: ?/ ?([0-9]+))?(?: (?:phiếu|người|thành viên|đơn vị|votes?))?"
-_YEARS = re.compile(
-    r"(?P<award>.+?),? (?:0?(?P<running>[0-9]) năm (?:liền|liên tục|liên tiếp)"
-    r"|(?:0?(?P<times>[0-9]) lần )?trong 0?(?P<within>[0-9]) năm)"
-)
-_LINE = re.compile(r"(.+?)\s*:\s*(.+)")
-_BAND = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")  # what comes before the points may have a colon
-_LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")
-_BANDS = (
-    ("từ {} đến dưới {}", "{} ..< {}"),
-    ("trên {} đến dưới {}", "{} <..< {}"),
-    ("trên {} đến {}", "{} <.. {}"),
-    ("từ {} đến {}", "{} .. {}"),
-    ("từ {} trở lên", ">= {}"),
-    ("từ {} trở xuống", "<= {}"),
-    ("{} trở lên", ">= {}"),
-    ("{} trở xuống", "<= {}"),
-    ("dưới {}", "< {}"),
-    ("trên {}", "> {}"),
-)
-"""Bands as people say them, and as the files write them."""
-_SAID, _WRITTEN = r"([0-9.,]+)(?: ?%| điểm)?", r"([0-9]+(?:\.[0-9]{1,2})?)"
-CORRECTS = "corrects"
-_YAML = ("{", "[", '"', "'")
-
-
-@cache
-def choice_words(key: str) -> Mapping[str, Text]:
-    """Return the words for the ids that may stand under *key*.
-
-    >>> choice_words("ranking.ties")["shared"].vi
-    'đồng hạng'
-    """
-    if key in ("unit", "slot.unit"):
-        units = (one for one in Unit if one is not Unit.ANY)
-        return FrozenDict({str(one): word(f"ledger.unit_{one}") for one in units})
-    if key in ("withdrawal", "disqualification"):
-        return FrozenDict({str(choice): choice_words("awards")[choice] for choice in Below})
-    key = {
-        "compare": "ranking.precision",
-        "quota.rounding": "rounding.mode",
-        "link.rounding": "rounding.mode",
-        "ties": "quota.ties",
-        "slot.each": "slot.target",
-        "slot.per": "slot.target",
-        "slot.most": "slot.target",
-    }.get(key, key)
-    named = (name.rpartition(".") for name in words("choices"))
-    return FrozenDict({one: word(f"choices.{at}.{one}") for at, _, one in named if at == key})
-
-
-def ids_to_words(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
-    """Return *value* with words for its ids; *awards* says that the cell is about awards."""
-    if key == CORRECTS:
-        return value  # its words stand for a whole correction, not for a stage
-    names = {one: said.in_(language) for one, said in _known(key, awards=awards)}
-    bands = language == "vi" and (awards or key == "with.table")
-    return rename_values(
-        value, lambda text: names.get(text) or (band_in_words(text) if bands else text), key
-    )
-
-
-def correction_in_words(corrects: object) -> Text | None:
-    """Return the choice that says all of *corrects*, which is so where one usual stage corrects the final one."""
-    for stage, sentence in choice_words(CORRECTS).items():
-        if corrects == {stage: FINAL}:
-            return sentence
-    return None
-
-
-def words_to_ids(value: Any, key: str, *, awards: bool = False) -> Any:
-    """Return *value* with the ids for its words, of either language."""
-    known = [*_known(key, awards=awards, prefix="former."), *_known(key, awards=awards)]
-    ids = {
-        name_key(text): one
-        for one, said in known
-        for text in (said.vi, said.en)
-        if text != one or not awards  # `Any` may be somebody's id
-    }
-    if key == CORRECTS and isinstance(value, str):
-        stage = ids.get(name_key(value)) or usual_stage(value)
-        return value if stage is None else {stage: FINAL}
-    bands = awards or key == "with.table"
-    if key == "with":
-        ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
-    if key == "when_missing":  # as the covenant to sign says it
-        ids[name_key("không cộng, không trừ")] = "zero"
-    if key == "themed":
-        ids |= {name_key("yes"): "true", name_key("no"): "false"}
-    if key in ("merge", "slot.merge"):  # the column asks whether a figure adds up
-        ids |= dict.fromkeys(map(name_key, ("có", "yes")), "sum")
-    if key == "ranking.tie_breakers" and isinstance(value, list):
-        value = list(map(_tie_breaker, value))
-    if awards and isinstance(value, dict):
-        value = {
-            name: _share(inner) if ids.get(name_key(name), name) in _SHARE_KEYS else inner
-            for name, inner in value.items()
-        }
-    return rename_values(
-        value, lambda text: ids.get(name_key(text)) or (band(text) if bands else text), key
-    )
-
-
-def _tie_breaker(value: Any) -> Any:
-    """Return a tie-breaker that is said in Vietnamese as the files write it."""
-    for kind, pattern in _TIE_BREAKERS.items():
-        if match := re.fullmatch(pattern, str(value), re.IGNORECASE):
-            return {kind: match[1]} if match.groups() else kind
-    return value
-
-
-def _share(value: Any) -> Any:
-    """Return a share that is said in Vietnamese as the files write it.
-
-    >>> _share("trên 50%"), _share("từ 2/3 trở lên"), _share("quá nửa")
-    ('> 50%', '>= 2/3', '> 1/2')
-    """
-    text = re.sub("(một )?nửa|bán", "1/2", str(value).lower()).replace(",", ".")
-    for pattern, sign in _SHARES:
-        if match := re.fullmatch(pattern.format("([0-9.]+ ?%|[0-9]+/[0-9]+)"), text):
-            return f"{sign} {match[1]}"
-    return value
-
-
-def _counted(value: Any, present: object) -> Any:
-    """Return the number in `3 phiếu`, or in `6/9` where nine are present."""
-    match = re.fullmatch(_PAPERS, str(value), re.IGNORECASE)
-    return match[1] if match and match[2] in (None, present) else value
-
-
-def _known(key: str, *, awards: bool, prefix: str = "") -> list[tuple[str, Text]]:
-    """Return ids and words, those of the key itself last."""
-    if key in OWN_WORDS:
-        return []
-    return [
-        *(choice_words(prefix + "awards").items() if awards else ()),
-        *choice_words(prefix + key).items(),
-    ]
-
-
-def rename_values(value: Any, name_of: Callable[[str], str], key: str = "") -> Any:
-    """Return *value* with other names, but for what people wrote in words of their own."""
-    if isinstance(value, str):
-        return name_of(value)
-    if isinstance(value, list):
-        return [rename_values(one, name_of, key) for one in value]
-    if not isinstance(value, dict):
-        return value
-    found = {}
-    for name, one in value.items():
-        named = name_of(name)
-        kept = named in OWN_WORDS or (key in SHALLOW and not isinstance(one, str))
-        found[named] = one if kept else rename_values(one, name_of, key)
-    return found
+# The keys of a ballot's result. Any other line in its cell is the votes of a unit.
+_BALLOT_KEYS = ("present", "written", "spoilt", "votes", "stated", "illustrative", "source")
+_NO_CONDITION = ("-", "none", "không")  # `không` is “no”
+_DECISION_PARTS = ("class", "authority", "because")
+_LINE = re.compile(r"(.+?)\s*:\s*(.+)")  # `each: 0,5`
+# `Mức 1: tốt: 5` (level 1: good): what comes before the points may have a colon.
+_TABLE_LINE = re.compile(r"(.+?)\s*:\s*([^:]+|[{\[].+)")
+_UNQUOTED_LIMIT = re.compile(r"(:\s*)([<>][^,}\]]*)")  # in `{is: >= 85}`
+_YAML_STARTS = ("{", "[", '"', "'")
 
 
 def to_plain_values(value: Plain) -> Any:
-    """Return what was read as mappings, lists and text."""
+    """Return parsed YAML as mappings, lists and text, without the places of its values."""
     if isinstance(value, Scalar):
         return None if value.is_null else value.text
     if isinstance(value, list):
-        return [to_plain_values(one) for one in value]
-    return {key: to_plain_values(one) for key, one in value.items()}
+        return [to_plain_values(inner) for inner in value]
+    return {key: to_plain_values(inner) for key, inner in value.items()}
 
 
 def cell_text(value: object, key: str = "") -> str:
@@ -244,39 +74,31 @@ def cell_text(value: object, key: str = "") -> str:
     """
     lines = ""
     if isinstance(value, dict):
-        lines = "\n".join(f"{name}: {_inline(one)}" for name, one in value.items())
+        lines = "\n".join(f"{name}: {_on_one_line(inner)}" for name, inner in value.items())
     elif isinstance(value, list) and key in LISTED:
         lines = "\n".join(map(_nested_text, value))
     elif isinstance(value, list) and key in NAMES:
         lines = ", ".join(value)
-    return lines if lines and _reads_as(lines, value, key) else _inline(value)
+    return lines if lines and _reads_back_as(lines, value, key) else _on_one_line(value)
 
 
 def _nested_text(value: object) -> str:
+    """Return an entry of a list as a line: `{"not": {"award": "flag"}}` is `not: award: flag`."""
     if isinstance(value, dict) and len(value) == 1:
-        return "".join(f"{name}: {_nested_text(one)}" for name, one in value.items())
-    return _inline(value)
+        ((name, inner),) = value.items()
+        return f"{name}: {_nested_text(inner)}"
+    return _on_one_line(value)
 
 
-def _nested(line: str, at: Span) -> Any:
-    """Return what a line says, such as `not: award: flag`."""
-    parts = None if line.startswith(_YAML) else _LINE.fullmatch(line)
-    if (
-        parts
-        and words_to_ids(parts[1], "when", awards=True) == "earlier"
-        and (years := _YEARS.fullmatch(parts[2]))
-    ):
-        return {"earlier": {key: text for key, text in years.groupdict().items() if text}}
-    return cell_value(line, at) if parts is None else {parts[1]: _nested(parts[2], at)}
-
-
-def _inline(value: object) -> str:
-    if isinstance(value, str) and value and _reads_as(value, value):
+def _on_one_line(value: object) -> str:
+    """Return a text as it is, if it would be read back the same; anything else as one line of YAML."""
+    if isinstance(value, str) and value and _reads_back_as(value, value):
         return value
-    return to_yaml_text([value], flow=True).strip()[1:-1]
+    as_list = to_yaml_text([value], flow=True).strip()
+    return as_list[1:-1]  # without the brackets of the list
 
 
-def _reads_as(text: str, value: object, key: str = "") -> bool:
+def _reads_back_as(text: str, value: object, key: str = "") -> bool:
     try:
         return text == text.strip() and cell_value(text, Span("", 1, 1), key) == value
     except SpecError:
@@ -284,109 +106,110 @@ def _reads_as(text: str, value: object, key: str = "") -> bool:
 
 
 def cell_value(text: str, at: Span, key: str = "") -> Any:
-    """Return what the text of a structured cell says; see `cell_text`.
+    """Return the list or mapping that a cell holds, or its text if that is neither; the reverse of `cell_text`.
 
     Raises:
         SpecError: it is YAML with a mistake, or has a line twice.
     """
-    if text.startswith(_YAML):
-        return _in_brackets(text, at)
-    if text in (word("worksheets.nothing").vi, word("worksheets.nothing").en):
+    if text.startswith(_YAML_STARTS):  # `{each: 0.5}`
+        return _parse_inline_yaml(text, at)
+    nothing = word("worksheets.nothing")
+    if text in (nothing.vi, nothing.en):  # `không có` (none at all)
         return []
     if key == "when" and text.casefold() in _NO_CONDITION:
         return []
-    if key in NAMES:
-        return _names(text)
+    if key in NAMES:  # `An Bình, Hòa Lợi`
+        return _split_names(text)
     lines = [line.strip() for line in text.split("\n") if line.strip()]
-    if key in LISTED:
-        return [_nested(line, at) for line in lines]
-    found: dict[str, Any] = {}
+    if key in LISTED:  # `rank: 1` on one line, `not: award: flag` on the next
+        return [_nested_value(line, at) for line in lines]
+    line_pattern = _TABLE_LINE if key in ("with.levels", "with.table") else _LINE
+    mapping: dict[str, Any] = {}
     for line in lines:
-        parts = (_BAND if key in ("with.levels", "with.table") else _LINE).fullmatch(line)
-        if parts is None:
+        match = line_pattern.fullmatch(line)
+        if match is None:
             return text
-        name, value = parts.groups()
-        if name in found:
-            raise SpecError(diagnostic("E113", at, key=name))
-        found[name] = _after_colon(value, at)
-    return found
+        name, value = match.groups()
+        if name in mapping:
+            raise SpecError(diagnostic(WRITTEN_TWICE, at, key=name))
+        mapping[name] = _value_after_colon(value, at)
+    return mapping
+
+
+def _nested_value(line: str, at: Span) -> Any:
+    """Return the entry of a list that a line states: `not: award: flag` is `{"not": {"award": "flag"}}`."""
+    match = None if line.startswith(_YAML_STARTS) else _LINE.fullmatch(line)
+    if match is None:
+        return cell_value(line, at)
+    name, rest = match.groups()
+    # `earlier: Cờ thi đua 2 năm liền` (the emulation flag, 2 years running)
+    is_earlier = words_to_ids(name, "when", awards=True) == "earlier"
+    if is_earlier and (settings := earlier_award_from_words(rest)):
+        return {"earlier": settings}
+    return {name: _nested_value(rest, at)}
 
 
 def unit_lines(text: str, at: Span) -> list[dict[str, Any]]:
     """Return each line `unit: words` of a cell as a mapping of its own; none if the cell holds anything else."""
-    if text.startswith(_YAML):
+    if text.startswith(_YAML_STARTS):
         return []
-    lines = [_LINE.fullmatch(line.strip()) for line in text.split("\n") if line.strip()]
-    if not all(lines):
+    matches = [_LINE.fullmatch(line.strip()) for line in text.split("\n") if line.strip()]
+    if not all(matches):
         return []
-    return [{line[1]: _after_colon(line[2], at)} for line in lines if line]
+    pairs = [match.groups() for match in matches if match]
+    return [{unit: _value_after_colon(words, at)} for unit, words in pairs]
 
 
-def _after_colon(text: str, at: Span) -> Any:
-    return cell_value(text, at) if text.startswith(_YAML) else canonical_number(text)
+def _value_after_colon(text: str, at: Span) -> Any:
+    return cell_value(text, at) if text.startswith(_YAML_STARTS) else canonical_number(text)
 
 
-def _names(text: str) -> list[str]:
+def _split_names(text: str) -> list[str]:
     nothing = word("worksheets.nothing")
     names = map(str.strip, re.split("[,;\n]", text))
     return [name for name in names if name not in ("", nothing.vi, nothing.en)]
 
 
-def _in_brackets(text: str, at: Span) -> Any:
-    """Return what YAML says; people leave out the quotes that a limit needs there, as in `{is: >= 85}`."""
-    for written_as in (text, _LIMIT.sub(r'\1"\2"', text)):
+def _parse_inline_yaml(text: str, at: Span) -> Any:
+    """Return the values of YAML in a cell; people leave out the quotes that a limit needs, as in `{is: >= 85}`."""
+    with_quotes = _UNQUOTED_LIMIT.sub(r'\1"\2"', text)
+    for attempt in (text, with_quotes):
         try:
-            return to_plain_values(parse_yaml(written_as, at.file).value)
+            return to_plain_values(parse_yaml(attempt, at.file).value)
         except SpecError as error:
-            found = error.diagnostics
-    raise SpecError([evolve(one, span=at, related=()) for one in found])
-
-
-def band(text: str) -> str:
-    """Return the band that *text* tells in Vietnamese as the files write it; any other text as it is.
-
-    >>> band("từ 70 đến dưới 90"), band("89,5 điểm trở lên")
-    ('70 ..< 90', '>= 89.5')
-    """
-    for said, written_as in _BANDS:
-        if found := re.fullmatch(said.replace("{}", _SAID), text, re.IGNORECASE):
-            return written_as.format(*map(canonical_number, found.groups()))
-    return text
-
-
-def band_in_words(text: str) -> str:
-    """Return the band that *text* writes as people say it; any other text as it is.
-
-    >>> band_in_words("70 ..< 89.5")
-    'từ 70 đến dưới 89,5'
-    """
-    for said, written_as in _BANDS:
-        pattern = re.escape(written_as).replace(r"\{\}", _WRITTEN)
-        if found := re.fullmatch(pattern, text):
-            return said.format(*(limit.replace(".", ",") for limit in found.groups()))
-    return text
+            problems = error.diagnostics
+    raise SpecError([evolve(problem, span=at, related=()) for problem in problems])
 
 
 def facts_in_lines(section: str, value: Any) -> Any:
-    """Return facts as a cell tells them, by unit: how many votes it has, or what it did."""
-    if section == "ballots" and not {*value.get("votes", ())} & {*_COUNT}:
-        return {key: one for key, one in value.items() if key != "votes"} | value.get("votes", {})
+    """Return facts as a cell tells them, by unit; or unchanged, where lines would not read back the same.
+
+    >>> facts_in_lines("ballots", {"present": "9", "votes": {"an-binh": "6"}})
+    {'present': '9', 'an-binh': '6'}
+    >>> facts_in_lines("violations", [{"unit": "hoa-loi", "kind": "fraud"}])
+    {'hoa-loi': 'fraud'}
+    """
+    if section == "ballots":
+        votes = value.get("votes", {})
+        if set(votes).isdisjoint(_BALLOT_KEYS):  # no unit is called like a key of the ballot
+            return {key: inner for key, inner in value.items() if key != "votes"} | votes
     if section not in BY_UNIT or not value or not isinstance(value, list):
         return value
     lines = _lines_by_unit(section, value)
-    has_only_kinds = all(entry.keys() == {"unit", "kind"} for entry in value)
+    are_bare_violations = all(entry.keys() == {"unit", "kind"} for entry in value)
     read_back = [entry for line in lines for entry in facts_from_lines(section, line)]
-    if not has_only_kinds and read_back != value:
+    if not are_bare_violations and read_back != value:
         return value
     by_unit = {unit: words for line in lines for unit, words in line.items()}
     if len(by_unit) == len(lines):
         return by_unit
-    text = "\n".join(map(cell_text, lines))  # no mapping holds a unit twice
+    # Some unit has several lines, which no mapping can hold.
+    text = "\n".join(map(cell_text, lines))
     return text if unit_lines(text, Span("", 1, 1)) == lines else value
 
 
 def _lines_by_unit(section: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return a line for each of *entries*; the violations of a unit share one."""
+    """Return a line `{unit: words}` for each of *entries*; the violations of a unit share one."""
     if section == "violations":
         return [
             {unit: "; ".join(entry.get("note") or entry["kind"] for entry in violations)}
@@ -401,35 +224,51 @@ def _lines_by_unit(section: str, entries: list[dict[str, Any]]) -> list[dict[str
 
 
 def facts_from_lines(section: str, value: Any) -> Any:
-    """Return facts as `awards.yaml` has them; the words for a violation are a note beside its id."""
-    if section == "ballots" and isinstance(value, dict):
-        present = _counted(value.get("present"), None)
-        value = {
-            key: inner if key in OWN_WORDS else _counted(inner, present)
-            for key, inner in value.items()
-        }
-        count = {key: one for key, one in value.items() if key in _COUNT}
-        votes = {key: one for key, one in value.items() if key not in _COUNT}
-        keyed_votes = count.get("votes", {})
-        if not votes or not isinstance(keyed_votes, dict):  # the loader refuses any other shape
-            return count
-        return {**count, "votes": {**keyed_votes, **votes}}
-    if section in ("groups", "proposed") and isinstance(value, dict):
+    """Return a *section* of facts as `awards.yaml` has it, from the lines of its cell as a mapping."""
+    if not isinstance(value, dict):  # such as a list in brackets, which is written as in the file
+        return value
+    if section == "ballots":  # `An Bình: 6 phiếu` (6 votes)
+        return _ballot_result(value)
+    if section in ("groups", "proposed"):  # `flag: An Bình, Hòa Lợi`
         return {
-            name: _names(members) if isinstance(members, str) else members
+            name: _split_names(members) if isinstance(members, str) else members
             for name, members in value.items()
         }
-    if section in exclusions.SECTIONS:
+    if section in exclusions.SECTIONS:  # `An Bình: flag; it won last year`
         return exclusions.exclusions_from_lines(value)
-    if section == "decided" and isinstance(value, dict):
+    if section == "decided":  # `An Bình: good; the council; a flood`
         return [{"unit": unit, **_decision(entry)} for unit, entry in value.items()]
-    if section == "violations" and isinstance(value, dict):
+    if section == "violations":  # `Hòa Lợi: fraud; late report`
         return [entry for unit, kinds in value.items() for entry in _violations(unit, kinds)]
     return value
 
 
+def _ballot_result(lines: dict[str, Any]) -> dict[str, Any]:
+    """Return the result of a ballot, with the lines of units gathered under `votes`.
+
+    >>> _ballot_result({"present": "9 người", "An Bình": "6/9"})
+    {'present': '9', 'votes': {'An Bình': '6'}}
+    """
+    present = count_from_words(lines.get("present"), None)
+    counts = {
+        key: words if key in OWN_WORDS else count_from_words(words, present)
+        for key, words in lines.items()
+    }
+    result = {key: count for key, count in counts.items() if key in _BALLOT_KEYS}
+    votes_in_lines = {key: count for key, count in counts.items() if key not in _BALLOT_KEYS}
+    votes_under_key = result.get("votes", {})
+    # The loader refuses `votes` of any other shape.
+    if not votes_in_lines or not isinstance(votes_under_key, dict):
+        return result
+    return {**result, "votes": {**votes_under_key, **votes_in_lines}}
+
+
 def _violations(unit: str, kinds: object) -> list[dict[str, Any]]:
-    """Return an entry for each violation that the line of *unit* names."""
+    """Return an entry for each violation in the line of *unit*; words that are no id are kept as a note.
+
+    >>> _violations("hoa-loi", "Late report")
+    [{'unit': 'hoa-loi', 'kind': 'late-report', 'note': 'Late report'}]
+    """
     if not isinstance(kinds, str):  # brackets, which the loader refuses at the cell
         return [{"unit": unit, "kind": kinds}]
     entries = []
@@ -445,17 +284,25 @@ def _decision(entry: object) -> dict[str, Any]:
     """Return a decided class that is written as `class; authority; reason`, or with its keys."""
     if isinstance(entry, dict):
         return entry
-    return dict(zip(_DECISION, map(str.strip, str(entry).split(";", 2)), strict=False))
+    parts = [part.strip() for part in str(entry).split(";", 2)]
+    return dict(zip(_DECISION_PARTS, parts, strict=False))
 
 
 def flatten_award_parts(body: Any) -> Any:
-    """Return the rest of a row about awards with lines of their own for parts such as `quorum/share`."""
+    """Return the further settings of an award's row, with nested ones on lines of their own where those have words.
+
+    >>> flatten_award_parts({"quorum": {"share": ">= 2/3"}})
+    {'quorum/share': '>= 2/3'}
+    """
     if not isinstance(body, dict):
         return body
-    found: dict[str, Any] = {}
+    flat: dict[str, Any] = {}
     for key, value in body.items():
-        inner = (
-            {f"{key}/{name}": one for name, one in value.items()} if isinstance(value, dict) else {}
-        )
-        found |= inner if inner and {*inner} <= {*choice_words("awards")} else {key: value}
-    return found
+        parts = {}
+        if isinstance(value, dict):
+            parts = {f"{key}/{name}": part for name, part in value.items()}
+        if parts and set(parts) <= set(choice_words("awards")):
+            flat |= parts
+        else:
+            flat[key] = value
+    return flat

@@ -1,4 +1,7 @@
-"""A decision is typed as `unit: name; authority; reason`, where the name is that of a class or of an award."""
+"""Tell a decided award from a decided class, which are typed alike: `unit: name; authority; reason`.
+
+The cell is first read as if each name were a class. The *policy* is the content of `awards.yaml`.
+"""
 
 from __future__ import annotations
 
@@ -20,18 +23,20 @@ def mark_decided_awards(policy: dict[str, Any]) -> None:
         if not isinstance(decision, dict) or "award" in decision or "class" not in decision:
             continue
         name = str(decision["class"])
-        if not classes.matches(name) and (awards.matches(name) or not policy.get("classes")):
+        # Where there are no classes at all, even an unknown name can only mean an award.
+        may_be_award = awards.matches(name) or not policy.get("classes")
+        if may_be_award and not classes.matches(name):
             decision["award"] = decision.pop("class")
 
 
-def names_of(rules: Iterable[Mapping[str, Any]], key: str = "id") -> UnitNames:
-    """Return the index of the titles of rows, whose ids stand under *key*."""
+def names_of(rows: Iterable[Mapping[str, Any]], key: str = "id") -> UnitNames:
+    """Return an index that finds classes, awards or units by their titles; their ids stand under *key*."""
     titles = {}
-    for rule in rules:
-        name = str(rule.get(key, ""))
-        title = rule.get("title", name)
+    for row in rows:
+        row_id = str(row.get(key, ""))
+        title = row.get("title", row_id)
         if isinstance(title, dict):
-            titles[name] = Text(vi=str(title.get("vi", name)), en=str(title.get("en", name)))
+            titles[row_id] = Text(vi=str(title.get("vi", row_id)), en=str(title.get("en", row_id)))
         else:
-            titles[name] = Text.same(str(title))
+            titles[row_id] = Text.same(str(title))
     return UnitNames(titles)

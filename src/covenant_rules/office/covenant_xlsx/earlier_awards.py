@@ -1,4 +1,7 @@
-"""The cell of General for the present officers and other earlier awards: `unit: office or award; year`."""
+"""The cell on the worksheet General for the present officers and other earlier awards: `unit: office or award; year`.
+
+An example is `An Bình: Cờ thi đua; 2025` (emulation flag). The *policy* is the content of `awards.yaml`.
+"""
 
 from __future__ import annotations
 
@@ -63,14 +66,14 @@ def _fits_a_line(entry: Mapping[str, str]) -> bool:
 
 
 def _award_id(name: str, policy: Mapping[str, Any]) -> str | None:
-    """Return the id of the class, award or office that *name* means; an office may have any term."""
+    """Return the id of the class, award or office that *name* means; None unless exactly one fits."""
     if IDENTIFIER.fullmatch(name) and is_earlier_id(name):
         return name
     elections = policy.get("elections", ())
-    ids = names_of([*policy.get("classes", ()), *policy.get("awards", ()), *elections]).matches(
-        name
-    )
+    titles = names_of([*policy.get("classes", ()), *policy.get("awards", ()), *elections])
+    ids = titles.matches(name)
     if not ids:
+        # An office may have any term: `Khối trưởng` (head of the bloc) finds `Khối trưởng năm 2027`.
         offices = {key: without_term(title) for key, title in names_of(elections).titles.items()}
         ids = UnitNames(offices).matches(without_term(Text.same(name)).vi)
     return ids[0] if len(ids) == 1 else None

@@ -1,4 +1,8 @@
-"""The cells of General that say who declines an award or is disqualified: `unit: award; reason`."""
+"""The cells on the worksheet General that say who declines an award or is disqualified: `unit: award; reason`.
+
+In the *policy*, which is the content of `awards.yaml`, such an *entry* has the keys `unit`, `from` (the award; left
+out for all awards) and `because`.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from covenant_rules.text.language import id_of
 
 SECTIONS = ("withdrawn", "disqualified")
 INCOMPLETE = "E691"
-EVERY_AWARD = (ALL, "all-of", "tat-ca")
+EVERY_AWARD = (ALL, "all-of", "tat-ca")  # the ids of `all`, `all of` and `tất cả` (all)
 
 
 def is_every_award(words: str) -> bool:
@@ -25,10 +29,12 @@ def exclusion_line(entry: Mapping[str, Any]) -> dict[str, str]:
     return {entry["unit"]: f"{entry.get('from', ALL)}; {entry['because']}"}
 
 
-def exclusions_from_lines(lines: Any) -> Any:
-    """Return the entries that *lines* state by unit. A line without a semicolon is left without its reason."""
-    if not isinstance(lines, dict):  # a list, as in `awards.yaml`
-        return lines
+def exclusions_from_lines(lines: Mapping[str, Any]) -> list[dict[str, str]]:
+    """Return the entries that *lines* state by unit. A line without a semicolon is left without its reason.
+
+    >>> exclusions_from_lines({"An Bình": "flag; it won last year", "Hòa Lợi": "all; fraud"})
+    [{'unit': 'An Bình', 'from': 'flag', 'because': 'it won last year'}, {'unit': 'Hòa Lợi', 'because': 'fraud'}]
+    """
     entries = []
     for unit, line in lines.items():
         award, _, reason = map(str.strip, str(line).partition(";"))
@@ -60,6 +66,7 @@ def complete_exclusions(
                 continue
             text = str(entry.get("from", "")) if isinstance(entry, dict) else ""
             if section == "disqualified" and text and not _names_an_award(text, policy):
+                # In `Hòa Lợi: fraud`, the reason was read as the award.
                 entry["because"] = entry.pop("from")
             else:
                 yield diagnostic(INCOMPLETE, cells.get(("awards", "facts", section)))
@@ -67,11 +74,12 @@ def complete_exclusions(
 
 
 def _names_an_award(text: str, policy: Mapping[str, Any]) -> bool:
-    """Say whether *text* has the id of an award, or the first word of its title, such as “Cờ”."""
+    """Say whether *text* has the id of an award, or the first word of its title, such as “Cờ” (flag)."""
     words = set(text.casefold().replace(",", " ").split())
     for award in (*policy.get("awards", ()), *policy.get("elections", ())):
         title = award.get("title", {})
         titles = title.values() if isinstance(title, dict) else [title]
-        if any(str(name).casefold().partition(" ")[0] in words for name in (award["id"], *titles)):
+        first_words = {str(name).casefold().partition(" ")[0] for name in (award["id"], *titles)}
+        if first_words & words:
             return True
     return False

@@ -1,4 +1,8 @@
-"""The warning for a second entry on a line of General, which is read as the reason of the first.
+"""The warning for a second entry on one line of the worksheet General, which is read as the reason of the first.
+
+An *entry* is a violation, a decision, a withdrawal or a disqualification, and the *section* of the facts says which.
+It is typed like `An Bình: flag; it won last year`, and read into `unit`, `from` (the award) and `because`.
+A decision has its `authority` before the reason.
 
 Enter leaves a cell in Excel, so people go on typing in the same line. A reason may name anybody, and stored
 workbooks keep their meaning, so such a line is never split.
@@ -21,7 +25,7 @@ from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
 from covenant_rules.text.unit_names import UnitNames
 
 JOINED_ENTRY = "W994"
-_BEFORE_NAME = re.compile(r"^|[;,.]")
+_BEFORE_NAME = re.compile(r"^|[;,.]")  # the start, or the semicolon of `late report; Hòa Lợi`
 
 Entry = Mapping[str, Any]
 
@@ -44,10 +48,9 @@ def check_joined_entries(
         cell = cells.get(("awards", "facts", section))
         for entry in _lines(section, _entries(facts.get(section))):
             owner = names.title(str(entry.get("unit")))
-            for words in (
-                *names.further_award(section, entry),
-                *names.further_units(section, entry),
-            ):
+            awards_inside = names.further_award(section, entry)
+            units_inside = names.further_units(section, entry)
+            for words in (*awards_inside, *units_inside):
                 yield diagnostic(JOINED_ENTRY, cell, words=words, unit=owner)
 
 
@@ -82,18 +85,20 @@ class _Names:
         return unit if title is None else title.vi
 
     def further_award(self, section: str, entry: Entry) -> Iterator[str]:
-        """Yield the title of another award, if it stands where the words after the entry's award begin."""
-        if section == "decided":
+        """Yield the title of another award, if it stands right after the entry's own."""
+        if section == "decided":  # `An Bình: good; flag; the council`
             title = _first_part(entry.get("authority", ""))
             if self.classes_and_awards.matches(title):
                 yield title
-        elif "from" in entry:  # an entry for all awards has lost none
+        elif "from" in entry:  # `An Bình: flag; certificate; it won last year`
+            # An entry for all awards has no `from`, and loses none by naming one more.
             title = _first_part(entry.get("because", ""))
-            if self.awards.matches(title) not in ((), self.awards.matches(str(entry["from"]))):
+            named_awards = self.awards.matches(title)
+            if named_awards and named_awards != self.awards.matches(str(entry["from"])):
                 yield title
 
     def further_units(self, section: str, entry: Entry) -> Iterator[str]:
-        """Yield each name of a unit that stands before a colon in the words of *entry*."""
+        """Yield each unit that stands before a colon in the words of *entry*, as in `late report; Hòa Lợi: fraud`."""
         owner = self.units.matches(str(entry.get("unit")))
         words = "; ".join(
             str(entry[key]) for key in ("from", "authority", "because") if key in entry
@@ -105,7 +110,8 @@ class _Names:
             # A decision's reason may list votes by unit, and any reason may quote its own unit.
             may_be_reason = section == "decided" or self.units.matches(name) == owner
             title = _first_part(after)
-            if not may_be_reason or self.classes_and_awards.matches(title) or is_every_award(title):
+            is_followed_by_award = self.classes_and_awards.matches(title) or is_every_award(title)
+            if is_followed_by_award or not may_be_reason:
                 yield name
 
     def _unit_at_end(self, text: str) -> str | None:

@@ -1,4 +1,8 @@
-"""The columns of post and groups on the worksheet of units, in which people write names for ids."""
+"""The columns of post and groups on the worksheet of units, in which people write names for ids.
+
+A unit's *post* is its office in the bloc, and may differ by period. A *group* is a named list of units that awards
+refer to. It stands under `facts.groups` in the *policy*, which is the content of `awards.yaml`.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ MEMBER_OF = "member_of"
 
 def resolve_post(post: Any, covenant: Mapping[str, Any]) -> Any:
     """Return *post* with the ids of posts and periods; what is unknown is left for the loader to report."""
-    if isinstance(post, dict):
+    if isinstance(post, dict):  # a line `period: post` for each period
         return {
             _period_id(period, covenant): resolve_post(name, covenant)
             for period, name in post.items()
@@ -21,6 +25,7 @@ def resolve_post(post: Any, covenant: Mapping[str, Any]) -> Any:
 
 
 def _period_id(name: str, covenant: Mapping[str, Any]) -> str:
+    """Return the id of the period whose title is *name*, in any language; else *name* itself."""
     for period in covenant.get("periods") or ():
         title = period.get("title") if isinstance(period, dict) else None
         titles = title.values() if isinstance(title, dict) else [title]
@@ -30,7 +35,11 @@ def _period_id(name: str, covenant: Mapping[str, Any]) -> str:
 
 
 def _spelt_as(name: str, known: Iterable[Any]) -> str:
-    """Return the one of *known* that is *name* in another case, or the id made from it."""
+    """Return *name* as *known* spells it, in another case or as an id; unchanged unless exactly one fits.
+
+    >>> _spelt_as("Khối trưởng", ["khoi-truong", "khoi-pho"])
+    'khoi-truong'
+    """
     alike = [
         str(other) for other in known if str(other).casefold() in (name.casefold(), id_of(name))
     ]
@@ -55,7 +64,10 @@ def join_groups(unit: dict[str, Any], policy: dict[str, Any], id_for: Callable[[
 
 
 def move_groups_to_rows(groups: dict[str, list[str]], rows: Sequence[dict[str, Any]]) -> None:
-    """Write each group into the rows of its units, where that reads back as the same list."""
+    """Move each group's members into the *rows* of those units, where that reads back as the same list.
+
+    The group itself stays, empty.
+    """
     for name, members in groups.items():
         ids = set(members)
         own_rows = [row for row in rows if row["id"] in ids]

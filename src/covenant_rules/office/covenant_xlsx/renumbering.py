@@ -1,6 +1,8 @@
-"""Which criteria have changed their numbers since a workbook was written.
+"""Which criteria have changed their numbers (their ids) since a workbook was written.
 
-The hidden keys on Review describe the edition that was written, and the worksheet Criteria holds today's.
+The hidden keys of the rows on the worksheet Review describe the criteria *then*, as they were written; they hold only
+hashes of titles, words and rules. The worksheet Criteria holds them *now*.
+*Pairs* give today's number for each former one.
 """
 
 from __future__ import annotations
@@ -47,23 +49,27 @@ class Renumbering:
 
 @frozen
 class _Traits:
-    """The hashes by which a criterion is known without its number."""
+    """The hashes by which a criterion is known without its number.
+
+    *fingerprint* is `WORDS-RULE`, without the standard points. *above* are the titles of its content and headings.
+    """
 
     title: str
-    lines: str
+    fingerprint: str
     above: tuple[str, ...]
     has_measures: bool = True
 
     @property
     def words(self) -> str:
-        return self.lines.partition("-")[0]
+        return self.fingerprint.partition("-")[0]
 
     @property
     def rule(self) -> str:
-        return self.lines.partition("-")[2]
+        return self.fingerprint.partition("-")[2]
 
     @property
     def descriptions(self) -> Iterator[Description]:
+        """The ways to recognise the criterion, the most exact first."""
         yield (self.words, self.rule, *self.above)
         yield (self.words, self.rule)
         yield (self.title,)
@@ -72,6 +78,7 @@ class _Traits:
 
     @property
     def place(self) -> list[Description]:
+        """The ways to recognise the criterion by its title and the titles above it alone."""
         content, *headings = self.above or ("",)
         return place_descriptions(self.title, headings, content)
 
@@ -79,36 +86,32 @@ class _Traits:
 def find_renumbering(rows: Sequence[ReviewRow], covenant: Values) -> Renumbering:
     """Pair the *rows* of Review with the criteria of *covenant*, before any row is applied."""
     criteria = {}
-    headings = {}
+    heading_titles = {}
     now = {}
     nodes = list(_nodes(covenant.get("contents") or (), ()))
     for node, above in nodes:
         number = str(node.get("id"))
-        if "criteria" in node:
-            headings[number] = title_of(node)
-            continue
-        criteria[number] = node
-        has_measures = bool(measures_used_by(node, covenant.get("measures") or {}))
-        title = text_hash(title_of(node))
-        now[number] = _Traits(
-            title, lines_fingerprint(node), tuple(map(text_hash, above)), has_measures
-        )
-    if undone("renumbering-is-followed"):
+        if "criteria" in node:  # a content or a heading
+            heading_titles[number] = title_of(node)
+        else:
+            criteria[number] = node
+            now[number] = _traits_now(node, above, covenant.get("measures") or {})
+    if undone("renumbering-is-followed"):  # to compute as an earlier release did
         return Renumbering(list(_by_number(rows, criteria)))
 
-    named = _named_rows(rows)
-    then = {name: _traits_of(row) for name, row in named.items() if row.key}
-    pairs, unsure = _pair_criteria(then, now)
+    rows_by_number = _rows_by_number(rows)
+    then = {number: _traits_then(row) for number, row in rows_by_number.items() if row.key}
+    pairs, uncertain = _pair_criteria(then, now)
     titles = _distinct_titles(nodes)
-    moved = {number: {"title": titles[number]} for number in unsure}
-    moved |= _changed_hands(pairs, titles)
-    moved |= _changed_hands(_pair_headings(rows, headings), titles)
-    kept = set(pairs.values()) - set(unsure)
+    moved = {number: {"title": titles[number]} for number in uncertain}
+    moved |= _moved_numbers(pairs, titles)
+    moved |= _moved_numbers(_pair_headings(rows, heading_titles), titles)
+    recognised = set(pairs.values()) - set(uncertain)
     return Renumbering(
-        rows=[(row, pairs.get(name)) for name, row in named.items()],
+        rows=[(row, pairs.get(number)) for number, row in rows_by_number.items()],
         moved=moved,
         titles=titles,
-        new=[number for number in now if number not in kept],
+        new=[number for number in now if number not in recognised],
         under_new_heading=_under_new_heading(then, now, pairs),
     )
 
@@ -145,15 +148,15 @@ def _distinct_titles(nodes: Sequence[tuple[Values, tuple[str, ...]]]) -> dict[st
     return titles
 
 
-def _named_rows(rows: Sequence[ReviewRow]) -> dict[str, ReviewRow]:
-    """Return the rows by their numbers. A copy of a row, or one without a key, gets a name that is no id."""
-    named = {}
+def _rows_by_number(rows: Sequence[ReviewRow]) -> dict[str, ReviewRow]:
+    """Return the rows by their former numbers. A copy of a row, or one without a key, gets a name like `#3`."""
+    by_number = {}
     for position, row in enumerate(rows):
-        name = row.key.get("id")
-        if name is None or name in named:
-            name = f"#{position}"
-        named[name] = row
-    return named
+        number = row.key.get("id")
+        if number is None or number in by_number:
+            number = f"#{position}"
+        by_number[number] = row
+    return by_number
 
 
 def _headings_of(row: ReviewRow) -> dict[str, str]:
@@ -164,43 +167,59 @@ def _headings_of(row: ReviewRow) -> dict[str, str]:
     return {number: str(title) for number, title in above.items()}
 
 
-def _traits_of(row: ReviewRow) -> _Traits:
+def _traits_then(row: ReviewRow) -> _Traits:
     above = tuple(_headings_of(row).values())
     return _Traits(str(row.key["cells"].get(TITLE)), row.key["lines"], above)
+
+
+def _traits_now(
+    criterion: dict[str, Any], titles_above: Sequence[str], measures: Values
+) -> _Traits:
+    return _Traits(
+        has_measures=bool(measures_used_by(criterion, measures)),
+        title=text_hash(title_of(criterion)),
+        fingerprint=lines_fingerprint(criterion),
+        above=tuple(map(text_hash, titles_above)),
+    )
 
 
 def _pair_criteria(
     then: Mapping[str, _Traits], now: Mapping[str, _Traits]
 ) -> tuple[dict[str, str], list[str]]:
-    """Return today's number for each former one, and those that are paired by their number alone."""
+    """Return today's number for each former one, and the numbers that are paired by nothing but the number."""
+    # First, the criteria that their words, rule or title single out.
     pairs = pair_by_elimination(
         {number: traits.descriptions for number, traits in then.items()},
         {number: traits.descriptions for number, traits in now.items()},
     )
-    free = {number: traits for number, traits in now.items() if number not in pairs.values()}
+    unpaired = {number: traits for number, traits in now.items() if number not in pairs.values()}
     former_titles = {traits.title for traits in then.values()}
-    unsure = []
+    uncertain = []
+    # Second, a row stays with its number if nothing else claims that.
     for number, former in then.items():
-        if number not in pairs and number in free:
-            # Nothing else claims this number, so the row stays with it.
+        if number not in pairs and number in unpaired:
             pairs[number] = number
-            present = free.pop(number)
+            present = unpaired.pop(number)
             is_retitled = present.rule == former.rule and present.title not in former_titles
             # A ready criterion may take its title from its sector; its written words are then alike.
             has_its_title = present.title == former.title or present.words == former.words
             if not (has_its_title or is_retitled):
-                unsure.append(number)
+                uncertain.append(number)
+    # Last, criteria with the same words and rule are paired in their order.
     for number, former in then.items():
-        twins = [other for other, traits in free.items() if traits.lines == former.lines]
+        twins = [
+            other for other, traits in unpaired.items() if traits.fingerprint == former.fingerprint
+        ]
         if number not in pairs and twins:
             pairs[number] = twins[0]
-            del free[twins[0]]
-    return pairs, unsure
+            del unpaired[twins[0]]
+    return pairs, uncertain
 
 
 def _under_new_heading(
     then: Mapping[str, _Traits], now: Mapping[str, _Traits], pairs: Mapping[str, str]
 ) -> list[str]:
+    """Return the criteria that kept their title under a changed heading, and that titles alone do not pair so."""
     by_place = pair_by_title(
         {number: traits.place for number, traits in then.items()},
         {number: traits.place for number, traits in now.items()},
@@ -213,10 +232,16 @@ def _under_new_heading(
     return numbers
 
 
-def _changed_hands(
+def _moved_numbers(
     pairs: Mapping[str, str], titles: Mapping[str, str]
 ) -> dict[str, dict[str, str]]:
-    """Return those of today's numbers that something has left or taken."""
+    """Return each of today's numbers that a row has left or taken, with the values for a warning.
+
+    Here “Culture” went from 1 to 2, and “Revenue” now has its number:
+
+    >>> _moved_numbers({"1": "2"}, {"1": "Revenue", "2": "Culture"})
+    {'2': {'title': 'Culture'}, '1': {'title': 'Revenue', 'former': 'Culture', 'new': '2'}}
+    """
     changed = {old: new for old, new in pairs.items() if old != new}
     moved = {new: {"title": titles[new]} for new in changed.values()}
     for old, new in changed.items():
@@ -226,6 +251,7 @@ def _changed_hands(
 
 
 def _pair_headings(rows: Sequence[ReviewRow], titles: Mapping[str, str]) -> dict[str, str]:
+    """Return today's number for each former content or heading whose title is among today's *titles*."""
     then = {number: title for row in rows for number, title in _headings_of(row).items()}
     return pair_by_title(then, {number: text_hash(title) for number, title in titles.items()})
 
@@ -233,9 +259,13 @@ def _pair_headings(rows: Sequence[ReviewRow], titles: Mapping[str, str]) -> dict
 def _by_number(
     rows: Sequence[ReviewRow], criteria: Mapping[str, Values]
 ) -> Iterator[tuple[ReviewRow, str | None]]:
-    """Pair as releases up to 0.10.0 did: a row looked for its criterion only if its number was gone."""
-    named = {row.key.get("id") for row in rows}
-    renamed = {fingerprint(body): name for name, body in criteria.items() if name not in named}
+    """Pair as releases up to 0.10.0 did: a row looked for its fingerprint only if its number was gone."""
+    former_numbers = {row.key.get("id") for row in rows}
+    new_numbers = {
+        fingerprint(body): number
+        for number, body in criteria.items()
+        if number not in former_numbers
+    }
     for row in rows:
-        name = row.key.get("id")
-        yield row, name if name in criteria else renamed.get(row.key.get("shown", ""))
+        number = row.key.get("id")
+        yield row, number if number in criteria else new_numbers.get(row.key.get("shown", ""))

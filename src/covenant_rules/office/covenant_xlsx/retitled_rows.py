@@ -1,6 +1,7 @@
-"""The warning for a row with a new title whose question on Measures still repeats the former one.
+"""The warning for a criterion with a new title whose question still repeats the former one.
 
-The question is never changed while reading, since stored tables of figures have it as a header.
+A *question* is the title of a measure, on the worksheet Measures. The former titles are known from the hidden keys on
+the worksheet Review. The question is never changed while reading, since stored tables of figures have it as a header.
 """
 
 from __future__ import annotations
@@ -26,19 +27,20 @@ def check_old_questions(
 ) -> Iterator[Diagnostic]:
     """Warn of each question that repeats a title which none of the rows that ask it has kept."""
     measures = covenant.get("measures") or {}
-    readers: dict[str, list[dict[str, Any]]] = {}
+    criteria_by_measure: dict[str, list[dict[str, Any]]] = {}
     for criterion in scored_criteria(covenant.get("contents")):
         for name in measures_used_by(criterion, measures):
-            readers.setdefault(name, []).append(criterion)
-    changed = _changed_titles(covenant, renumbering)
-    for name, criteria in readers.items():
+            criteria_by_measure.setdefault(name, []).append(criterion)
+    former_titles = _former_titles(covenant, renumbering)
+    for name, criteria in criteria_by_measure.items():
         cell = cells.get(("measures", name, "title", "vi"))
         if cell is None:  # somebody has just typed this question in a rule
             continue
         question = title_of(measures[name])
         for criterion in criteria:
             number = str(criterion.get("id"))
-            if any(_is_outdated(question, former, criteria) for former in changed.get(number, ())):
+            titles = former_titles.get(number, ())
+            if any(_is_outdated(question, former, criteria) for former in titles):
                 yield diagnostic(
                     OLD_QUESTION,
                     cell,
@@ -50,36 +52,47 @@ def check_old_questions(
                 break
 
 
-def _changed_titles(covenant: Values, renumbering: Renumbering) -> dict[str, list[str]]:
-    """Return the titles that were written for each retitled criterion, or for its number.
+def _former_titles(covenant: Values, renumbering: Renumbering) -> dict[str, list[str]]:
+    """Return, by number, the other titles that a criterion or its number had when the workbook was written.
 
     Titles that are typed one row further down look like new numbers, so the number counts too.
     """
-    titles = {
+    present_titles = {
         str(criterion.get("id")): title_of(criterion)
         for criterion in scored_criteria(covenant.get("contents"))
         if criterion.get("title")  # a ready criterion may take its title from its sector
     }
+    texts_by_hash = _possible_titles(covenant, renumbering)
+    former_titles: dict[str, list[str]] = {}
+    for row, present_number in renumbering.rows:
+        title_hash = str(row.key.get("cells", {}).get(TITLE))
+        former = texts_by_hash.get(title_hash)
+        former_number = row.key.get("id")
+        for number in (present_number, former_number):
+            if former and number in present_titles and former != present_titles[number]:
+                former_titles.setdefault(number, []).append(former)
+    return former_titles
+
+
+def _possible_titles(covenant: Values, renumbering: Renumbering) -> dict[str, str]:
+    """Return each text of the workbook that may be a former title, by its hash, which is all that a key holds."""
     questions = list(map(title_of, (covenant.get("measures") or {}).values()))
-    # Review has only the hash of a title. The words stand where the title was not changed.
-    texts = [*renumbering.titles.values(), *questions]
-    texts += [stated_unit_of(question)[0] for question in questions]
-    texts += [row.cells[TITLE].text for row, _ in renumbering.rows if TITLE in row.cells]
-    by_hash = {text_hash(text): text for text in texts}
-    changed: dict[str, list[str]] = {}
-    for row, paired in renumbering.rows:
-        former = by_hash.get(str(row.key.get("cells", {}).get(TITLE)))
-        for number in (paired, row.key.get("id")):
-            if former and number in titles and former != titles[number]:
-                changed.setdefault(number, []).append(former)
-    return changed
+    without_units = [name for name, _unit in map(stated_unit_of, questions)]
+    on_review = [row.cells[TITLE].text for row, _ in renumbering.rows if TITLE in row.cells]
+    texts = [*renumbering.titles.values(), *questions, *without_units, *on_review]
+    return {text_hash(text): text for text in texts}
 
 
 def _is_outdated(question: str, former: str, criteria: Sequence[Values]) -> bool:
-    """Say whether *question* repeats the *former* title, and no title of *criteria* still fits it."""
-    name = name_key(stated_unit_of(former)[0])
-    asked = name_key(question.rstrip("?"))
-    if asked not in (name, name_key(former)) and not asked.startswith((f"{name} (", f"{name} :")):
+    """Say whether *question* repeats the *former* title, and no title of *criteria* still fits it.
+
+    `Trồng rừng (ha)` and `Trồng rừng: số lần trễ` (times late) both repeat the title `Trồng rừng` (planting forest).
+    """
+    former_name, _unit = map(name_key, stated_unit_of(former))
+    question_key = name_key(question.rstrip("?"))
+    is_same = question_key in (former_name, name_key(former))
+    is_extended = question_key.startswith((f"{former_name} (", f"{former_name} :"))
+    if not (is_same or is_extended):
         return False
     titles = [title_of(criterion) for criterion in criteria]
     return not any(_contains(title, former) or _contains(title, question) for title in titles)
@@ -88,6 +101,6 @@ def _is_outdated(question: str, former: str, criteria: Sequence[Values]) -> bool
 def _contains(title: str, words: str) -> bool:
     """Say whether *title* has all the *words*; their unit of measure may be left out, but not changed."""
     name, unit = map(name_key, stated_unit_of(words))
-    own_unit = name_key(stated_unit_of(title)[1])
+    _, own_unit = map(name_key, stated_unit_of(title))
     has_other_unit = bool(unit and own_unit) and unit != own_unit
     return f" {name} " in f" {name_key(title)} " and not has_other_unit

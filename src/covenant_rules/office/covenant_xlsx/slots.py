@@ -1,4 +1,10 @@
-"""The two worksheets of slots: a row for the rule of each, and a row for each target that a unit registers."""
+"""The two worksheets of slots: a row for the rule of each, and a row for each target that a unit registers.
+
+A criterion is a slot if it has the key `registered`. A unit's *filling* of it says what is measured: a ready
+criterion of a sector (`use`), or its *own indicator* with a title, a unit of measure and a direction.
+A title's *scale* is the thousands or millions that it states, as in `Thu ngân sách (triệu đồng)` (revenue, millions).
+A `Box` is a cell, and a row's *cells* are those that are filled, by the keys of their columns.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +28,7 @@ from covenant_rules.formula.units_of_measure import (
     title_scale,
     with_unit,
 )
+from covenant_rules.office.covenant_xlsx.cell_syntax import UNKNOWN_WORD
 from covenant_rules.office.covenant_xlsx.review import criteria_with_paths
 from covenant_rules.office.covenant_xlsx.typed_rules import replaced_lines
 from covenant_rules.office.rule_text.questions import UPPER_LIMITS, USUAL_HIGHEST
@@ -46,9 +53,9 @@ SUM_DISPUTED = "E419"
 READY = "use:"  # before the name of a ready criterion, in a cell
 CRITERION = "slot.criterion"
 BELOW = "slot.below"
-BODY = "slot.body"
+BODY = "slot.body"  # the unit that registers
 INDICATOR = "slot.indicator"
-UNIT = "slot.unit"
+UNIT = "slot.unit"  # of measure
 BETTER = "slot.better"
 NUMBER = "slot.target"
 ADDS_UP = "slot.merge"
@@ -64,7 +71,10 @@ Cells = Mapping[str, Box]
 
 @frozen
 class SlotReader:
-    """Puts rows into the *values* of a workbook. Its methods raise `SpecError` for a row that cannot be taken."""
+    """Puts rows into the *values* of a workbook. Its methods raise `SpecError` for a row that cannot be taken.
+
+    *value_of* reads a cell under a key. *put* takes a mapping, its path, nested keys, a value and the value's cell.
+    """
 
     values: Body
     value_of: Callable[[Box, str], Any]
@@ -72,11 +82,11 @@ class SlotReader:
     warnings: list[Diagnostic]
     most_decimals: int
 
-    def rule(self, cells: Cells) -> None:
+    def read_rule(self, cells: Cells) -> None:
         """Make the criterion of a row a slot with the rule of that row."""
         box = _needed(cells, CRITERION)
         path, criterion = self._criterion(box)
-        if "registered" not in criterion:
+        if "registered" not in criterion:  # it becomes a slot, and loses the rule that it had
             self.warnings.extend(replaced_lines(criterion, box.span))
             remove_rule(self.values, criterion)
             self.put(criterion, path, ("registered", "unfilled"), "pending", box.span)
@@ -87,24 +97,27 @@ class SlotReader:
                 value = self.value_of(cells[key], key)
                 self.put(criterion, path, ("registered", "with", name), value, cells[key].span)
 
-    def target(self, cells: Cells) -> None:
-        """Fill a slot of a unit."""
+    def read_target(self, cells: Cells) -> None:
+        """Put the filling that a row states under `slots` in the registration of its unit."""
         if cells.keys() <= {BODY, CRITERION}:
             return  # as it was written for a slot that is still empty
-        number = self._unit(_needed(cells, BODY))
+        unit_index = self._unit_index(_needed(cells, BODY))
         _, criterion = self._criterion(_needed(cells, CRITERION))
         for keys, value, box in self._filling(cells):
-            inner = ("slots", criterion["id"], *keys)
-            self.put(self.values["units"][number], ("units", number), inner, value, box.span)
+            unit = self.values["units"][unit_index]
+            self.put(
+                unit, ("units", unit_index), ("slots", criterion["id"], *keys), value, box.span
+            )
 
     def _filling(self, cells: Cells) -> Iterator[tuple[tuple[str, ...], Any, Box]]:
+        """Yield each value of a row's filling, with its nested keys and its cell."""
         box = _needed(cells, INDICATOR)
-        if READY in box.text:
+        if READY in box.text:  # `use: police.clearance`, whose sector says how it is measured
             for key in (UNIT, BETTER, ADDS_UP):
                 if key in cells:
                     raise SpecError(diagnostic(SET_BY_SECTOR, cells[key].span))
             yield ("use",), box.text.rpartition(READY)[2].strip(), box
-        else:
+        else:  # an own indicator, such as `Trồng rừng` (planting forest)
             better = _needed(cells, BETTER)
             title, unit = self._title_and_unit(box, _needed(cells, UNIT))
             yield ("title",), title, box
@@ -116,22 +129,31 @@ class SlotReader:
             yield ("with",), self.value_of(cells["with"], "with"), cells["with"]
 
     def _title_and_unit(self, title: Box, unit: Box) -> tuple[str, str]:
-        """Return the title and the unit of an own indicator. A scale belongs in the title, where reports find it."""
+        """Return the title and the kind of unit of an own indicator. A scale joins the title, where reports find it.
+
+        `Thu ngân sách` (revenue) in `triệu đồng` (million đồng) gives `("Thu ngân sách (triệu đồng)", "money")`.
+        """
         kind = money_or_count_kind(unit.text)
         if kind is None:
-            # An amount for each person or month, such as `đồng/em/tháng`, is of the kind of its first word.
+            # An amount such as `đồng/em/tháng` (đồng per child and month) is of the kind of its first word.
             kind = money_or_count_kind(unit.text.partition("/")[0])
             if kind is not None:
                 return f"{title.text} ({unit.text})", str(kind)
             return self._with_any_unit(title, unit)
+        # The unit has no scale, as `đồng`, or the title states it already.
         if multiplier_of(unit.text) in (1, title_scale(title.text)):
             return title.text, str(kind)
-        if states_denomination(title.text):
+        if states_denomination(
+            title.text
+        ):  # the title says `triệu đồng`, the unit `tỷ đồng` (billion)
             raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
         return f"{title.text} ({unit.text})", str(kind)
 
     def _with_any_unit(self, title: Box, unit: Box) -> tuple[str, str]:
-        """Return the chosen kind of unit, or else a plain number whose title has the word, such as `ha`."""
+        """Return the title and the kind of a unit that is neither money nor a count.
+
+        That is a kind from the cell's list, or a per cent. Any other word, such as `ha`, joins the title of a number.
+        """
         try:
             return title.text, self.value_of(unit, "unit")
         except SpecError:
@@ -144,18 +166,14 @@ class SlotReader:
         return with_unit(title.text, unit.text), str(Unit.NUMBER)
 
     def _measure(self, title: str, unit: str, cells: Cells) -> str:
-        """Return the id of the measure with this *title*, which is declared if it is new."""
+        """Return the id of the measure with this *title*, which is declared if it is new; its *unit* must agree."""
         measures = self.values.setdefault("measures", {})
-        name = _measure_called(title, measures)
+        name = _measure_titled(title, measures)
         if name is None:
             name = id_of(title)
             while name in measures:
                 name += "-2"
-            high = str(UPPER_LIMITS.get(unit, USUAL_HIGHEST))
-            measure = {"title": title, "unit": unit, "low": "0", "high": high}
-            if unit not in WHOLE_UNITS or self._has_decimals(title, unit, cells):
-                decimals = max(map(decimals_of_amount, (last_brackets(title), cells[UNIT].text)))
-                measure["decimals"] = str(min(decimals, self.most_decimals))
+            measure = self._new_measure(title, unit, cells)
             self.put(measures, ("measures",), (name,), measure, cells[INDICATOR].span)
         if measures[name].get("unit", unit) != unit:
             raise SpecError(diagnostic(OTHER_UNIT, cells[UNIT].span, title=title))
@@ -163,8 +181,18 @@ class SlotReader:
             self._take_adds_up(name, cells[ADDS_UP])
         return name
 
+    def _new_measure(self, title: str, unit: str, cells: Cells) -> dict[str, str]:
+        """Return the measure of an own indicator, with the usual limits and decimals for its kind of *unit*."""
+        high = str(UPPER_LIMITS.get(unit, USUAL_HIGHEST))
+        measure = {"title": title, "unit": unit, "low": "0", "high": high}
+        if unit not in WHOLE_UNITS or self._has_decimals(title, unit, cells):
+            unit_words = (last_brackets(title), cells[UNIT].text)
+            decimals = max(map(decimals_of_amount, unit_words))
+            measure["decimals"] = str(min(decimals, self.most_decimals))
+        return measure
+
     def _take_adds_up(self, name: str, box: Box) -> None:
-        """Give a measure the `merge` that a row chose. All that speak of one measure must agree."""
+        """Give a measure the `merge` that a row chose: `sum` or `mean`. All rows of one measure must agree."""
         measure = self.values["measures"][name]
         merge = self.value_of(box, ADDS_UP)
         if "merge" not in measure:
@@ -173,34 +201,39 @@ class SlotReader:
             raise SpecError(diagnostic(SUM_DISPUTED, box.span, title=_title(measure)))
 
     def _has_decimals(self, title: str, unit: str, cells: Cells) -> bool:
-        """Say whether money or a count has decimals, since it is told in thousands or more."""
+        """Say whether money or a count needs decimals.
+
+        It does if it is in billions, if the cell of its unit has a scale, or if its title has one and its target is
+        no whole number.
+        """
         scale = title_scale(title)
         if scale >= BILLION or multiplier_of(cells[UNIT].text) > 1:
             return True
-        # Under a whole target, `1.545` millions in a report are read as 1545, which decimals would put in doubt.
         if scale == 1 or NUMBER not in cells:
             return False
         try:
             target = parse_typed_number(self.value_of(cells[NUMBER], NUMBER), Quantity(unit), title)
         except NumberError:
             return False  # The loader names the cell.
+        # Under a whole target, `1.545` millions in a report are read as 1545, which decimals would put in doubt.
         return target.denominator > 1
 
     def _criterion(self, box: Box) -> tuple[PathKey, Body]:
         criteria = _criteria(self.values.get("contents"))
         if box.text not in criteria:
             raise SpecError(
-                unknown_name_diagnostic("E216", box.span, word=box.text, words=list(criteria))
+                unknown_name_diagnostic(UNKNOWN_WORD, box.span, word=box.text, words=list(criteria))
             )
         return criteria[box.text]
 
-    def _unit(self, box: Box) -> int:
+    def _unit_index(self, box: Box) -> int:
+        """Return the position among the units of the one that a cell names by its title or id."""
         titles = {unit["unit"]: _title(unit) for unit in self.values.get("units", ())}
         name = NameIndex({unit: (title,) for unit, title in titles.items()}).find(box.text)
         if name is None:
             raise SpecError(
                 unknown_name_diagnostic(
-                    "E216", box.span, word=box.text, words=list(titles.values())
+                    UNKNOWN_WORD, box.span, word=box.text, words=list(titles.values())
                 )
             )
         return list(titles).index(name)
@@ -209,44 +242,56 @@ class SlotReader:
 def take_slot_rows(
     contents: object, units: Sequence[Body], measures: Mapping[str, Body]
 ) -> tuple[list[Body], list[Body]]:
-    """Take out of criteria and *units* what the rows of rules and those of targets can hold."""
-    rules = {}
-    for name, (_, criterion) in _criteria(contents).items():
+    """Return the rows of rules and the rows of targets to write, and remove what they hold from criteria and *units*.
+
+    A row has its cells under `slot`, such as `{"slot": {"criterion": "1.2", "below": "nothing"}}`.
+    """
+    rule_rows = _take_rule_rows(contents)
+    if not rule_rows:
+        return [], []
+    target_rows = []
+    titles = [name_key(_title(unit)) for unit in units]
+    for unit in units:
+        has_unique_title = titles.count(name_key(_title(unit))) == 1
+        unit_name = _title(unit) if has_unique_title else unit["unit"]
+        fillings = unit.pop("slots", None) or {}
+        for criterion_id in rule_rows:
+            row = _target_row(fillings.get(criterion_id, {}), measures)
+            if row is not None:
+                fillings.pop(criterion_id, None)
+                row["slot"] |= {"body": unit_name, "criterion": criterion_id}
+                target_rows.append(row)
+        if fillings:  # those that no row can hold
+            unit["slots"] = fillings
+    return list(rule_rows.values()), target_rows
+
+
+def _take_rule_rows(contents: object) -> dict[str, Body]:
+    """Remove its rule from each slot that has one, and return the rows for those rules by the ids of the slots."""
+    rows = {}
+    for criterion_id, (_, criterion) in _criteria(contents).items():
         slot = criterion.get("registered") or {}
         if slot.get("with") is None:
             continue
         settings = dict(slot.pop("with"))
-        if TARGET in settings:
+        if TARGET in settings:  # the row of a rule has no column for it
             slot["with"] = {TARGET: settings.pop(TARGET)}
-        rules[name] = {"slot": {"criterion": name, **settings}}
-    targets = []
-    titles = [name_key(_title(unit)) for unit in units]
-    for unit in units if rules else ():
-        is_unique = titles.count(name_key(_title(unit))) == 1
-        body = _title(unit) if is_unique else unit["unit"]
-        fillings = unit.pop("slots", None) or {}
-        for name in rules:
-            row = _target_row(fillings.get(name, {}), measures)
-            if row is not None:
-                fillings.pop(name, None)
-                row["slot"] |= {"body": body, "criterion": name}
-                targets.append(row)
-        if fillings:
-            unit["slots"] = fillings
-    return list(rules.values()), targets
+        rows[criterion_id] = {"slot": {"criterion": criterion_id, **settings}}
+    return rows
 
 
 def _target_row(filling: Body, measures: Mapping[str, Body]) -> Body | None:
-    """Return the row of a filling, or None if it says more than a row can."""
+    """Return the row of a filling, or None if it says more than a row can. An empty filling gets an empty row."""
     settings = dict(filling.get("with") or {})
     cells = {TARGET: settings.pop(TARGET, None)}
     keys = filling.keys() - {"with"}
-    if not isinstance(cells[TARGET], str | None):
+    if not isinstance(cells[TARGET], str | None):  # a cell holds only one value
         return None
-    if keys == {"use"}:
+    if keys == {"use"}:  # a ready criterion
         cells["indicator"] = f"{READY} {filling['use']}"
     elif keys == {"title", "indicator"} and isinstance(filling["title"], str):
-        name = _measure_called(filling["title"], measures)
+        # An own indicator. Its row finds the measure again by the title, so that must lead to the same one.
+        name = _measure_titled(filling["title"], measures)
         if name is None or name != filling["indicator"]["figure"] or "unit" not in measures[name]:
             return None
         cells["indicator"] = filling["title"]
@@ -267,11 +312,12 @@ def _needed(cells: Cells, key: str) -> Box:
 
 
 def _criteria(contents: object) -> dict[str, tuple[PathKey, Body]]:
-    found = criteria_with_paths(contents, ("contents",))
-    return {str(body["id"]): (path, body) for path, body in found if "id" in body}
+    criteria = criteria_with_paths(contents, ("contents",))
+    return {str(body["id"]): (path, body) for path, body in criteria if "id" in body}
 
 
-def _measure_called(title: str, measures: Mapping[str, Body]) -> str | None:
+def _measure_titled(title: str, measures: Mapping[str, Body]) -> str | None:
+    """Return the id of the first measure with exactly this title, or else with one that is only spelt otherwise."""
     alike = [name for name in measures if name_key(_title(measures[name])) == name_key(title)]
     exact = [name for name in alike if _title(measures[name]) == title]
     return next(iter(exact or alike), None)

@@ -1,6 +1,11 @@
 """Which target a column on the worksheet of units holds. Its header has a number, and may have words.
 
-The number decides, unless the words show that it is out of date.
+In `Chỉ tiêu 1.2: Trồng rừng (ha), tối thiểu` (target 1.2: planting forest (ha), at least), the *label* stands before
+the colon. The *words* after it are the measure's *question*, and endings that `sheet` adds when it writes the workbook.
+A *subject* is a question or a title without its unit of measure. A header *names* a target if they share a subject.
+
+The number decides, unless the words show that it is out of date, since the criteria were renumbered after the header
+was written. A `TargetColumn` is a target that today's criteria ask for; the rows of Review show the former criteria.
 """
 
 from __future__ import annotations
@@ -8,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
 from attrs import frozen
 
@@ -43,7 +48,7 @@ class Header:
 
     @classmethod
     def of(cls, text: str, span: Span) -> Header:
-        """Return the header that a cell holds."""
+        """Return the header of a cell; its words follow a colon or a line break, or stand in brackets."""
         label = re.split(r"[\n:(]", text)[0]
         words = " ".join(text.removeprefix(label).split()).lstrip(": ")
         if words.startswith("(") and words.endswith(")"):
@@ -52,16 +57,17 @@ class Header:
 
     @property
     def number(self) -> str:
-        """The number of the criterion in its label."""
+        """The number of the criterion in its label: `1.2` in `Target 1.2`, and in `Target 1.2/1, step`."""
         return re.split("[,/]", self.label)[0].split()[-1]
 
     @cached_property
     def questions(self) -> list[str]:
-        """Its words, and what is left of them as each ending is taken off."""
+        """Its words, and what is left as each ending is taken off: `Forest (ha), at least`, then `Forest (ha)`."""
         questions = [self.words]
         for key in _ENDINGS:
             phrase = word(f"targets.{key}")
             for template in (phrase.vi, phrase.en):
+                # The first blank of a template such as `{}, at least` is the question.
                 pattern = "(.+)".join(map(re.escape, template.split("{}")))
                 if match := re.fullmatch(pattern, questions[-1]):
                     questions.append(match[1])
@@ -71,6 +77,13 @@ class Header:
     def subjects(self) -> set[str]:
         """What its words may name, in any unit of measure."""
         return _subjects(self.questions)
+
+
+class _FormerTarget(NamedTuple):
+    """The target that has left a header's number, None if it is gone or did not move; and whether the words name it."""
+
+    column: TargetColumn | None
+    is_named: bool
 
 
 @frozen
@@ -95,139 +108,152 @@ class HeaderReader:
         return NameIndex({name: column.header for name, column in self._columns.items()})
 
     def column_of(self, header: Header) -> TargetColumn | None:
-        """Return the target that stands under *header*; None if the column cannot be read."""
-        numbered = self._of_further_line(header) or self._labelled(header.label)
-        column = numbered
-        if not undone("renumbering-is-followed"):
-            column = self._after_renumbering(header, numbered)
+        """Return the target that stands under *header*; None, with a problem, if the column cannot be read."""
+        by_number = self._further_line_of(header) or self._by_label(header.label)
+        column = by_number
+        if not undone("renumbering-is-followed"):  # undone only to compute as an earlier release
+            column = self._follow_renumbering(header, by_number)
             if column is not None and self._refuse_other_words(header, column):
                 return None
-        if column is None and numbered is not None:
-            remedy = word("targets.column_of_deleted").filled(self._title(numbered))
-            self._add(
-                UNKNOWN_TARGET,
-                header,
-                header=f"{header.label}: {header.words}",
-                headers="",
-                own_help=remedy,
-            )
-        elif column is None:
+        if column is not None:
+            self._check_question(header, column)
+        elif by_number is not None:  # its own target is gone, and another one has the number
+            remedy = word("targets.column_of_deleted").filled(self._title(by_number))
+            whole_header = f"{header.label}: {header.words}"
+            self._report(UNKNOWN_TARGET, header, header=whole_header, headers="", own_help=remedy)
+        else:  # no target has this number
             labels = [known.header for known in self._columns.values()]
             listed = Text.joined("; ", labels) if labels else "—"
-            self._add(UNKNOWN_TARGET, header, header=header.label, headers=listed)
-        else:
-            self._check_question(header, column)
+            self._report(UNKNOWN_TARGET, header, header=header.label, headers=listed)
         return column
 
-    def _add(self, code: str, at: Header, /, **values: Any) -> None:
+    def _report(self, code: str, at: Header, /, **values: Any) -> None:
         self.problems.append(diagnostic(code, at.span, **values))
 
     def _title(self, column: TargetColumn) -> str:
         return self.renumbering.titles.get(column.criterion, column.criterion)
 
-    def _labelled(self, label: str) -> TargetColumn | None:
+    def _by_label(self, label: str) -> TargetColumn | None:
         return self._columns.get(self._index.find(label) or "")
 
     @cached_property
     def _further_lines(self) -> list[tuple[NameIndex, TargetColumn]]:
-        """The targets beside an indicator that have no column, each with its label of release 0.9.0."""
-        headed = {self._index.find(header.label) for header in self.headers}
-        unheaded = {
+        """The targets of an indicator's further lines that no header has, each with the label that 0.9.0 gave it.
+
+        That release gave such an indicator no column of its own, so `Target 1.2` then meant the further line.
+        """
+        labels_in_use = {self._index.find(header.label) for header in self.headers}
+        without_header = {
             (column.setting, column.lines): column
-            for name, column in self._columns.items()
-            if name not in headed
+            for label, column in self._columns.items()
+            if label not in labels_in_use
         }
         lines = []
         for former in target_columns(self.values.get("contents"), has_indicators=False):
-            column = unheaded.get((former.setting, former.lines))
+            column = without_header.get((former.setting, former.lines))
             if column is not None and column.header != former.header:
                 lines.append((NameIndex({former.header.vi: former.header}), column))
         return lines
 
-    def _of_further_line(self, header: Header) -> TargetColumn | None:
-        """Read a label as 0.9.0 did, which gave an indicator with further lines no column of its own."""
-        line = next((one for index, one in self._further_lines if index.find(header.label)), None)
-        indicator = self._labelled(header.label)
+    def _further_line_of(self, header: Header) -> TargetColumn | None:
+        """Return the target of an indicator's further line, if the header is one that 0.9.0 wrote for it.
+
+        That release gave such an indicator no column, so the line had the label that is the indicator's today.
+        """
+        line = next(
+            (column for old_label, column in self._further_lines if old_label.find(header.label)),
+            None,
+        )
+        indicator = self._by_label(header.label)
         if line is None or indicator is None:
             return line
         # The line may also have been added since. Then the column is still the indicator's.
-        if self._names(header, line) != self._names(header, indicator):
-            return line if self._names(header, line) else None
-        targets = (unit.get("targets") for unit in self.values.get("units", ()))
-        stated = {name for lines in targets if isinstance(lines, dict) for name in lines}
+        names_line = self._is_named(header, line)
+        if names_line != self._is_named(header, indicator):
+            return line if names_line else None
+        # The words do not decide. The column is the line's if units state the indicator's target in another cell.
+        unit_targets = (unit.get("targets") for unit in self.values.get("units", ()))
+        stated = {name for targets in unit_targets if isinstance(targets, dict) for name in targets}
         return line if stated & {indicator.criterion, f"{indicator.criterion}/1"} else None
 
-    def _former_target(self, header: Header) -> tuple[TargetColumn | None, bool]:
+    def _former_target(self, header: Header) -> _FormerTarget:
         """Return the target that has left a header's number, and whether the header's words name it."""
-        rows = (pair for pair in self.renumbering.rows if pair[0].key.get("id") == header.number)
-        row, number = next(rows, (None, None))
-        if row is None or number == header.number:
-            return None, False
-        followed = None
-        if number is not None:
-            followed = self._labelled(header.label.replace(f" {header.number}", f" {number}", 1))
-        is_shown = bool(header.subjects & _subjects(_shown_titles(row)))
-        return followed, is_shown or self._names(header, followed)
+        with_this_number = (
+            (row, number)
+            for row, number in self.renumbering.rows
+            if row.key.get("id") == header.number
+        )
+        row, new_number = next(with_this_number, (None, None))
+        if row is None or new_number == header.number:
+            return _FormerTarget(None, is_named=False)
+        column = None
+        if new_number is not None:  # its criterion still exists
+            column = self._by_label(header.label.replace(f" {header.number}", f" {new_number}", 1))
+        names_row = bool(header.subjects & _subjects(_shown_titles(row)))
+        return _FormerTarget(column, is_named=names_row or self._is_named(header, column))
 
     @cached_property
     def _taken(self) -> list[TargetColumn]:
-        """The targets that get a column with an outdated number.
+        """The targets that get their column from a header with an outdated number.
 
-        Rows of one title have headers of the same words, so only this shows that such a header is outdated too.
+        Rows of one title have headers of the same words, so a header may name both its former target and the one
+        that has its number now. If the latter is taken by another header, this one is outdated too.
         """
         taken: list[TargetColumn] = []
-        if undone("answers-keep-their-heading"):
+        if undone("answers-keep-their-heading"):  # to compute as an earlier release did
             return taken
-        unsure = {}
+        ambiguous = {}  # the former target of each header that names both, by the present label
         for header in self.filled:
-            followed, names_former = self._former_target(header)
-            numbered = self._labelled(header.label)
-            if followed is None or not names_former:
+            former = self._former_target(header)
+            present = self._by_label(header.label)
+            if former.column is None or not former.is_named:
                 continue
-            if numbered is not None and self._names(header, numbered):
-                unsure[numbered.header] = followed
+            if present is not None and self._is_named(header, present):
+                ambiguous[present.header] = former.column
             else:
-                taken.append(followed)
+                taken.append(former.column)
         for column in taken:  # it grows as each column pushes the next one on
-            if column.header in unsure:
-                taken.append(unsure.pop(column.header))  # noqa: PERF401
+            if column.header in ambiguous:
+                taken.append(ambiguous.pop(column.header))  # noqa: PERF401
         return taken
 
-    def _after_renumbering(
-        self, header: Header, column: TargetColumn | None
+    def _follow_renumbering(
+        self, header: Header, present: TargetColumn | None
     ) -> TargetColumn | None:
-        """Return the target that the header was written for, where its number now gives another *column*."""
-        followed, names_former = self._former_target(header)
-        names_present = self._names(header, column)
-        if names_former and (not names_present or column in self._taken):
-            if followed is not None and column is not None:
+        """Return the target that a header was written for; *present* is the one that has its number today."""
+        former = self._former_target(header)
+        names_present = self._is_named(header, present)
+        is_outdated = former.is_named and (not names_present or present in self._taken)
+        if is_outdated:
+            if former.column is not None and present is not None:
                 # The file cannot show whether the numbers under the header were moved already.
-                self._add(
+                self._report(
                     FOLLOWS_WORDS,
                     header,
                     header=header.label,
-                    criterion=followed.criterion,
-                    title=self._title(followed),
-                    other=column.criterion,
-                    other_title=self._title(column),
+                    criterion=former.column.criterion,
+                    title=self._title(former.column),
+                    other=present.criterion,
+                    other_title=self._title(present),
                 )
-            return followed
-        if column is not None and names_former == names_present:
+            return former.column
+        # Words that name both targets, or neither, do not show whether the number is meant as it is now.
+        if present is not None and former.is_named == names_present:
             self.problems.extend(warn_if_moved(header.number, self.renumbering.moved, header.span))
-        return column
+        return present
 
     def _refuse_other_words(self, header: Header, column: TargetColumn) -> bool:
         """Refuse a header whose words name another target and not its own; say whether it does."""
         if self._measure(column) is None:
             return False  # a sector or a formula words this one, so we cannot tell
-        own = _subjects(self._titles(column))
-        if any(f" {subject} " in f" {title} " for subject in header.subjects for title in own):
+        titles = _subjects(self._titles(column))
+        if any(f" {subject} " in f" {title} " for subject in header.subjects for title in titles):
             return False  # a title may be shortened
-        if header.subjects & _subjects(self._shown_of(column)):
-            return False
+        if header.subjects & _subjects(self._titles_on_review(column)):
+            return False  # the words fit this target as the workbook was written
         for other in self._columns.values():
-            if other.criterion != column.criterion and self._names(header, other):
-                self._add(
+            if other.criterion != column.criterion and self._is_named(header, other):
+                self._report(
                     NAMES_ANOTHER,
                     header,
                     header=f"{header.label}: {header.words}",
@@ -241,8 +267,8 @@ class HeaderReader:
     def _check_question(self, header: Header, column: TargetColumn) -> None:
         """Warn where `sheet` wrote the header for another question or unit of measure."""
         measure = self._measure(column)
-        is_ours = len(header.questions) > 1
-        if measure is None or not is_ours:
+        has_ending = len(header.questions) > 1  # such as `, at least`, which `sheet` writes
+        if measure is None or not has_ending:
             return
         titles = {name_key(bare_title(title)) for title in _spellings(measure.get("title"))}
         if titles & set(map(name_key, header.questions)):
@@ -251,10 +277,10 @@ class HeaderReader:
         if not column.is_indicator and any(title in name_key(header.words) for title in titles):
             return
         question = question_name(measure) or title_of(measure)
-        rows = [row for row in self._rows_of(column) if row.edit(READING) is None]
-        if any(question in _quotations(row) for row in rows):
+        as_written = [row for row in self._review_rows(column) if row.edit(READING) is None]
+        if any(question in _quoted_questions(row) for row in as_written):
             return  # the question is as it was, so somebody has reworded the header
-        self._add(
+        self._report(
             OTHER_QUESTION,
             header,
             header=header.words,
@@ -262,11 +288,11 @@ class HeaderReader:
             question=question,
         )
 
-    def _rows_of(self, column: TargetColumn) -> list[ReviewRow]:
+    def _review_rows(self, column: TargetColumn) -> list[ReviewRow]:
         return [row for row, number in self.renumbering.rows if number == column.criterion]
 
-    def _shown_of(self, column: TargetColumn) -> list[str]:
-        return [title for row in self._rows_of(column) for title in _shown_titles(row)]
+    def _titles_on_review(self, column: TargetColumn) -> list[str]:
+        return [title for row in self._review_rows(column) for title in _shown_titles(row)]
 
     def _measure(self, column: TargetColumn) -> Mapping[str, Any] | None:
         """Return the reported figure that a target is for, if it has a row in the workbook."""
@@ -276,10 +302,11 @@ class HeaderReader:
         return None
 
     def _titles(self, column: TargetColumn) -> list[str]:
+        """Return the titles of a target's criterion and of its measure, in all languages."""
         measure = self._measure(column) or {}
         return [*_spellings(column.title), *_spellings(measure.get("title"))]
 
-    def _names(self, header: Header, column: TargetColumn | None) -> bool:
+    def _is_named(self, header: Header, column: TargetColumn | None) -> bool:
         return column is not None and bool(header.subjects & _subjects(self._titles(column)))
 
 
@@ -297,7 +324,8 @@ def _subjects(titles: Iterable[str]) -> set[str]:
     return subjects - {""}
 
 
-def _quotations(row: ReviewRow) -> list[str]:
+def _quoted_questions(row: ReviewRow) -> list[str]:
+    """Return what a row's rule has in quotes: `Forest (ha)` in `Ask “Forest (ha)”, more is better: …`."""
     reading = row.cells.get(READING)
     return [] if reading is None else re.findall("“([^“”]*)”", reading.text)
 
@@ -306,4 +334,4 @@ def _shown_titles(row: ReviewRow) -> Iterator[str]:
     """Yield the title and the questions that a row of Review shows."""
     if TITLE in row.cells:
         yield row.cells[TITLE].text
-    yield from _quotations(row)
+    yield from _quoted_questions(row)

@@ -1,16 +1,21 @@
-"""The columns of registered targets on the worksheet of units, such as "Chỉ tiêu 1.2"."""
+"""The columns of registered targets on the worksheet of units, such as "Chỉ tiêu 1.2" (target 1.2).
+
+A line asks for a target where a setting under `with` has the value `registered`. Its *evidence* is the measures under
+`from`. An *indicator* has no written line: the loader makes `1.2/1` for its points and `1.2/2` for its bonus.
+The columns are found in plain values that the loader has not checked yet, so any of them may be malformed.
+"""
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from attrs import frozen
 
 from covenant_rules.model.terms import REGISTERED, Combine
-from covenant_rules.office.covenant_xlsx.cell_syntax import choice_words
+from covenant_rules.office.covenant_xlsx.cell_words import choice_words
 from covenant_rules.text.language import Text, fold_for_search, word
 
 Values = Mapping[str, Any]
@@ -35,50 +40,61 @@ class TargetColumn:
 
 
 def is_target_header(text: str) -> bool:
-    """Say whether *text* heads a column of targets."""
+    """Say whether *text* heads a column of targets: it begins with `Chỉ tiêu` or `Target`."""
     return re.match(r"(chi tieu|target)\b", fold_for_search(text), re.IGNORECASE) is not None
 
 
 def target_columns(contents: object, *, has_indicators: bool = True) -> Iterator[TargetColumn]:
-    """Yield the columns that the values of `contents` ask for; they may still be malformed.
+    """Yield the columns that the criteria under *contents* ask for.
 
     Without *has_indicators*, an indicator that has further lines gets none, as up to release 0.9.0.
     """
     earlier: dict[str, Values] = {}
     for written in _criteria(contents):
         name = str(written.get("id"))
-        criterion = {**earlier.get(str(written.get("like")), {}), **written}
+        model = earlier.get(str(written.get("like")), {})  # `like` copies an earlier criterion
+        criterion = {**model, **written}
         earlier[name] = criterion
-        lines = defaultdict(list)
-        bodies = dict(_lines(criterion, name, has_indicators=has_indicators))
-        for line_id, line in bodies.items():
-            for setting, value in _mapping(line.get("with")).items():
-                if value == REGISTERED:
-                    evidence = str(list(_mapping(line.get("from")).values()))
-                    lines[setting, evidence].append(line_id)
-        settings = [setting for setting, _ in lines]
-        for (setting, _), ids in lines.items():
-            header = word("worksheets.target").filled(
-                name if settings.count(setting) == 1 else ids[0]
-            )
-            if len(set(settings)) > 1:
-                header = Text.same("{}, {}").filled(
-                    header, choice_words("with").get(setting, setting)
-                )
-            # There, `from` only renames the measures of another criterion.
-            is_borrowed = "use" in criterion or ("like" in written and "from" in criterion)
-            # An indicator's own lines take the first numbers, so such an id may be one of those.
-            is_shifted = "indicator" in criterion and ids[0].startswith(f"{name}/")
-            yield TargetColumn(
-                header,
-                criterion.get("title", criterion.get("use")),
-                setting,
-                tuple(ids),
-                criterion=name,
-                figure=None if is_borrowed or is_shifted else _figure(bodies[ids[0]]),
-                is_indicator="indicator" in bodies[ids[0]],
-                made_lines=_made_lines(criterion, name) if settings == ["target"] else (),
-            )
+        # In these, `from` only renames the measures of another criterion.
+        is_borrowed = "use" in criterion or ("like" in written and "from" in criterion)
+        lines = dict(_lines(criterion, name, has_indicators=has_indicators))
+        yield from _columns_of(criterion, name, lines, is_borrowed=is_borrowed)
+
+
+def _columns_of(
+    criterion: Values, name: str, lines: Mapping[str, Values], *, is_borrowed: bool
+) -> Iterator[TargetColumn]:
+    """Yield a column for each registered setting of one criterion; *lines* with the same evidence share it."""
+    line_ids_by_target = defaultdict(list)
+    for line_id, line in lines.items():
+        evidence = str(list(_mapping(line.get("from")).values()))
+        for setting, value in _mapping(line.get("with")).items():
+            if value == REGISTERED:
+                line_ids_by_target[setting, evidence].append(line_id)
+    settings = [setting for setting, _ in line_ids_by_target]
+    for (setting, _), line_ids in line_ids_by_target.items():
+        first_id = line_ids[0]
+        # An indicator's own lines take the first numbers, so such an id may be one of those.
+        is_shifted = "indicator" in criterion and first_id.startswith(f"{name}/")
+        yield TargetColumn(
+            header=_header(name, first_id, setting, settings),
+            title=criterion.get("title", criterion.get("use")),
+            setting=setting,
+            lines=tuple(line_ids),
+            criterion=name,
+            figure=None if is_borrowed or is_shifted else _figure(lines[first_id]),
+            is_indicator="indicator" in lines[first_id],
+            made_lines=_made_lines(criterion, name) if settings == ["target"] else (),
+        )
+
+
+def _header(criterion_id: str, line_id: str, setting: str, all_settings: Sequence[str]) -> Text:
+    """Return a header such as `Target 1.2`; it names the line or the setting where the criterion has several."""
+    number = criterion_id if all_settings.count(setting) == 1 else line_id
+    header = word("worksheets.target").filled(number)
+    if len(set(all_settings)) > 1:
+        header = Text.same("{}, {}").filled(header, choice_words("with").get(setting, setting))
+    return header
 
 
 def _made_lines(criterion: Values, name: str) -> tuple[str, ...]:
@@ -86,10 +102,12 @@ def _made_lines(criterion: Values, name: str) -> tuple[str, ...]:
     settings = _mapping(criterion.get("with"))
     if "indicator" not in criterion or settings.get("target") != REGISTERED:
         return ()
-    return (f"{name}/1", f"{name}/2") if "each" in settings else (f"{name}/1",)
+    has_bonus = "each" in settings
+    return (f"{name}/1", f"{name}/2") if has_bonus else (f"{name}/1",)
 
 
 def _figure(line: Values) -> str | None:
+    """Return the id of the one measure that a line or an indicator reads; None if it reads anything else."""
     sources = list(_mapping(line.get("from")).values())
     if "indicator" in line:
         sources = [_mapping(line["indicator"]).get("figure")]
@@ -97,7 +115,10 @@ def _figure(line: Values) -> str | None:
 
 
 def take_target(unit: dict[str, Any], column: TargetColumn) -> Any:
-    """Take out of a registration what *column* can hold; lines with different targets keep them."""
+    """Remove the target of *column* from a unit's registration, and return it for the unit's cell.
+
+    Where the column's lines have no target or different ones, the registration stays, and the result is None.
+    """
     targets = unit.get("targets") or {}
     lines = column.lines
     if any(line in targets for line in column.made_lines):
@@ -128,7 +149,10 @@ def _criteria(nodes: object) -> Iterator[Values]:
 
 
 def _lines(criterion: Values, name: str, *, has_indicators: bool) -> Iterator[tuple[str, Values]]:
-    """Yield each line with the id that the loader gives it."""
+    """Yield each line with the id that the loader gives it, such as `1.2/1`.
+
+    A criterion that holds its rule or its indicator itself counts as a line with its own id.
+    """
     if "lines" not in criterion or (has_indicators and "indicator" in criterion):
         yield name, criterion
     for number, line in enumerate(_items(criterion.get("lines")), start=1):
@@ -137,6 +161,7 @@ def _lines(criterion: Values, name: str, *, has_indicators: bool) -> Iterator[tu
 
 
 def _with_members(line_id: str, line: Values) -> Iterator[tuple[str, Values]]:
+    """Yield a line and, if it is a group such as `best_of`, its members, whose ids are like `1.2/1.1`."""
     yield line_id, line
     members = (member for combine in Combine for member in _items(line.get(combine)))
     for position, member in enumerate(members, start=1):

@@ -15,8 +15,11 @@ from covenant_rules.office.rule_text.typed import replace_rule
 from covenant_rules.text.diagnostics import Diagnostic, Span, SpecError, diagnostic
 
 LINES_REPLACED = "W966"
+# A choice from the list ends with the id of its rule, such as `core.declining` or `core.declining@1`.
 _ENDS_WITH_ID = re.compile(r"(?:.*\s)?[a-z_]\w*\.[a-z_][\w.]*(?:@\S+)?", re.ASCII | re.DOTALL)
-_ENTERED = ("core.graded", "core.levels")
+# A digit, `điểm` (points), `tỷ lệ` (proportion), `chấm` (to score), or a slash.
+_ABOUT_POINTS = re.compile(r"\d|điểm|t[ỷỉ] lệ|chấm|/", re.IGNORECASE)
+_ENTERED = ("core.graded", "core.levels")  # the rules by which a person gives the points
 
 
 @frozen
@@ -29,20 +32,30 @@ class TypedRule:
 
 
 def is_typed(box: Box) -> bool:
-    """Say whether a cell states a rule in words, instead of naming one from the list."""
-    if split_reading(box.text) or text_around_shared_reference(box.text) is not None:
+    """Say whether a cell states a rule in words, instead of naming one from the list.
+
+    Such words are `Mỗi lần chậm trừ 1 điểm` (each delay takes 1 point), the fixed sentence of a target, or
+    `theo quy tắc chung` (as the shared rule says).
+    """
+    is_target_sentence = bool(split_reading(box.text))
+    if is_target_sentence or text_around_shared_reference(box.text) is not None:
         return True
-    has_points = re.search(r"\d|điểm|t[ỷỉ] lệ|chấm|/", box.text, re.IGNORECASE)
-    is_words = box.problem is None and re.search(r"[\s/]", box.text)
-    return bool(has_points and is_words) and not _ENDS_WITH_ID.fullmatch(box.text)
+    has_several_words = box.problem is None and re.search(r"[\s/]", box.text) is not None
+    if not (has_several_words and _ABOUT_POINTS.search(box.text)):
+        return False
+    return not _ENDS_WITH_ID.fullmatch(box.text)
 
 
 def apply_typed_rules(
     covenant: dict[str, Any], rules: Sequence[TypedRule], *, keeps_words: bool, keeps_percents: bool
 ) -> Iterator[Diagnostic]:
-    """Give each criterion the lines of its typed rule; yield the errors and warnings."""
+    """Give each criterion the lines of its typed rule; yield the errors and warnings.
+
+    With *keeps_words*, the typed text does not replace the criterion's wording.
+    With *keeps_percents*, a per cent of the standard points is stored as such, and not in points.
+    """
     for rule in rules:
-        if rule.line is None:
+        if rule.line is None:  # a rule in the criterion's own row replaces all of its lines
             yield from replaced_lines(rule.criterion, rule.box.span)
         try:
             yield from replace_rule(

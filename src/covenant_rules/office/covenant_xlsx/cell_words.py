@@ -1,0 +1,170 @@
+"""The words that cells of `covenant.xlsx` hold in place of ids, such as `đồng hạng` (shared rank) for `shared`.
+
+Which words a cell may hold depends on its *key*: that of its column, or of its row among the general settings.
+A cell about awards also takes the words that all such cells share. A *value* is text, or lists and mappings of it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import cache
+from typing import Any
+
+from covenant_rules.formula.quantity import Unit
+from covenant_rules.model.policy import Below
+from covenant_rules.office.covenant_xlsx.phrases import (
+    band_from_words,
+    band_in_words,
+    share_from_words,
+    tie_breaker_from_words,
+)
+from covenant_rules.text.frozen import FrozenDict
+from covenant_rules.text.language import Language, Text, word, words
+from covenant_rules.text.names import name_key
+from covenant_rules.text.stages import FINAL, usual_stage
+
+CLOSED = (
+    "rounding.mode", "rounding.at", "ranking.method", "ranking.ties", "combine", "when_missing", "unit", "merge",
+    "ranked", "not_applicable", "quota.rounding", "quota.order", "quota.ties",
+    "slot.below", "slot.counted", "slot.steps_of", "slot.better", "slot.merge", "themed",
+)  # fmt: skip
+"""The keys of which only the choices may stand in a cell."""
+OWN_WORDS = (
+    "id", "title.vi", "title.en", "title", "source", "note", "because", "authority", "wording", "documents",
+)  # fmt: skip
+"""The keys that hold people's own words, which are never taken for a choice."""
+SHALLOW = ("with", "from")  # below their keys stand names that people gave
+CORRECTS = "corrects"
+_SHARE_KEYS = ("passes", "quorum/share", "non_leaders")
+# Registered, as registered, self-registered, already registered, registered by the unit.
+_REGISTERED = ("đăng ký", "theo đăng ký", "tự đăng ký", "đã đăng ký", "do đơn vị đăng ký")
+# Keys that offer the choices of another key.
+_SAME_CHOICES_AS = {
+    "compare": "ranking.precision",
+    "quota.rounding": "rounding.mode",
+    "link.rounding": "rounding.mode",
+    "ties": "quota.ties",
+    "slot.each": "slot.target",
+    "slot.per": "slot.target",
+    "slot.most": "slot.target",
+}
+
+
+@cache
+def choice_words(key: str) -> Mapping[str, Text]:
+    """Return the words for the ids that may stand under *key*.
+
+    >>> choice_words("ranking.ties")["shared"].vi
+    'đồng hạng'
+    """
+    if key in ("unit", "slot.unit"):
+        units = (unit for unit in Unit if unit is not Unit.ANY)
+        return FrozenDict({str(unit): word(f"ledger.unit_{unit}") for unit in units})
+    if key in ("withdrawal", "disqualification"):
+        return FrozenDict({str(choice): choice_words("awards")[choice] for choice in Below})
+    key = _SAME_CHOICES_AS.get(key, key)
+    choices = {}
+    for name in words("choices"):  # such as `ranking.ties.shared`
+        choice_key, _, choice_id = name.rpartition(".")
+        if choice_key == key:
+            choices[choice_id] = word(f"choices.{key}.{choice_id}")
+    return FrozenDict(choices)
+
+
+def ids_to_words(value: Any, key: str, language: Language, *, awards: bool = False) -> Any:
+    """Return *value* with words for its ids; *awards* says that the cell is about awards."""
+    if key == CORRECTS:
+        return value  # its words stand for a whole correction, not for a stage
+    words_by_id = {choice: label.in_(language) for choice, label in _choices(key, awards=awards)}
+    # Only Vietnamese has words for a band such as `>= 90`.
+    has_bands = language == "vi" and (awards or key == "with.table")
+
+    def in_words(text: str) -> str:
+        return words_by_id.get(text) or (band_in_words(text) if has_bands else text)
+
+    return rename_values(value, in_words, key)
+
+
+def correction_in_words(corrects: object) -> Text | None:
+    """Return the choice that says all of *corrects*, which is so where one usual stage corrects the final one."""
+    for stage, sentence in choice_words(CORRECTS).items():
+        if corrects == {stage: FINAL}:
+            return sentence
+    return None
+
+
+def words_to_ids(value: Any, key: str, *, awards: bool = False) -> Any:
+    """Return *value* with the ids for its words, of either language; *awards* says that the cell is about awards.
+
+    >>> words_to_ids("đồng hạng", "ranking.ties"), words_to_ids({"từ 90 trở lên": "5"}, "with.table")
+    ('shared', {'>= 90': '5'})
+    """
+    ids = _ids_by_words(key, awards=awards)
+    if key == CORRECTS and isinstance(value, str):  # it names the stage that corrects the final one
+        stage = ids.get(name_key(value)) or usual_stage(value)
+        return value if stage is None else {stage: FINAL}
+    if key == "ranking.tie_breakers" and isinstance(value, list):
+        value = list(map(tie_breaker_from_words, value))
+    if awards and isinstance(value, dict):  # a line such as `passes: quá nửa` (more than half)
+        value = {
+            name: share_from_words(inner) if ids.get(name_key(name), name) in _SHARE_KEYS else inner
+            for name, inner in value.items()
+        }
+    has_bands = awards or key == "with.table"
+
+    def as_id(text: str) -> str:
+        return ids.get(name_key(text)) or (band_from_words(text) if has_bands else text)
+
+    return rename_values(value, as_id, key)
+
+
+def _ids_by_words(key: str, *, awards: bool) -> dict[str, str]:
+    """Return the id for all words that are understood under *key*: former ones, today's, and some synonyms."""
+    choices = [*_choices(key, awards=awards, prefix="former."), *_choices(key, awards=awards)]
+    ids = {
+        name_key(text): choice
+        for choice, label in choices
+        for text in (label.vi, label.en)
+        if text != choice or not awards  # `Any` may be somebody's id
+    }
+    if key == "with":
+        ids |= dict.fromkeys(map(name_key, _REGISTERED), "registered")
+    if key == "when_missing":  # “nothing added, nothing taken”, as the covenant to sign says it
+        ids[name_key("không cộng, không trừ")] = "zero"
+    if key == "themed":
+        ids |= {name_key("yes"): "true", name_key("no"): "false"}
+    if key in ("merge", "slot.merge"):  # the column asks whether a figure adds up; `có` is yes
+        ids |= dict.fromkeys(map(name_key, ("có", "yes")), "sum")
+    return ids
+
+
+def _choices(key: str, *, awards: bool, prefix: str = "") -> list[tuple[str, Text]]:
+    """Return the id and the words of each choice under *key*; its own come last, after those of all awards."""
+    if key in OWN_WORDS:
+        return []
+    of_all_awards = choice_words(prefix + "awards").items() if awards else ()
+    return [*of_all_awards, *choice_words(prefix + key).items()]
+
+
+def rename_values(value: Any, name_of: Callable[[str], str], key: str = "") -> Any:
+    """Return *value* with *name_of* applied to each key and text in it, but for people's own words.
+
+    >>> rename_values({"Class": ["Good"], "Note": "Late"}, str.lower)
+    {'class': ['good'], 'note': 'Late'}
+    """
+    if isinstance(value, str):
+        return name_of(value)
+    if isinstance(value, list):
+        return [rename_values(inner, name_of, key) for inner in value]
+    if not isinstance(value, dict):
+        return value
+    renamed = {}
+    for name, inner in value.items():
+        new_name = name_of(name)
+        # Such as the names of the levels in a table under `with`.
+        holds_own_names = key in SHALLOW and not isinstance(inner, str)
+        if new_name in OWN_WORDS or holds_own_names:
+            renamed[new_name] = inner
+        else:
+            renamed[new_name] = rename_values(inner, name_of, key)
+    return renamed

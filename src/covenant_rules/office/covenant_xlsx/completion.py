@@ -1,0 +1,227 @@
+"""The steps of reading `covenant.xlsx` that need all worksheets: titles become ids, and rules and targets are put in.
+
+*book* holds what was read, shaped like `covenant.yaml` with the other files under `units`, `awards` and `links`.
+Each step changes it in place. The *policy* is the content of `awards.yaml`. A *typed rule* is stated in words, not
+chosen from the list. The *review* is the worksheet on which people confirm or correct each rule in words.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
+
+from covenant_rules.compiler.structuring import IDENTIFIER
+from covenant_rules.files.moved_numbers import check_moved_numbers, warn_if_moved
+from covenant_rules.office.covenant_xlsx import slots
+from covenant_rules.office.covenant_xlsx.amount_decimals import (
+    AMOUNT_DECIMALS,
+    limit_new_indicators,
+    take_amount_decimals,
+)
+from covenant_rules.office.covenant_xlsx.borrowed_figures import check_borrowed_figures
+from covenant_rules.office.covenant_xlsx.cell_values import read_cell
+from covenant_rules.office.covenant_xlsx.cell_words import rename_values
+from covenant_rules.office.covenant_xlsx.decisions import mark_decided_awards
+from covenant_rules.office.covenant_xlsx.earlier_awards import read_earlier
+from covenant_rules.office.covenant_xlsx.exclusions import complete_exclusions
+from covenant_rules.office.covenant_xlsx.joined_entries import check_joined_entries
+from covenant_rules.office.covenant_xlsx.links import LINKS
+from covenant_rules.office.covenant_xlsx.membership import groups_of, join_groups, resolve_post
+from covenant_rules.office.covenant_xlsx.renumbering import find_renumbering
+from covenant_rules.office.covenant_xlsx.retitled_rows import check_old_questions
+from covenant_rules.office.covenant_xlsx.review import keeps_percents
+from covenant_rules.office.covenant_xlsx.reviewer import Reviewer
+from covenant_rules.office.covenant_xlsx.shared_rules import (
+    complete_typed_rules,
+    spread_shared_rules,
+)
+from covenant_rules.office.covenant_xlsx.target_headers import HeaderReader
+from covenant_rules.office.covenant_xlsx.typed_rules import apply_typed_rules
+from covenant_rules.office.covenant_xlsx.workbook_values import WorkbookValues
+from covenant_rules.office.covenant_xlsx.worksheets import AWARDS, MERGED, RESULTS, VALUE
+from covenant_rules.text.diagnostics import Diagnostic, SpecError
+from covenant_rules.text.names import NameIndex, distinct_ids
+
+
+def complete_values(book: WorkbookValues) -> dict[str, Any]:
+    """Do all steps in their order, and return the values.
+
+    Raises:
+        SpecError: some step has found an error.
+    """
+    id_for = _id_resolver(book.ids_by_title)
+    for body in book.bodies_with_measures:
+        body["from"] = rename_values(body["from"], id_for)
+    units = book.values.get("units", ())
+    _identify_former_units(units)
+    policy = _complete_policy(book, units, id_for)
+
+    decimals = take_amount_decimals(book.values, book.cells.get((AMOUNT_DECIMALS,)))
+    _put_slots(book, decimals)
+    declared_measures = dict(book.values.get("measures") or {})  # typed rules add others
+    _apply_typed_rules_and_review(book)
+    limit_new_indicators(book.values, declared_measures, decimals)
+    # Before the targets are put in, since their headers are judged by their words.
+    book.warnings += _warn_of_moved_numbers(book, policy)
+    _put_targets(book)
+    _put_links(book, policy, id_for)
+    if book.errors:
+        raise SpecError(book.errors)
+    return {**book.values, AWARDS: policy}
+
+
+def _id_resolver(ids_by_title: Mapping[str, set[str]]) -> Callable[[str], str]:
+    """Return a function that gives the id for a title. Any other text stays, as does a title of two things."""
+    unique_ids = {title: next(iter(ids)) for title, ids in ids_by_title.items() if len(ids) == 1}
+    titles = NameIndex(dict.fromkeys(ids_by_title, ()))
+
+    def id_for(text: str) -> str:
+        # What is written like an id is a key or an id, unless it is exactly a title.
+        title = text if IDENTIFIER.fullmatch(text) else titles.find(text)
+        return unique_ids.get(title or text, text)
+
+    return id_for
+
+
+def _identify_former_units(units: Sequence[dict[str, Any]]) -> None:
+    """Put ids in place of the names under `merged_from`, and keep the names under `former_names`.
+
+    `["Xã An Bình"]` becomes `["xa-an-binh"]`, with the former names `{"xa-an-binh": "Xã An Bình"}`.
+    """
+    # Anything but names in that cell, such as nested brackets, is left for the loader to refuse.
+    well_formed = [
+        unit for unit in units if all(isinstance(name, str) for name in unit.get(MERGED, ()))
+    ]
+    ids = distinct_ids([name for unit in well_formed for name in unit.get(MERGED, ())])
+    for unit in well_formed:
+        names_by_id = {
+            name if IDENTIFIER.fullmatch(name) else ids[name]: name for name in unit.get(MERGED, ())
+        }
+        former_names = {unit_id: name for unit_id, name in names_by_id.items() if unit_id != name}
+        if names_by_id:
+            unit[MERGED] = list(names_by_id)
+        if former_names:
+            unit["former_names"] = former_names
+
+
+def _complete_policy(
+    book: WorkbookValues, units: Sequence[dict[str, Any]], id_for: Callable[[str], str]
+) -> dict[str, Any]:
+    """Return a copy of the policy with ids for titles and with the units' groups; also resolve each unit's post."""
+    if book.earlier_awards is not None:
+        as_typed = book.values[AWARDS]
+        as_typed["facts"]["earlier"] = read_earlier(book.earlier_awards, as_typed, book.values)
+    policy: dict[str, Any] = rename_values(book.values.get(AWARDS, {}), id_for)
+    _join_quota_bases(policy)
+    for unit in units:
+        join_groups(unit, policy, id_for)
+        if "post" in unit:
+            unit["post"] = resolve_post(unit["post"], book.values)
+    mark_decided_awards(policy)
+    book.errors += complete_exclusions(policy, book.cells)
+    book.warnings += check_joined_entries(policy, units, book.cells)
+    return policy
+
+
+def _join_quota_bases(policy: dict[str, Any]) -> None:
+    """Write the base of each quota as the YAML has it: `{"class": "good"}` from a cell becomes `"class good"`."""
+    for section in RESULTS:
+        for entry in policy.get(section, ()):
+            base = entry.get("quota", {}).get("of")
+            if isinstance(base, dict):
+                entry["quota"]["of"] = " ".join(part for pair in base.items() for part in pair)
+
+
+def _put_slots(book: WorkbookValues, most_decimals: int) -> None:
+    """Add the rules of slots, and then what units registered in them. A row with a mistake is reported."""
+    reader = slots.SlotReader(book.values, read_cell, book.put, book.warnings, most_decimals)
+    worksheets = ((reader.read_rule, book.slot_rules), (reader.read_target, book.slot_targets))
+    for read_row, rows in worksheets:
+        for row in rows:
+            try:
+                read_row(dict(row))
+            except SpecError as error:
+                book.errors += error.diagnostics
+
+
+def _apply_typed_rules_and_review(book: WorkbookValues) -> None:
+    """Apply the rules that were typed on the worksheet Criteria, and then the edits on the review."""
+    # In a workbook without the review, as earlier releases wrote it, a typed rule is also the wording.
+    has_review = book.review is not None
+    review = book.review or []
+    problems: list[Diagnostic] = []
+    typed_rules = complete_typed_rules(book.typed_rules, review, book.values, problems)
+    problems += apply_typed_rules(
+        book.values, typed_rules, keeps_words=has_review, keeps_percents=keeps_percents(review)
+    )
+    if review:
+        book.renumbering = find_renumbering(review, book.values)
+        rows = spread_shared_rules(book.renumbering.rows, book.values, problems)
+        Reviewer(book.values, book.cells, problems).apply(rows)
+        problems += check_borrowed_figures(book.values, book.renumbering, book.cell_around)
+        problems += check_old_questions(book.values, book.renumbering, book.cells)
+    book.report(problems)
+
+
+def _warn_of_moved_numbers(book: WorkbookValues, policy: dict[str, Any]) -> Iterator[Diagnostic]:
+    """Warn of each cell that names a criterion by a number that now belongs to another one."""
+    moved = book.renumbering.moved
+    if not moved:
+        return
+    yield from check_moved_numbers({**book.values, AWARDS: policy}, moved, book.cell_around)
+    for row in book.slot_rules:
+        if box := dict(row).get(slots.CRITERION):
+            yield from warn_if_moved(box.text, moved, box.span)
+
+
+def _put_targets(book: WorkbookValues) -> None:
+    """Give each unit the targets in its row, as `targets: {LINE: {SETTING: value}}`."""
+    problems: list[Diagnostic] = []
+    filled = {cell.column_key: book.target_headers[cell.column_key] for cell in book.target_cells}
+    reader = HeaderReader(
+        headers=list(book.target_headers.values()),
+        filled=list(filled.values()),
+        values=book.values,
+        renumbering=book.renumbering,
+        problems=problems,
+    )
+    columns = {key: reader.column_of(header) for key, header in filled.items()}
+    book.report(problems)
+    for cell in book.target_cells:
+        column = columns[cell.column_key]
+        if column is None:  # its header was reported
+            continue
+        target = read_cell(cell.box, VALUE)
+        for line in column.lines:
+            unit = book.values["units"][cell.unit_index]
+            keys = ("targets", line, column.setting)
+            book.put(unit, ("units", cell.unit_index), keys, target, cell.box.span)
+
+
+def _put_links(book: WorkbookValues, policy: dict[str, Any], id_for: Callable[[str], str]) -> None:
+    """Add the entries of `links.yaml`, with ids for the measures and units that they call by title.
+
+    The name of a source is spelt everywhere as in the row that declares it.
+    """
+    sources = NameIndex(
+        {entry.name: () for entry in book.links if entry.name is not None and entry.declares_source}
+    )
+    for entry in book.links:
+        links = book.values.setdefault(LINKS, {"sources": {}})
+        value = entry.value
+        if entry.lists_sources:
+            value = [sources.find(name) or name for name in value]
+        if entry.name is None:  # `units` or `earlier`, to whose list of sources each row adds
+            book.cells.setdefault((LINKS, entry.section), entry.span)
+            links.setdefault(entry.section, []).extend(value)
+            continue
+        resolve_name = sources.find if entry.section == "sources" else id_for
+        name = resolve_name(entry.name) or entry.name
+        keys = [entry.section, name]
+        if entry.setting is not None:
+            keys.append(entry.setting)
+        if entry.matched_unit is not None:
+            keys.append(id_for(entry.matched_unit))
+        book.put(links, (LINKS,), keys, value, entry.span)
+        if entry.section == "groups":  # the policy has the group too, even without members
+            groups_of(policy).setdefault(name, [])

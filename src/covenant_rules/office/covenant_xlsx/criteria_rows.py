@@ -1,0 +1,162 @@
+"""Read the worksheet Criteria, whose rows are contents, criteria and lines, into the tree under `contents`.
+
+The column `kind` says what a row is, and so its *depth*: 0 for a content, 1 for a criterion, 2 for a line or a group
+of lines, and 3 for a line in a group. A criterion also has a *level*: the number of criteria that stand over it as
+headings. A *typed rule* is stated in words, not chosen from the list. A `Box` is a cell.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, Any
+
+from attrs import frozen
+
+from covenant_rules.compiled.covenant import MAX_HEADINGS
+from covenant_rules.files.tabular.grid import Box
+from covenant_rules.office.covenant_xlsx.cell_syntax import UNKNOWN_WORD
+from covenant_rules.office.covenant_xlsx.typed_rules import TypedRule, is_typed
+from covenant_rules.office.covenant_xlsx.workbook_values import WorkbookValues
+from covenant_rules.office.covenant_xlsx.worksheet_tables import Row
+from covenant_rules.office.covenant_xlsx.worksheets import (
+    CRITERION_ROW,
+    GROUPS,
+    IN_GROUP,
+    KIND,
+    KINDS,
+    LINES,
+    READY,
+    RowKind,
+    kind_text,
+    nested_kind_text,
+)
+from covenant_rules.text.diagnostics import Diagnostic, Span, diagnostic
+from covenant_rules.text.language import Text
+from covenant_rules.text.names import name_key
+
+if TYPE_CHECKING:
+    from covenant_rules.compiler.documents.problems import PathKey
+
+NO_PARENT_ROW = "E944"
+READY_IN_LINE = "E947"
+
+
+@frozen
+class _Node:
+    """A row that was read: its path in the YAML, its values, and the key of the list for the rows under it, if any."""
+
+    path: PathKey
+    body: dict[str, Any]
+    children_key: str | None
+
+
+def read_criteria(book: WorkbookValues, rows: Iterator[Row]) -> None:
+    """Read each row into *book*, under the last row that stands one step higher; report one that has none."""
+    labels = {kind: kind_text(*kind) for kind in KINDS}
+    kinds_by_label = {
+        name_key(text): kind for kind, label in labels.items() for text in (label.vi, label.en)
+    }
+    parents = [_Node((), book.values, "contents")]  # what a row of each depth would go under
+    open_criteria: list[_Node] = []  # the last criterion of each level
+    for row in rows:
+        _, first_cell = row[0]
+        kind_cell = next((box for key, box in row if key == KIND), None)
+        span = (kind_cell or first_cell).span
+        label, level = _split_level(kind_cell.text if kind_cell else "", kinds_by_label)
+        kind = kinds_by_label.get(name_key(label))
+        if kind is None:
+            allowed = Text.joined(", ", labels.values())
+            book.errors.append(diagnostic(UNKNOWN_WORD, span, word=label, words=allowed))
+            continue
+
+        del parents[kind.depth + 1 :]  # this row ends the earlier ones of its depth and deeper
+        list_key = parents[kind.depth].children_key if kind.depth < len(parents) else None
+        lacks_heading = level > min(len(open_criteria), MAX_HEADINGS + 1)
+        if list_key is None or lacks_heading:
+            orphan = nested_kind_text(level) if level else kind_text(*kind)
+            book.errors.append(diagnostic(NO_PARENT_ROW, span, kind=orphan))
+            continue
+
+        parent = open_criteria[level - 1] if level else parents[kind.depth]
+        node = _add_node(book, parent, list_key, kind.key, span)
+        parents.append(node)
+        if kind.key == "content":
+            open_criteria.clear()
+        elif kind.key == "criterion":
+            open_criteria[level:] = [node]
+        other_cells = _take_typed_rule(book, row, node, parent, kind)
+        _fill_node(book, node, kind.key, other_cells)
+
+
+def _split_level(text: str, kinds_by_label: Mapping[str, RowKind]) -> tuple[str, int]:
+    """Return the label in a cell of the column `kind`, and under how many headings it puts a criterion.
+
+    `– – Criterion` gives `("Criterion", 2)`. A line in a group keeps its dash: `- Bonus` gives `("– Bonus", 0)`.
+    """
+    label = text.replace("- ", "– ", 1)
+    undashed = label.lstrip("–- ")
+    if kinds_by_label.get(name_key(undashed)) == CRITERION_ROW:
+        return undashed, label.count("–") + label.count("-")
+    return label, 0
+
+
+def _add_node(book: WorkbookValues, parent: _Node, list_key: str, kind: str, span: Span) -> _Node:
+    """Append an empty content, criterion or line to the list under *list_key* in *parent*, and return it."""
+    siblings = parent.body.setdefault(list_key, [])
+    path = (*parent.path, list_key, len(siblings))
+    body: dict[str, Any] = {}
+    siblings.append(body)
+    book.cells[path] = span
+    if kind in GROUPS:  # the lines of a group stand under its kind, such as `best_of`
+        return _Node(path, body, kind)
+    return _Node(path, body, {"content": "criteria", "criterion": "lines"}.get(kind))
+
+
+def _take_typed_rule(
+    book: WorkbookValues, row: Row, node: _Node, parent: _Node, kind: RowKind
+) -> Row:
+    """Keep the typed rule of a criterion, or of a line directly under one, for later; return the other cells."""
+    typed = next((box for key, box in row if key == "rule" and is_typed(box)), None)
+    if typed and kind.key == "criterion":
+        book.typed_rules.append(TypedRule(typed, criterion=node.body, line=None))
+    elif typed and kind.key in LINES and kind.depth < IN_GROUP:
+        book.typed_rules.append(TypedRule(typed, criterion=parent.body, line=node.body))
+    else:
+        return row
+    return [(key, box) for key, box in row if box is not typed]
+
+
+def _fill_node(book: WorkbookValues, node: _Node, kind: str, row: Row) -> None:
+    """Put the cells of a content, criterion or line into its body."""
+    if kind == "criterion":
+        row = [_as_use(key, box) for key, box in row]
+    elif kind in LINES and kind not in GROUPS:
+        book.errors += _refuse_ready_criterion(row)
+        # A line has its rule under its kind, as in `penalty: core.per_case`.
+        row = [(kind if key == "rule" else key, box) for key, box in row]
+    book.fill(node.body, node.path, row)
+    if kind in GROUPS:  # its own row may have given it its lines already
+        node.body.setdefault(kind, [])
+    if kind in LINES and kind not in node.body:
+        node.body[kind] = None  # so that the loader reports the rule as left empty
+    if "from" in node.body:
+        book.bodies_with_measures.append(node.body)
+
+
+def _as_use(key: str, box: Box) -> tuple[str, Box]:
+    """Return the key and the cell as they are, unless a ready criterion was chosen as the rule.
+
+    A `rule` that ends in `use: police.clearance` becomes the key `use` with the text `police.clearance`.
+    """
+    if key != "rule" or READY not in box.text:
+        return key, box
+    name = box.text.rpartition(READY)[2]
+    return "use", Box(name.strip(), box.span)
+
+
+def _refuse_ready_criterion(row: Row) -> Iterator[Diagnostic]:
+    """Refuse a ready criterion in the row of a line; one list serves the whole column, so it is offered there."""
+    for key, box in row:
+        new_key, name = _as_use(key, box)
+        if key == "rule" and new_key == "use":
+            yield diagnostic(READY_IN_LINE, box.span, name=name.text)

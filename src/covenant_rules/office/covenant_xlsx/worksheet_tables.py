@@ -1,0 +1,200 @@
+"""Find the table on a worksheet of `covenant.xlsx`: which worksheet it is, its columns, and its rows of data.
+
+A hidden row holds the *key* of each column, such as `title.vi`, so columns may be moved, and those without a key hold
+remarks. Where that row was deleted, the visible headers stand in. A worksheet's *mark* is the key by which it is
+recognised, such as `kind` for the criteria. A `Grid` is a worksheet, and a `Box` is a cell.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from itertools import islice
+from typing import TypeAlias
+
+from attrs import frozen
+
+from covenant_rules.files.tabular.grid import Box, Grid
+from covenant_rules.files.tabular.labels import is_signature, is_total
+from covenant_rules.files.tabular.rows import skipped_rows_warning
+from covenant_rules.files.tabular.tables import MAX_TITLE_ROWS
+from covenant_rules.office.covenant_xlsx.target_headers import Header
+from covenant_rules.office.covenant_xlsx.targets import is_target_header
+from covenant_rules.office.covenant_xlsx.worksheets import HEAD, KEY, WORKSHEETS, column_heading
+from covenant_rules.text.diagnostics import Diagnostic
+from covenant_rules.text.language import say, word, words
+from covenant_rules.text.names import NameIndex, name_key
+
+MIN_HEADER_KEYS = len(HEAD)  # as many as the narrowest worksheet has
+
+Row: TypeAlias = list[tuple[str, Box]]  # cells, each with the key of its column
+
+
+@frozen
+class Table:
+    """The table on a worksheet: its *mark*, the row that gave its keys, and those *keys* by column."""
+
+    grid: Grid
+    mark: str
+    key_row: int
+    keys: Mapping[int, str]
+
+
+def find_table(grid: Grid) -> Table | None:
+    """Return the table of a worksheet, by its hidden keys or its visible headers; None if it is not ours."""
+    for row in islice(grid.values, MAX_TITLE_ROWS):
+        texts = grid.filled_texts(row)
+        is_first_row = row == next(iter(grid.values))
+        for mark, sheet in WORKSHEETS.items():
+            if mark in texts.values():
+                # The hidden keys stand in the first row. Further down, a lone `unit` does not make a header.
+                known_keys = set(sheet.keys) & set(texts.values())
+                if is_first_row or len(known_keys) >= MIN_HEADER_KEYS:
+                    return Table(grid, mark, row, texts)
+            if keys := _keys_by_header(texts, mark):
+                return Table(grid, mark, row, keys)
+    return _table_without_mark(grid)
+
+
+def _table_without_mark(grid: Grid) -> Table | None:
+    """Return the table of a worksheet that has lost columns: by its other hidden keys, or by its name."""
+    marks_by_name = _marks_by_sheet_name(grid)
+    for row in islice(grid.values, MAX_TITLE_ROWS):
+        texts = grid.filled_texts(row)
+        # A key with a dot, such as `title.vi`, is no word that an office would head a worksheet of its own with.
+        if any("." in text for text in texts.values()):
+            marks_by_keys = [
+                mark for mark, sheet in WORKSHEETS.items() if set(texts.values()) <= set(sheet.keys)
+            ]
+            marks = [mark for mark in marks_by_name if mark in marks_by_keys] or marks_by_keys
+            if len(marks) == 1:
+                return Table(grid, marks[0], row, texts)
+        for mark in marks_by_name:
+            if keys := _keys_by_header(texts, mark, is_known=True):
+                return Table(grid, mark, row, keys)
+    return None
+
+
+def _marks_by_sheet_name(grid: Grid) -> list[str]:
+    """Return the marks that fit the name on a worksheet's tab: `kind` for `Bảng điểm` or `Criteria`."""
+    name = name_key(grid.sheet.name) if grid.sheet else ""
+    marks = []
+    for mark, sheet in WORKSHEETS.items():
+        if mark == KEY:  # The general settings mean nothing without their column of keys.
+            continue
+        if name in (
+            name_key(say(f"worksheets.{sheet.name}", language)) for language in ("vi", "en")
+        ):
+            marks.append(mark)
+    return marks
+
+
+def _keys_by_header(
+    texts: Mapping[int, str], mark: str, *, is_known: bool = False
+) -> dict[int, str]:
+    """Return the key of each column if the *texts* of a row are the visible headers for *mark*, else nothing.
+
+    The row needs the mark's own header, and more than half of all. Where the kind of worksheet *is_known*, any of
+    them will do, if the row holds nothing else but headers of targets.
+    """
+    index = _header_index(mark)
+    keys = {column: key for column, text in texts.items() if (key := index.find(text))}
+    expected = set(WORKSHEETS[mark].keys) - {"wording", "documents"}  # older workbooks lack them
+    is_header = mark in keys.values() and 2 * len(keys) > len(expected)
+    if is_known and not is_header:
+        others = (text for column, text in texts.items() if column not in keys)
+        is_header = all(map(is_target_header, others))
+    return keys if is_header else {}
+
+
+@cache
+def _header_index(mark: str) -> NameIndex:
+    """Return an index that finds a column's key by its header, in either language and as older releases wrote it."""
+    sheet = WORKSHEETS[mark]
+    headers = {}
+    for key in sheet.keys:
+        current = column_heading(sheet.name, key)
+        former = words("worksheets").get(f"former.{key}", current)
+        headers[key] = (current.vi, current.en, former.vi, former.en)
+    return NameIndex(headers)
+
+
+def _visible_header_row(table: Table, rows: Sequence[int]) -> int:
+    """Return the first of *rows* that holds the visible headers, or else the row that gave the keys."""
+    for row in rows:
+        if _keys_by_header(table.grid.filled_texts(row), table.mark, is_known=True):
+            return row
+    return table.key_row
+
+
+def target_headers(table: Table) -> dict[int, Header]:
+    """Return the visible headers such as `Chỉ tiêu 1.2` (target 1.2) in the table of units, by their columns."""
+    grid = table.grid
+    top_rows = [row for row in islice(grid.values, MAX_TITLE_ROWS) if row > table.key_row]
+    header_row = _visible_header_row(table, top_rows)
+    texts = {column: grid.text(header_row, column) for column in grid.filled_columns(header_row)}
+    return {
+        column: Header.of(text, grid.span(header_row, column))
+        for column, text in texts.items()
+        if is_target_header(text)
+    }
+
+
+def data_rows(table: Table, warnings: list[Diagnostic]) -> list[int]:
+    """Return the numbers of the rows that hold data, and warn of the titles, totals and signatures left out.
+
+    An office may add a title above the headers, a row `Tổng cộng` (total), and `Người lập biểu` (prepared by)
+    with a name under it.
+    """
+    grid = table.grid
+    rows = [row for row in grid.values if row > table.key_row and grid.filled_columns(row)]
+    header_row = _visible_header_row(table, rows[:MAX_TITLE_ROWS])
+    kept = []
+    skipped = []
+    is_in_signatures = False  # from a signature down to the next entry
+    for row in rows:
+        columns = grid.filled_columns(row)
+        first_text = grid.text(row, columns[0])
+        if _is_entry(table, columns, first_text):
+            is_in_signatures = False
+        else:
+            is_in_signatures = is_in_signatures or is_signature(first_text)
+            is_one_merged_cell = len(columns) == 1 and (row, columns[0]) in grid.anchors
+            is_title = row < header_row or is_one_merged_cell
+            if is_title or is_in_signatures or is_total(first_text):
+                skipped.append(grid.at(row, columns[0]))
+                continue
+        if row != header_row:
+            kept.append(row)
+    if skipped:
+        warnings.append(skipped_rows_warning(skipped))
+    return kept
+
+
+def _is_entry(table: Table, filled_columns: Sequence[int], first_text: str) -> bool:
+    """Say whether a row has an id or a cell under the mark, and more; it then counts whatever its title."""
+    identifying = [column for column, key in table.keys.items() if key in (table.mark, "id")]
+    first_column = filled_columns[0]
+    # “Total” in the column of ids labels a sum, but `total` is an id.
+    is_id = table.keys.get(first_column) == "id" and first_text.isascii() and first_text.islower()
+    may_be_label = first_column in identifying and not is_id
+    if may_be_label and (is_total(first_text) or is_signature(first_text)):
+        return False
+    return len(filled_columns) > 1 and any(column in filled_columns for column in identifying)
+
+
+def keyed_cells(table: Table, rows: Sequence[int], errors: list[Diagnostic]) -> Iterator[Row]:
+    """Yield the cells of each of *rows* but for repeated headers, and report those that cannot be read."""
+    grid, keys = table.grid, table.keys
+    mark_header = word(f"worksheets.{table.mark}")
+    keeps_blanks = table.mark == KEY  # a general setting that was left empty still has its cell
+    for row in rows:
+        columns = keys if keeps_blanks else grid.filled_columns(row)
+        boxes = [(keys[column], grid.at(row, column)) for column in columns if column in keys]
+        cells = [(key, box) for key, box in boxes if not box.is_blank or keeps_blanks]
+        is_header = any(
+            key == table.mark and box.text in (mark_header.vi, mark_header.en) for key, box in cells
+        )
+        if cells and not is_header:
+            errors += [box.problem for _, box in cells if box.problem]
+            yield cells
