@@ -125,11 +125,11 @@ def test_numbers_say_what_stands_under_what(numbers, around):
     top, _ = outline_by_numbers([Item("1", text, label) for label, text in labelled])
 
     def path(item: Item) -> str:
-        above = path(item.under) if item.under and item.under is not top else ""
+        above = path(item.parent) if item.parent and item.parent is not top else ""
         return f"{above}.{item.label.number or item.text}".strip(".")
 
     def found(item: Item) -> list[str]:
-        return [one for inner in item.items for one in ("." if item is top else path(item), *found(inner))]
+        return [one for inner in item.children for one in ("." if item is top else path(item), *found(inner))]
 
     assert " ".join(found(top)).replace("1.1.", "1.") == around.replace("_", " ")
 

@@ -1,6 +1,7 @@
-"""Rows that are added up, although they look like the bands of one scale.
+"""Question the rows of a table that are added up, although they look like the bands of one scale.
 
 They are only questioned: children aged 3 to 5 and those aged 6 to 10 may well earn points side by side.
+An `Item` is a row; `points` is what it prints, and `parts_sum` the sum of its children.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 
-from covenant_rules.office.drafting.items import Item, Question, ask
+from covenant_rules.office.drafting.items import Item, Question, question_about
 from covenant_rules.office.rule_text.thresholds import read_threshold
 from covenant_rules.text.language import fold_for_search
 
@@ -17,18 +18,21 @@ def question_added_bands(root: Item) -> Iterator[Question]:
     """Yield a question for each run of rows that differ only in their ranges, where no printed sum decides."""
     for heading in root.walk():
         if any(item.points == item.parts_sum for item in (*heading.ancestry(), root)):
-            continue
+            continue  # a printed sum at or above the heading shows that its rows add up
         if heading.points is not None:
             continue
-        for words, run in groupby(heading.items, key=_words_around_range):
+        for words, run in groupby(heading.children, key=_words_around_range):
             first, *others = run
             if words is not None and others:
-                yield ask(first, "added_bands", 1 + len(others))
+                yield question_about(first, "added_bands", 1 + len(others))
 
 
 def _words_around_range(row: Item) -> str | None:
-    """Return the title of a row with points without its range; None if it has no range."""
-    if not row.points or row.scoring:
+    """Return the title of a row with points, without its range and accents; None if it has no range.
+
+    `Giảm từ 3% đến 5%` and `Giảm từ 6% đến 10%` (down by 3 to 5 %, by 6 to 10 %) give the same words.
+    """
+    if not row.points or row.scored_children:
         return None
     threshold = read_threshold(row.title)
     if threshold is None or threshold.band.low == threshold.band.high:

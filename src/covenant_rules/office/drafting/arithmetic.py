@@ -1,4 +1,10 @@
-"""Prove an outline by the table's own sums: parts add up to their heading, or fall from it."""
+"""What the points in an outline say about its rows: whether a heading's rows are parts that add up, or levels.
+
+An `Item` is a row with its `children`. Its `worth` is its standard points or, where it prints none, their `parts_sum`.
+*Levels* exclude each other, as `Tốt` (good) 5 and `Khá` (fair) 3 do under a row of 5 points; together they are a
+*choice*. A *group* is a content or heading, whose rows are criteria. A *method* item holds words on how its row is
+scored. A row's points are *proved* if the rows under it agree with them.
+"""
 
 from __future__ import annotations
 
@@ -6,323 +12,172 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from itertools import pairwise
 
-from attrs import define, field, frozen
-
 from covenant_rules.office.drafting.items import Item
-from covenant_rules.office.drafting.outline import MAX_DEPTH
 from covenant_rules.office.drafting.words import says
 from covenant_rules.office.rule_text.thresholds import read_threshold
 from covenant_rules.office.rule_text.vocabulary import LEVEL, search_pattern
 
-MAX_STEPS = 200_000  # of the search, for one table; beyond them the numbering stands as it is
-
 
 def choice_runs(options: Sequence[Item], points: Fraction) -> list[list[Item]]:
-    """Return the choices among *options*: one that reaches *points*, or several that add up to them."""
-    if not options or any(option.scoring or "/" in option.unread for option in options):
+    """Return the choices that *options* form under a row of these *points*; none if they are no levels.
+
+    Under 5 points, the options 5, 3, 0 are one choice. The options 3, 1, 2, 0 are two, whose best levels add up.
+    """
+    # A level has no rows with points under it, and no amount for each case such as `1/lần`.
+    if not options or any(
+        option.scored_children or "/" in option.unread_points for option in options
+    ):
         return []
     if max(option.worth for option in options) == points:
         # Several numbered rows with all the points are criteria under a wrong sum.
-        full = [option for option in options if option.worth == points and option.label.parts]
-        has_own_rules = all(option.label.parts and _states_points(option) for option in options)
-        is_choice = not has_own_rules and (len(full) <= 1 or are_levels(options))
-        return [[*options]] if is_choice else []
+        with_all_points = [row for row in options if row.worth == points and row.is_numbered]
+        have_own_rules = all(row.is_numbered and _states_points(row) for row in options)
+        is_choice = not have_own_rules and (len(with_all_points) <= 1 or are_levels(options))
+        return [list(options)] if is_choice else []
     runs: list[list[Item]] = []
-    for option in options:  # each choice begins with its best
-        if not runs or option.worth >= runs[-1][-1].worth:
+    previous = None
+    for option in options:
+        if previous is None or option.worth >= previous.worth:  # each choice begins with its best
             runs.append([])
         runs[-1].append(option)
+        previous = option
     adds_up = sum(run[0].worth for run in runs) == points
     return runs if adds_up and all(len(run) > 1 for run in runs) else []
 
 
 def _states_points(row: Item) -> bool:
     """Say whether a row has a rule under its title, as a criterion does and a level does not."""
-    below = [row.text.partition("\n")[2], *(child.text for child in row.items if child.is_how)]
-    return any(says("figure", text) for text in below)
+    _, _, under_title = row.text.partition("\n")
+    methods = [child.text for child in row.children if child.is_method]
+    return any(says("figure", text) for text in (under_title, *methods))
 
 
 def are_levels(options: Sequence[Item]) -> bool:
-    """Say whether rows show, by their words or a zero, that exactly one of them holds."""
-    return any(option.is_how or not option.worth or _is_level(option) for option in options)
+    """Say whether rows exclude each other: one of them is a method, has zero points, or is worded as a level."""
+    return any(option.is_method or not option.worth or _is_level(option) for option in options)
 
 
 def _is_level(option: Item) -> bool:
+    """Say whether a title is a grade such as `Loại tốt` (good), or a band such as `Từ 80% đến 90%` (80 to 90 %)."""
     threshold = read_threshold(option.title)
     return bool(search_pattern(LEVEL, option.title) or (threshold and threshold.unit == "%"))
 
 
 def is_proved(item: Item) -> bool:
-    """Say whether the rows directly under *item* agree with its points."""
-    parts = item.scoring
+    """Say whether the rows directly under *item* agree with its points: they add up to them, or are its levels."""
+    parts = item.scored_children
     if not parts or item.worth == item.parts_sum:
         return True
     return bool(choice_runs(parts, item.worth)) or _has_lower_levels(item)
 
 
 def _has_lower_levels(item: Item) -> bool:
-    """Say whether *item* is itself the best level, and the rows under it fall from there to zero."""
-    levels = item.scoring
+    """Say whether *item* is itself the best level, and the rows under it fall from there to zero, as 5, then 3, 0."""
+    levels = item.scored_children
     points = [item.worth, *(level.worth for level in levels)]
-    falls = all(higher > lower for higher, lower in pairwise(points)) and not points[-1]
-    is_plain = not any(level.label.parts or level.scoring for level in levels)
-    return falls and is_plain and item.worth != item.parts_sum
+    falls_to_zero = all(higher > lower for higher, lower in pairwise(points)) and points[-1] == 0
+    are_plain = not any(level.is_numbered or level.scored_children for level in levels)
+    return falls_to_zero and are_plain and item.worth != item.parts_sum
 
 
 def is_group(item: Item) -> bool:
     """Say whether the rows under *item* are criteria, and not ways to reach its points."""
     is_top = len(item.ancestry()) == 1
-    rows = [child for child in item.items if not child.is_how]
+    rows = [child for child in item.children if not child.is_method]
     if not item.worth:
+        # Without points, it must be a top section, or a list of bonuses or penalties that prints no limit.
         is_list = is_top or (item.sign is not None and item.limit is None)
-        has_criteria = any(child.label.parts or child.limit for child in rows)
+        has_criteria = any(child.is_numbered or child.limit for child in rows)
         return is_list and has_criteria and not says("choice", item.text)
-    parts = [child for child in item.scoring if child.worth]
-    if not parts or any(part.is_how for part in parts):
+    parts = [child for child in item.scored_children if child.worth]
+    if not parts or any(part.is_method for part in parts):
         return False
-    if len(item.scoring) == 1 and not parts[0].scoring:
-        return bool(parts[0].label.parts) and (is_top or len(rows) == 1)
-    if choice_runs(item.scoring, item.worth) or _has_lower_levels(item):
+    if len(item.scored_children) == 1 and not parts[0].scored_children:
+        # A single row with points may only describe its heading, so it needs a number.
+        return parts[0].is_numbered and (is_top or len(rows) == 1)
+    if choice_runs(item.scored_children, item.worth) or _has_lower_levels(item):
         return False
-    return is_top or item.worth == item.parts_sum or any(part.label.parts for part in parts)
+    return is_top or item.worth == item.parts_sum or any(part.is_numbered for part in parts)
 
 
 def nodes_under(item: Item) -> Iterator[Item]:
     """Yield the contents, headings and criteria under *item*."""
-    for child in item.items:
+    for child in item.children:
         yield child
         if is_group(child):
             yield from nodes_under(child)
 
 
 def settle_choices(item: Item) -> None:
-    """Give a heading without points those of its best level, where its rows are levels."""
-    for child in item.items:
+    """Give each heading under *item* that prints no points those of its best row, where its rows are levels.
+
+    Rows of 5, 3 and 1 may be worth 9 as parts, or 5 as levels. The points of *item* decide; where they cannot, the
+    words of the rows do.
+    """
+    for child in item.children:
         settle_choices(child)
-    undecided = [child for child in item.items if child.points is None and _is_monotonic(child)]
-    by_words = [child for child in undecided if _reads_as_levels(child)]
-    # The sum above them decides; where it cannot, their words do.
-    readings: list[list[Item]] = [by_words, [], undecided]
-    fitting = (
-        choices
-        for choices in readings
-        if item.parts_sum - sum(child.worth - _best(child) for child in choices) == item.points
-    )
-    for child in next(fitting, by_words):
-        child.points = _best(child)
+    possible = [child for child in item.children if child.points is None and _is_monotonic(child)]
+    by_words = [child for child in possible if reads_as_levels(child)]
+
+    def sum_with_levels(headings: list[Item]) -> Fraction:
+        return item.parts_sum - sum(heading.worth - _best_points(heading) for heading in headings)
+
+    # Which headings have levels: those whose words say so, none, or all that may.
+    attempts: list[list[Item]] = [by_words, [], possible]
+    fitting = (headings for headings in attempts if sum_with_levels(headings) == item.points)
+    for heading in next(fitting, by_words):
+        heading.points = _best_points(heading)
 
 
-def _best(item: Item) -> Fraction:
-    return max(child.worth for child in item.items)
+def _best_points(item: Item) -> Fraction:
+    return max(child.worth for child in item.children)
 
 
 def _is_monotonic(item: Item) -> bool:
-    options = item.scoring
+    """Say whether *item* has several rows, none with parts of its own, whose points strictly rise or fall."""
+    options = item.scored_children
     points = [option.worth for option in options]
     is_ordered = sorted(set(points)) in (points, points[::-1])
-    return len(options) > 1 and is_ordered and not any(option.scoring for option in options)
+    return len(options) > 1 and is_ordered and not any(option.scored_children for option in options)
 
 
-def _reads_as_levels(item: Item) -> bool:
-    options = item.scoring
+def reads_as_levels(item: Item) -> bool:
+    """Say whether the rows under *item* are levels: it says “one of”, one has zero points, or all are worded so."""
+    options = item.scored_children
     if says("choice", item.text) or not all(option.worth for option in options):
         return True
     return all(_is_level(option) for option in options)
 
 
-@frozen
-class _Tree:
-    """A row with the rows that the search puts under it; *proved* is the weight of its sums."""
-
-    item: Item
-    parts: tuple[_Tree, ...] = ()
-    proved: int = 0
-    depth: int = 0
-
-
-@frozen
-class _Forest:
-    trees: tuple[_Tree, ...] = ()
-    proved: int = 0
-    style: str = ""  # of its numbered rows
-
-
-@define
-class Regrouper:
-    """Where the numbering gives sums that do not hold, finds the outline in which all of them do."""
-
-    steps: int = 0
-    regrouped: list[Item] = field(factory=list)
-
-    def repair(self, item: Item) -> bool:
-        """Regroup the rows under *item* where that is needed; say whether all its sums hold."""
-        unproved = [child for child in item.items if not self.repair(child)]
-        is_root = item.under is None
-        holds = item.worth == item.parts_sum if is_root else is_proved(item)
-        is_bare_list = (
-            is_root and item.points is None and not any(row.scoring for row in item.items)
-        )
-        if holds and not unproved and not is_bare_list:
-            return True
-        for is_thorough in (False, True):
-            rows = [*_loose_rows(item, is_thorough=is_thorough)]
-            forest = self._search([row for row in rows if _counts(row)], item.points)
-            if forest is not None and not _only_hides_rows(forest):
-                parents = [row.under for row in rows]
-                _rebuild(item, forest.trees, rows)
-                if parents != [row.under for row in rows]:
-                    self.regrouped.append(forest.trees[0].item)
-                return True
-        return False
-
-    def _search(self, rows: Sequence[Item], total: Fraction | None) -> _Forest | None:
-        loose = set(rows)
-        trees: list[dict[int, _Tree]] = [{} for _ in rows]  # by first row, then by end
-        for start in reversed(range(len(rows))):
-            row = rows[start]
-            trees[start][start + 1] = _Tree(row)
-            if start + 1 == len(rows) or not loose.issuperset(row.scoring):
-                continue
-            if not _may_hold(row, rows[start + 1]):
-                continue
-            if levels := _levels(rows, start):
-                trees[start][start + 1 + len(levels)] = _Tree(row, levels, len(levels), 1)
-            for end, forest in self._forests(trees, start + 1, row.worth):
-                depth = 1 + max(tree.depth for tree in forest.trees)
-                is_upside_down = row.label.bullet and not row.label.parts and forest.style
-                if depth < MAX_DEPTH and not is_upside_down:
-                    # One part that equals its heading proves nothing, and may be its sibling.
-                    weight = 2 * len(forest.trees) if len(forest.trees) > 1 else -1
-                    trees[start][end] = _Tree(row, forest.trees, forest.proved + weight, depth)
-        if total is None:  # without a total, every section has to prove itself
-            trees = [
-                {end: tree for end, tree in by_end.items() if len(tree.parts) > 1}
-                for by_end in trees
-            ]
-        complete = (forest for end, forest in self._forests(trees, 0, total) if end == len(rows))
-        return next((forest for forest in complete if total or len(forest.trees) > 1), None)
-
-    def _forests(
-        self, trees: Sequence[dict[int, _Tree]], start: int, total: Fraction | None
-    ) -> Iterator[tuple[int, _Forest]]:
-        """Yield the best run of siblings from *start* that adds up to *total*, for each end."""
-        pending = {start: {Fraction(): _Forest()}}
-        while pending and self.steps < MAX_STEPS:
-            position = min(pending)
-            for reached, forest in pending.pop(position).items():
-                if forest.trees and total in (None, reached):
-                    yield position, forest
-                if position == len(trees):
-                    continue
-                for end, tree in trees[position].items():
-                    self.steps += 1
-                    style = tree.item.label.style or forest.style
-                    new_sum = reached if total is None else reached + tree.item.worth
-                    if new_sum > (total or 0) or forest.style not in ("", style):
-                        continue
-                    proved = forest.proved + tree.proved + _continuity(forest, tree)
-                    rivals = pending.setdefault(end, {})
-                    if new_sum not in rivals or rivals[new_sum].proved < proved:
-                        rivals[new_sum] = _Forest((*forest.trees, tree), proved, style)
-
-
-def _only_hides_rows(forest: _Forest) -> bool:
-    """Say whether a sum was reached merely by putting rows under their equals in one list."""
-    nested = [tree for tree in forest.trees if tree.parts]
-    return bool(nested) and all(map(_is_chain, nested))
-
-
-def _is_chain(tree: _Tree) -> bool:
-    return len(tree.parts) <= 1 and all(
-        part.item.label == tree.item.label and _is_chain(part) for part in tree.parts
-    )
-
-
-def _continuity(forest: _Forest, tree: _Tree) -> int:
-    """Reward siblings whose numbers follow each other, and avoid those that look different."""
-    if not forest.trees:
-        return 0
-    before = forest.trees[-1].item.label
-    label = tree.item.label
-    if label.parts or before.parts:
-        return 4 if label.follows(before) else -4
-    return 0 if label.bullet == before.bullet else -4
-
-
-def _counts(row: Item) -> bool:
+def has_standard_points(row: Item) -> bool:
+    """Say whether a row prints standard points, be it zero, or has rows with some under it."""
     return row.points is not None or bool(row.worth)
 
 
-def _loose_rows(item: Item, *, is_thorough: bool) -> Iterator[Item]:
-    """Yield the rows that the search may move. What a number such as `2.1` places stays there."""
-    for child in item.items:
-        if child.is_how:
-            continue
-        yield child
-        parts = child.scoring
-        is_fixed = all(part.is_how or part.label.extends(child.label) for part in parts)
-        if child.points is None or is_fixed:
-            continue
-        if is_thorough or not all(map(is_proved, child.walk())):
-            yield from _loose_rows(child, is_thorough=is_thorough)
-
-
-def _may_hold(row: Item, first: Item) -> bool:
-    if not row.points:
-        return False
-    if row.label.parts and first.label.parts:
-        return first.label.is_first or first.under is row
-    return not (row.label.bullet and first.label.parts)
-
-
-def _levels(rows: Sequence[Item], start: int) -> tuple[_Tree, ...]:
-    """Return the rows after *start* that fall from its points, where they read as levels."""
-    first = rows[start + 1]
-    if first.worth != rows[start].worth:
-        return ()
-    options = [first]
-    for before, row in pairwise(rows[start + 1 : start + MAX_DEPTH]):
-        is_alike = (row.label.style, row.label.bullet) == (first.label.style, first.label.bullet)
-        if row.worth >= before.worth or not is_alike:
-            break
-        options.append(row)
-    is_choice = len(options) > 1 and _reads_as_levels(Item("", items=options))
-    return tuple(map(_Tree, options)) if is_choice else ()
-
-
-def _rebuild(item: Item, trees: Sequence[_Tree], rows: Sequence[Item]) -> None:
-    """Hang *rows* under *item* as the search found; a row without points keeps its parent."""
-    parents = {row: row.under or item for row in rows}
-    pending = [(item, tree) for tree in trees]
-    while pending:
-        parent, tree = pending.pop()
-        parents[tree.item] = parent
-        pending += [(tree.item, part) for part in tree.parts]
-    for row in (item, *rows):
-        row.items = [child for child in row.items if child not in parents]
-    for row in rows:
-        parents[row].add(row)
-
-
 def attach_rules(root: Item) -> None:
-    """Move each unnumbered row without points under the unnumbered criterion directly above it."""
-    previous = None
+    """Move each unnumbered row without points under the unnumbered criterion directly above it.
+
+    So `Mỗi lần chậm trừ 1 điểm` (each delay takes 1 point) becomes the rule of the row before it, not its sibling.
+    """
+    criterion = None
     for row in sorted(root.walk(), key=lambda item: item.position):
-        parent = row.under
-        if row.is_how or parent is None:
+        parent = row.parent
+        if row.is_method or parent is None:
             continue
-        if row.label.parts or row.is_section or _counts(row):
-            previous = row if row.worth and not row.label.parts else None
-        elif previous is not None and _takes_rule(previous, row, parent):
-            parent.items.remove(row)
-            previous.add(row)
+        if row.is_numbered or row.is_section or has_standard_points(row):
+            criterion = row if row.worth and not row.is_numbered else None
+        elif criterion is not None and _takes_rule(criterion, row, parent):
+            parent.children.remove(row)
+            criterion.add(row)
 
 
-def _takes_rule(criterion: Item, rule: Item, parent: Item) -> bool:
-    above = criterion.under
-    if above is None or rule.sign or says("note", rule.text) or says("aside", rule.text):
+def _takes_rule(criterion: Item, rule: Item, rule_parent: Item) -> bool:
+    """Say whether a row of words belongs to *criterion*; a note, or a row among bonuses or penalties, does not."""
+    heading = criterion.parent
+    if heading is None or rule.sign or says("note", rule.text) or says("aside", rule.text):
         return False
-    if rule.unread and rule.label.bullet == criterion.label.bullet:
+    if rule.unread_points and rule.label.bullet == criterion.label.bullet:
         return False  # it looks like the row above, and has points of its own
-    is_outside = parent.under is None or parent in above.ancestry()
-    return is_outside and (above.under is None or is_group(above))
+    hangs_higher_up = rule_parent.parent is None or rule_parent in heading.ancestry()
+    is_criterion = heading.parent is None or is_group(heading)  # and not a level of its heading
+    return hangs_higher_up and is_criterion

@@ -1,4 +1,13 @@
-"""The rows of a criterion become its lines. What the grammar does not read is listed, and left to a person."""
+"""Turn the rows of one criterion into its lines. What the grammar does not read is *left* to a person, who *enters* it.
+
+An `Item` is a row, and its `worth` is its standard points. In a section of bonuses or penalties it has a *sign*
+instead, and the points that it prints are its *limit*. The rows' words are parsed into *statements*: a `Clause` is a
+condition with its points (with a *rate*, for each case), a `Cap` limits several clauses, and `Unread` holds words about
+points that were not understood. The *printed* clauses come from cells for bonuses and penalties.
+
+A `Writer` holds the resulting lines, measures and *notes*, which tell a person what to look at. A rule that leaves
+words unused is a *guess*, and is only proposed. A target's *terms* are what the words say of meeting or missing it.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +64,9 @@ from covenant_rules.office.rule_text.writer import NOTHING_ASKED, Writer, Writte
 from covenant_rules.office.scoring_tables.numbering import Label
 from covenant_rules.text.language import say
 
+_LOSS_IN_CELL = r"^trừ\b|\bđiểm trừ\b|\bbị trừ\b"  # `Trừ theo mức độ` (taken according to degree)
+_LOSS_IN_WORDS = r"\btrừ\b"  # subtract
+
 
 class RuleState(StrEnum):
     """What became of the rule of a criterion."""
@@ -66,7 +78,11 @@ class RuleState(StrEnum):
 
 @define
 class CriterionReader:
-    """Reads *item* and the rows under it; *taken* are the ids of the covenant's measures."""
+    """Reads *item* and the rows under it; *taken* are the ids of the covenant's measures.
+
+    Its methods add to *notes*, and set *is_left* where the rule in the words is not applied.
+    Unless it *reads_rules*, a person enters the standard points whatever the words say.
+    """
 
     item: Item
     id: str
@@ -75,192 +91,224 @@ class CriterionReader:
     notes: list[Note] = field(factory=list)
     outer_caps: list[Cap] = field(factory=list)  # of the section in which a mere remark stands
     is_left: bool = False
-    proposed: Writer | None = None  # a reading that is not applied, since it leaves words unused
-    proposed_target: str | None = None  # a reading whose blanks only a person can fill
+    proposed: Writer | None = None  # a guess, which is not applied
+    proposed_target: str | None = None  # the sentence of a target, with blanks for a person to fill
 
     def read(self) -> tuple[Writer, RuleState]:
-        """Return the criterion. A rule is applied only when all of its words were read."""
-        self._check_figures()
+        """Return the criterion, and what became of its rule. That is applied only when all of its words were read."""
+        self._note_doubtful_points()
         item = self.item
-        writer = self._limited(item.sign, item.limit) if item.sign and item.limit else self._plain()
+        if item.sign and item.limit:  # noqa: SIM108
+            writer = self._read_adjustment(item.sign, item.limit)
+        else:
+            writer = self._read_ordinary()
         writer.notes[:0] = self.notes
+        self._note_overlooked_words(writer)
+        if writer.notes and not writer.lines and not item.is_method:
+            self.is_left = True
+            self._write_placeholder(writer)
+        if item.rule_source:  # its rule was carried here from another place
+            writer.notes.insert(0, Note(Origin(item.row), f"rule_from_{item.rule_source}"))
+        return writer, self._state(writer)
+
+    def _note_overlooked_words(self, writer: Writer) -> None:
+        """Add notes on what the grammar passes over: a plan, spelt-out points, odd bands and exemptions."""
+        origin = Origin(self.item.row)
         if phrase := self._unused_plan(writer):
-            writer.note(Origin(item.row), "unused_plan", phrase)
+            writer.note(origin, "unused_plan", phrase)
         if not writer.notes:
-            for words in points_in_words(item):
-                writer.notes.append(Note(Origin(item.row), "requirement", (words,)))
+            for words in points_in_words(self.item):
+                writer.notes.append(Note(origin, "requirement", (words,)))
         writer.notes += lone_bands(writer)
         writer.notes += disordered_bands(writer)
-        writer.notes += unread_exemptions(item, writer)
-        if writer.notes and not writer.lines and not item.is_how:
-            self.is_left = True
-            self._write_unapplied(writer)
-        if item.rule_source:
-            writer.notes.insert(0, Note(Origin(item.row), f"rule_from_{item.rule_source}"))
-        members = [member for line in writer.lines for member in line.members]
+        writer.notes += unread_exemptions(self.item, writer)
+
+    def _state(self, writer: Writer) -> RuleState:
         # Without its exemption a rule still holds for the other units, but it is not all read.
         if self.is_left or any(note.key == "exempt" for note in writer.notes):
-            return writer, RuleState.LEFT
-        if all("core.graded" in member.values() for member in members):
-            return writer, RuleState.LEFT if writer.notes else RuleState.NONE
-        return writer, RuleState.READ
+            return RuleState.LEFT
+        members = [member for line in writer.lines for member in line.members]
+        if all("core.graded" in member.values() for member in members):  # a person enters all
+            return RuleState.LEFT if writer.notes else RuleState.NONE
+        return RuleState.READ
 
     def entered(self) -> Writer:
-        """Return the criterion without any rule."""
-        writer = self._writer()
+        """Return the criterion without any rule: a person enters its standard points, or else its bonus or penalty."""
+        writer = self._new_writer()
         item = self.item
         effect = "award" if item.worth else item.sign or item.effect or "penalty"
-        stated = None if item.is_summed else item.limit
-        points = item.worth or stated or NO_MAXIMUM
-        writer.lines = [WrittenLine(writer.entered(effect, points, self.id, item.title))]
+        # A limit that is only our own sum of the levels in its words caps nothing.
+        printed_limit = None if item.is_summed else item.limit
+        most = item.worth or printed_limit or NO_MAXIMUM
+        writer.lines = [WrittenLine(writer.entered(effect, most, self.id, item.title))]
         return writer
 
-    def _write_unapplied(self, writer: Writer) -> None:
-        """Give a row that has no rule a line all the same, so that it is reviewed and printed."""
+    def _write_placeholder(self, writer: Writer) -> None:
+        """Give a row that has no rule a line all the same, so that it is reviewed and printed.
+
+        If its cell of points holds words, a person enters that bonus or penalty, up to any cap in them.
+        """
         item = self.item
-        if not item.unread or says("unranked", item.unread):
+        cell = item.unread_points
+        if not cell or says("unranked", cell):
             writer.lines = [WrittenLine(NOTHING_ASKED)]
             return
-        is_loss = item.unread.startswith(("-", "–", "−"))
-        is_loss |= (
-            vocabulary.search_pattern(r"^trừ\b|\bđiểm trừ\b|\bbị trừ\b", item.unread) is not None
-        )
+        is_loss = cell.startswith(("-", "–", "−")) or vocabulary.search_pattern(_LOSS_IN_CELL, cell)
         sign = item.sign or ("penalty" if is_loss else "bonus")
-        cap = PATTERNS["cap"].search(item.unread)
+        cap = PATTERNS["cap"].search(cell)  # `tối đa 5 điểm` (at most 5 points)
         most = number(cap[0]) if cap else None
         writer.lines = [WrittenLine(writer.entered(sign, most or NO_MAXIMUM, self.id, item.title))]
 
-    def _writer(self) -> Writer:
+    def _new_writer(self) -> Writer:
         return Writer(self.id, self.item.title, self.item.worth, self.taken)
 
     def _note(self, item: Item, key: str, *values: object) -> None:
         self.notes.append(Note(Origin(item.row), key, values))
 
-    def _check_figures(self) -> None:
+    def _note_doubtful_points(self) -> None:
+        """Note cells of points that are no plain number, texts that were cut, and parts that do not add up."""
         item = self.item
         for row in item.walk():
-            if row.unread and not row.worth:
-                self._note(row, "unread", row.unread)
-            elif row.unread:
+            if row.unread_points and not row.worth:
+                self._note(row, "unread", row.unread_points)
+            elif row.unread_points:  # beside points that were read
                 self._note(row, "more")
             if row.is_cut:
                 self._note(row, "too_long")
+        # Several numbers in its cell were added up, and no heading prints a sum that would check this.
         is_stacked = item.worth and item.is_rough and item.points is None
-        if is_stacked and not (item.under and item.under.points):
+        if is_stacked and not (item.parent and item.parent.points):
             self._note(item, "stacked", item.worth)
         if item.worth and not is_proved(item):
             self._note(item, "parts", item.worth, item.parts_sum)
 
     def _statements(self, standard: Fraction) -> list[Statement]:
+        """Return the statements of the rows; only a `Judgement` by a person if a text is cut or points are ranges."""
         item = self.item
         if any(row.is_cut for row in item.walk()):
             self.is_left = True
             return [Judgement("", Origin(item.row))]
-        if any(row.is_rough for row in item.walk()) and item.scoring:
+        if any(row.is_rough for row in item.walk()) and item.scored_children:
             self._note(item, "ranges")
             return [Judgement("", Origin(item.row))]
         return statements_of(item, standard, self.id)
 
-    def _plain(self) -> Writer:
+    def _read_ordinary(self) -> Writer:
+        """Return a criterion by its words and cells; a target that the grammar misreads is written or proposed anew."""
+        item = self.item
+        statements, printed = self._statements_and_amounts()
+        if item.worth and not self.reads_rules:
+            self.is_left = bool(_about_points(statements, item.worth))
+            return self._by_hand(statements, printed, may_keep_levels=False)
+
+        terms = None if printed else terms_of(item, statements)
+        notes_before = len(self.notes)
+        writer = self._compose(statements, printed)
+        plan_words = self._unused_plan(writer)  # words about a plan that the lines do not use
+        if not printed and self._is_shared_target(terms, writer):
+            self._discard_reading(notes_before)
+            self.is_left = True
+            self._propose_target(terms)
+            return self.entered()
+        if terms is not None and (self.is_left or plan_words):
+            writer = self._from_terms(terms, notes_before) or writer
+        elif plan_words and _pays_by_size(writer):
+            # The lines would pay for the size of a bare figure, where the words mean its per cent of the plan.
+            self.is_left = True
+            self._note(item, "unused_plan", plan_words)
+            writer = self._by_hand(statements, printed, may_keep_levels=False)
+        if terms is not None and terms.is_assigned:  # each unit has a target of its own
+            self._propose_target(terms)
+        return writer
+
+    def _statements_and_amounts(self) -> tuple[list[Statement], list[Clause]]:
+        """Return what the words of the criterion state, and the clauses for the bonuses and penalties in its cells."""
         item = self.item
         amounts = PrintedAmounts(item, self.id)
         printed = amounts.clauses()
         self.notes += amounts.notes
-        statements = self._own_caps([*self._statements(item.worth), *amounts.caps], printed)
+        statements = [*self._statements(item.worth), *amounts.caps]
+        statements = self._without_other_caps(statements, printed)
         statements = self._without_lone_part(statements, printed)
         if item.sign:
-            statements = [_signed(statement, item.sign) for statement in statements]
-        statements, printed = self._with_own_cells(statements, printed)
-        if item.worth and not self.reads_rules:
-            self.is_left = bool(self._stated(statements))
-            return self._by_hand(statements, printed, holds_levels=False)
-        terms = None if printed else terms_of(item, statements)
-        listed = len(self.notes)
-        writer = self._composed(statements, printed)
-        left_out = self._unused_plan(writer)
-        if not printed and self._is_shared_target(terms, writer):
-            return self._shared_target(terms, listed)
-        if terms is not None and (self.is_left or left_out):
-            writer = self._of_terms(terms, listed) or writer
-        elif left_out and _pays_by_size(writer):
-            self.is_left = True
-            self._note(item, "unused_plan", left_out)
-            writer = self._by_hand(statements, printed, holds_levels=False)
-        if terms is not None and terms.is_assigned:
-            self._propose_target(terms)
-        return writer
+            statements = [_with_default_sign(statement, item.sign) for statement in statements]
+        return self._with_own_cells(statements, printed)
 
     def _is_shared_target(self, terms: TargetTerms | None, writer: Writer) -> bool:
         """Say whether the row waits for the rule that it shares with other targets."""
         item = self.item
         if not item.has_shared_target_rule:
             return False
-        is_for_many = item.rule_source in ("heading", "outside")
+        is_stated_for_many = item.rule_source in ("heading", "outside")
         if terms is not None:
-            return is_for_many or bool(item.unit_of_measure)
+            return is_stated_for_many or bool(item.unit_of_measure)
         rules = {member.get("award") for line in writer.lines for member in line.members}
         # The sentence of a target has no bands, so those that were read stay.
-        return self.is_left or (is_for_many and "core.banded" not in rules)
+        return self.is_left or (is_stated_for_many and "core.banded" not in rules)
 
-    def _shared_target(self, terms: TargetTerms | None, listed: int) -> Writer:
-        """Propose a target in place of what the grammar made of the words, and of its doubts after *listed*."""
-        del self.notes[listed:]
+    def _discard_reading(self, notes_before: int) -> None:
+        """Forget the guess and the notes that came of composing the words; the first *notes_before* notes stay."""
+        del self.notes[notes_before:]
         self.proposed = None
-        self.is_left = True
-        self._propose_target(terms)
-        return self.entered()
 
     def _unused_plan(self, writer: Writer) -> str | None:
+        """Return the words that compare with a plan, such as `so với kế hoạch`, if the lines do not."""
         if self.proposed_target or not writer.lines:
             return None
         return unused_plan(writer, wording_of(self.item), writer.measures)
 
-    def _of_terms(self, terms: TargetTerms, listed: int) -> Writer | None:
-        """Return the criterion for *terms* that the grammar misread; its doubts, after the *listed* notes, go."""
-        is_written = terms.is_percent_of_plan and not terms.others
-        if not (is_written or terms.is_assigned):
-            return None
-        del self.notes[listed:]
-        self.proposed = None
-        self.is_left = not is_written
-        if not is_written:
+    def _from_terms(self, terms: TargetTerms, notes_before: int) -> Writer | None:
+        """Return the criterion for a target that the grammar misread, in place of that reading; None if it stands.
+
+        Words that only score the per cent of the plan get lines for that. Where each unit has a target of its own, a
+        person enters the points.
+        """
+        if terms.is_percent_of_plan and not terms.others:
+            self._discard_reading(notes_before)
+            self.is_left = False
+            writer = self._new_writer()
+            write_percent_of_plan(writer, terms, Origin(self.item.row))
+            return writer
+        if terms.is_assigned:
+            self._discard_reading(notes_before)
+            self.is_left = True
             return self.entered()
-        writer = self._writer()
-        write_percent_of_plan(writer, terms, Origin(self.item.row))
-        return writer
+        return None
 
     def _propose_target(self, terms: TargetTerms | None) -> None:
+        """Propose the sentence of a target, and note what a person must fill in or check."""
         self.proposed_target = proposal_of(self.item.title, self.item.unit_of_measure, terms)
         lacks_unit = say("reading.target_blank_unit", "vi") in self.proposed_target
         self._note(self.item, "target_proposed" if lacks_unit else "target_direction")
         if terms is None:
             self._note(self.item, "target_unread")
             return
-        if terms.below is None:
+        if terms.below is None:  # the words do not say what a miss earns
             self._note(self.item, "missed_target")
         if terms.bonus:
             self._note(self.item, "whole_steps")
 
-    def _composed(self, statements: Sequence[Statement], printed: Sequence[Clause]) -> Writer:
+    def _compose(self, statements: Sequence[Statement], printed: Sequence[Clause]) -> Writer:
         """Return the criterion as the grammar reads it, or with what a person enters in its place."""
-        writer = self._writer()
+        writer = self._new_writer()
         try:
             compose_lines(writer, statements, printed)
             ask_for_percent_of_plan(writer)
         except NotUnderstoodError as error:
-            self._leave(error.note, statements)
-            return self._by_hand(statements, printed, holds_levels=True)
-        if self._is_guess(writer, statements):
+            self._leave_to_person(error.note, statements)
+            return self._by_hand(statements, printed, may_keep_levels=True)
+        if self._propose_if_guess(writer, statements):
             return self._without_guess(writer, statements, printed)
-        if not (printed or self._stated(statements)):
-            self._check_title()
+        if not (printed or _about_points(statements, self.item.worth)):
+            self._note_missing_rule()
         return writer
 
-    def _is_guess(self, writer: Writer, statements: Sequence[Statement]) -> bool:
-        """List the words that the lines leave unused. If there are any, the lines are only proposed."""
+    def _propose_if_guess(self, writer: Writer, statements: Sequence[Statement]) -> bool:
+        """Note the words that the lines leave unused. If there are any, only propose the lines, and say so."""
         unused = left_unused(self.item, writer, statements, self.notes)
         self.notes += unused
-        if not unused or not any(line.clauses for line in writer.lines):
+        is_read_from_words = any(line.clauses for line in writer.lines)
+        if not (unused and is_read_from_words):
             return False
         self.proposed = writer
         self.is_left = True
@@ -270,230 +318,294 @@ class CriterionReader:
     def _without_guess(
         self, guess: Writer, statements: Sequence[Statement], printed: Sequence[Clause]
     ) -> Writer:
-        """Return the criterion with the amounts that were read whole; a person enters the others."""
+        """Return the criterion with the bonuses and penalties that were read whole; a person enters the others.
+
+        If that still leaves words unused, a person enters the standard points too.
+        """
         entered = entered_instead(guess, [*statements, *printed])
-        amounts = [entered.get(one, one) for one in printed]
-        writer = self._writer()
+        new_statements = [entered.get(statement, statement) for statement in statements]
+        new_printed = [entered.get(clause, clause) for clause in printed]
+        writer = self._new_writer()
         with suppress(NotUnderstoodError):
-            compose_lines(writer, [entered.get(one, one) for one in statements], amounts)
+            compose_lines(writer, new_statements, new_printed)
             ask_for_percent_of_plan(writer)
             clauses = [clause for line in writer.lines for clause in line.clauses]
-            # Penalties alone need no lines of their own: they are within the points that are entered.
-            says_more = any(not one.is_entered or one.sign == "bonus" for one in clauses)
-            if says_more and not left_unused(self.item, writer, statements, self.notes):
+            # Entered penalties alone need no lines of their own: they are within the points that are entered.
+            needs_lines = any(not clause.is_entered or clause.sign == "bonus" for clause in clauses)
+            if needs_lines and not left_unused(self.item, writer, statements, self.notes):
                 return writer
-        return self._by_hand(statements, amounts, holds_levels=True)
+        return self._by_hand(statements, new_printed, may_keep_levels=True)
 
-    def _stated(self, statements: Sequence[Statement]) -> list[Statement]:
-        """Return the statements that are about points, and say more than the standard."""
-        return [
-            one
-            for one in statements
-            if isinstance(one, Unread)
-            or (isinstance(one, Clause) and not only_states_standard_points(one, self.item.worth))
-        ]
-
-    def _check_title(self) -> None:
-        """List a criterion without a rule whose title sets a threshold or a rate."""
+    def _note_missing_rule(self) -> None:
+        """Note a row that states no rule, although something in it calls for one."""
         item = self.item
         if not item.worth:
-            if says("unranked", item.text):
+            if says("unranked", item.text):  # `không xếp loại` (not classified)
                 self._note(item, "not_understood")
-            elif item.label.parts and item.points is None and not (self.outer_caps or self.notes):
+            elif item.is_numbered and item.points is None and not (self.outer_caps or self.notes):
                 self._note(item, "no_points")
-        elif any(says("threshold", row.title) for row in (item, *item.scoring)):
-            self._note(item, "threshold")
-        elif item.is_each:
+        elif any(says("threshold", row.title) for row in (item, *item.scored_children)):
+            self._note(item, "threshold")  # `đạt từ 90% trở lên` (reaches 90 % or more)
+        elif item.is_per_case:  # the header says that its points are for each case
             self._note(item, "rate", item.worth)
 
     def _without_lone_part(
         self, statements: list[Statement], printed: Sequence[Clause]
     ) -> list[Statement]:
-        """Leave out a single row that only describes what the points are for."""
-        stated = self._stated(statements)
-        if len(stated) != 1 or any(clause.sign == "penalty" for clause in printed):
+        """Leave out a single row with all the points, which only describes what they are for."""
+        about_points = _about_points(statements, self.item.worth)
+        if len(about_points) != 1 or any(clause.sign == "penalty" for clause in printed):
             return statements
-        (only,) = stated
-        is_row = isinstance(only, Clause) and only.origin.title and only.points == self.item.worth
-        return [one for one in statements if one is not only] if is_row else statements
+        (only,) = about_points
+        # Only a clause that is a whole row has a title in its origin.
+        if isinstance(only, Clause) and only.origin.title and only.points == self.item.worth:
+            return [statement for statement in statements if statement is not only]
+        return statements
 
-    def _own_caps(self, statements: list[Statement], printed: Sequence[Clause]) -> list[Statement]:
-        """Return *statements* without the caps of other rows."""
+    def _without_other_caps(
+        self, statements: list[Statement], printed: Sequence[Clause]
+    ) -> list[Statement]:
+        """Return *statements* without the caps that are not the criterion's own.
+
+        A cap that names another number is noted. One in a row that scores nothing is its section's, and goes
+        to `outer_caps`.
+        """
         item = self.item
-        is_remark = not (item.worth or item.label.parts or printed or self._stated(statements))
-        capped = (item.under or item) if is_remark else item
+        scores_something = item.worth or printed or _about_points(statements, item.worth)
+        is_remark = not (scores_something or item.is_numbered)
+        capped = (item.parent or item) if is_remark else item
         kept: list[Statement] = []
-        for one in statements:
-            if not isinstance(one, Cap):
-                kept.append(one)
-            elif one.section and Label(one.section).parts != capped.label.parts:
-                self.notes.append(Note(one.origin, "elsewhere", (one.section,)))
-            elif not (item.worth or printed or self._stated(statements)):
-                self.outer_caps.append(one)
+        for statement in statements:
+            if not isinstance(statement, Cap):
+                kept.append(statement)
+            elif statement.section and Label(statement.section).parts != capped.label.parts:
+                # `Tổng điểm trừ của mục 2 …` (the penalties of part 2) in the row 3
+                self.notes.append(Note(statement.origin, "elsewhere", (statement.section,)))
+            elif not scores_something:
+                self.outer_caps.append(statement)
             else:
-                kept.append(one)
+                kept.append(statement)
         return kept
 
     def _with_own_cells(
         self, statements: list[Statement], printed: list[Clause]
     ) -> tuple[list[Statement], list[Clause]]:
-        """Read the cells beside the standard points: the most that the rows under it give or take."""
+        """Add the bonus and the penalty that stand in cells beside the criterion's standard points."""
         item = self.item
+        if not item.worth:  # `PrintedAmounts` has read the cells of such a row
+            return statements, printed
         origin = Origin(item.row, self.id, item.title)
-        signs = {one.sign for one in (*statements, *printed) if isinstance(one, Clause)}
-        for sign, cell in item.cells if item.worth else ():
+        signs = {clause.sign for clause in (*statements, *printed) if isinstance(clause, Clause)}
+        for sign, cell in item.adjustment_cells:
             points = number(cell)
-            caps = {one.points for one in statements if isinstance(one, Cap) and one.sign == sign}
+            caps = {cap.points for cap in statements if isinstance(cap, Cap) and cap.sign == sign}
             clause = Clause(item.title, origin, item.title, points or item.worth, sign)
-            if points and sign in signs and caps <= {points} and not item.is_each:
+            if points and sign in signs and caps <= {points} and not item.is_per_case:
+                # Other clauses give or take points, and no words state another cap: the cell caps them.
                 statements = [*statements, Cap(cell, origin, points, sign, is_total=True)]
-            elif points and item.is_each and sign not in signs:
+            elif points and item.is_per_case and sign not in signs:
+                # The header says “for each case”, so the cell is the rule itself.
                 most = item.worth if sign == "penalty" else None
                 printed = [*printed, evolve(clause, rate=Rate(), at_most=most)]
-            else:
+            else:  # nothing explains the cell, so a person enters up to that much
                 self._note(item, "alone", cell)
                 printed = [*printed, evolve(clause, is_entered=True)]
         return statements, printed
 
-    def _leave(self, reason: Note, statements: Sequence[Statement]) -> None:
-        """List why the rule is left to a person, and each other clause that was not read."""
+    def _leave_to_person(self, reason: Note, statements: Sequence[Statement]) -> None:
+        """Note why the rule is not applied, and each other clause that was not read."""
         self.is_left = True
-        if not (reason.key == "sum_in_words" and any(note.key == "parts" for note in self.notes)):
+        # That the parts do not add up may be noted already.
+        is_repeated = reason.key == "sum_in_words" and any(
+            note.key == "parts" for note in self.notes
+        )
+        if not is_repeated:
             self.notes.append(reason)
-        unread = (one for one in statements if isinstance(one, Unread))
-        self.notes += [Note(one.origin, "clause", (one.text,)) for one in unread]
+        for statement in statements:
+            if isinstance(statement, Unread):
+                self.notes.append(Note(statement.origin, "clause", (statement.text,)))
 
     def _by_hand(
-        self, statements: Sequence[Statement], printed: Sequence[Clause], *, holds_levels: bool
+        self, statements: Sequence[Statement], printed: Sequence[Clause], *, may_keep_levels: bool
     ) -> Writer:
-        """Return the criterion of which a person gives the points, among the stated levels if they are all."""
-        signs = {clause.sign for clause in printed}
-        kept: list[Statement] = [
-            one
-            for one in statements
-            if isinstance(one, Exemption | Requirement)
-            or (isinstance(one, Cap) and one.sign in signs)
-        ]
-        stated = self._stated(statements)
+        """Return the criterion of which a person gives the points, with as much of its rule as can be kept.
+
+        These are tried in turn: the rows that were read whole; a choice among the stated levels; entered points with
+        the printed bonuses and penalties; and entered points with those entered too.
+        """
         if self.reads_rules and (writer := self._with_sound_rows(statements, printed)):
             return writer
-        attempts = [(kept, printed), ([], [evolve(one, is_entered=True) for one in printed])]
-        if holds_levels and all(map(_is_level_or_remark, stated)):
-            levels = [one for one in stated if isinstance(one, Clause)]
+        about_points = _about_points(statements, self.item.worth)
+        kept = _kept_beside_entered_points(statements, printed)
+        all_entered = [evolve(clause, is_entered=True) for clause in printed]
+        attempts = [(kept, printed), ([], all_entered)]
+        if may_keep_levels and all(map(_is_level_or_remark, about_points)):
+            levels = [statement for statement in about_points if isinstance(statement, Clause)]
             if len(levels) > 1:
                 attempts.insert(0, ([*levels, *kept], printed))
         for words, amounts in attempts:
-            writer = self._writer()
+            writer = self._new_writer()
             try:
                 compose_lines(writer, words, amounts, by_hand=True)
             except NotUnderstoodError:
                 continue
             if amounts is printed and (entered := entered_instead(writer, printed)):
+                # Some printed amount was misread. Begin again, with that one entered by a person.
                 self.notes += unused_in_cells(writer, printed)
-                sound = [entered.get(one, one) for one in printed]
-                return self._by_hand(statements, sound, holds_levels=holds_levels)
-            self._enter_spoken(writer, stated)
+                new_printed = [entered.get(clause, clause) for clause in printed]
+                return self._by_hand(statements, new_printed, may_keep_levels=may_keep_levels)
+            self._add_entered_adjustments(writer, about_points)
             return writer
         return self.entered()
 
     def _with_sound_rows(
         self, statements: Sequence[Statement], printed: Sequence[Clause]
     ) -> Writer | None:
-        """Apply the rows of a list of bonuses or penalties that were read whole; each is a rule of its own."""
-        unread = {one.origin.row for one in statements if isinstance(one, Unread)}
-        has_cap = any(isinstance(one, Cap) for one in statements)
-        if self.item.worth or not unread or self.item.row in unread or has_cap:
+        """Return a list of bonuses or penalties with the rows that were read whole; a person enters the others.
+
+        Each such row is a rule of its own. That is not so, and the result is None, under standard points or a
+        common cap, or where the list's own row was not read.
+        """
+        unread_rows = {
+            statement.origin.row for statement in statements if isinstance(statement, Unread)
+        }
+        has_cap = any(isinstance(statement, Cap) for statement in statements)
+        if self.item.worth or not unread_rows or self.item.row in unread_rows or has_cap:
             return None
-        writer = self._writer()
+        sound = [statement for statement in statements if statement.origin.row not in unread_rows]
+        others = [statement for statement in statements if statement.origin.row in unread_rows]
+        writer = self._new_writer()
         try:
-            compose_lines(
-                writer, [one for one in statements if one.origin.row not in unread], printed
-            )
+            compose_lines(writer, sound, printed)
         except NotUnderstoodError:
             return None
         if unused_word_notes(writer, "\n".join(row.text for row in self.item.walk())):
             return None
-        self._enter_spoken(writer, [one for one in statements if one.origin.row in unread])
+        self._add_entered_adjustments(writer, others)
         return writer
 
-    def _enter_spoken(self, writer: Writer, stated: Sequence[Statement]) -> None:
-        """Let a person enter the bonus or penalty of a row that has no standard points to give it from."""
-        if self.item.worth:
+    def _add_entered_adjustments(self, writer: Writer, unapplied: Sequence[Statement]) -> None:
+        """Add a line for a person to enter the bonus, and one for the penalty, that *unapplied* words speak of.
+
+        A criterion with standard points gets none, since a person can give or withhold those.
+        """
+        item = self.item
+        if item.worth:
             return
-        signs = [one.sign or self.item.sign for one in stated if isinstance(one, Clause)]
-        for one in stated:
-            if isinstance(one, Unread) and (self.item.sign or says("amount", one.text)):
-                is_loss = vocabulary.search_pattern(r"\btrừ\b", one.text)
-                signs.append(self.item.sign or ("penalty" if is_loss else "bonus"))
+        signs = [clause.sign or item.sign for clause in unapplied if isinstance(clause, Clause)]
+        for statement in unapplied:
+            if isinstance(statement, Unread) and (item.sign or says("amount", statement.text)):
+                is_loss = vocabulary.search_pattern(_LOSS_IN_WORDS, statement.text)
+                signs.append(item.sign or ("penalty" if is_loss else "bonus"))
         for sign in filter(None, dict.fromkeys(signs)):
-            line = writer.entered(sign, NO_MAXIMUM, self.id, self.item.title)
+            line = writer.entered(sign, NO_MAXIMUM, self.id, item.title)
             writer.lines.append(WrittenLine(line))
 
-    def _limited(self, sign: Sign, most: Fraction) -> Writer:
-        """Return the row that prints *most* in a section of bonuses or penalties."""
+    def _read_adjustment(self, sign: Sign, limit: Fraction) -> Writer:
+        """Return a row that prints *limit* in a section of bonuses or penalties.
+
+        That is the most that the row gives or takes, unless its words or its header make it the amount for each case.
+        """
         item = self.item
-        statements = self._statements(most)
-        for row in item.walk():
-            if row.cells and (has_cells(row) or row is item):
+        statements = self._statements(limit)
+        for row in item.walk():  # further cells for bonuses and penalties are not applied here
+            if row.adjustment_cells and (has_cells(row) or row is item):
                 self._note(row, "more")
-        stated = [
-            one
-            for one in statements
-            if isinstance(one, Unread)
-            or (isinstance(one, Clause) and not only_states_standard_points(one, most))
-        ]
-        if not stated and (item.is_each or vocabulary.search_pattern(vocabulary.EACH, item.text)):
-            return self._each(sign, most, Rate(), statements)
-        if len(stated) == 1 and isinstance(only := stated[0], Clause) and only.rate:
-            is_plain = not (only.at_most or only.rate.is_step or only.sign not in (None, sign))
-            if is_plain and only.points == most and not only.rate.is_implied:
-                return self._each(sign, most, only.rate, statements)
-        writer = self._writer()
+        about_points = _about_points(statements, limit)
+        if not about_points:
+            # `Mỗi lần vắng họp` (each absence from a meeting), beside a 2
+            if item.is_per_case or vocabulary.search_pattern(vocabulary.EACH, item.text):
+                return self._per_case(sign, limit, Rate(), statements)
+        elif rate := _rate_of_same_amount(about_points, sign, limit):
+            return self._per_case(sign, limit, rate, statements)
+        writer = self._new_writer()
         try:
-            compose_limited(writer, statements, sign, most)
+            compose_limited(writer, statements, sign, limit)
             ask_for_percent_of_plan(writer)
         except NotUnderstoodError as error:
-            self._leave(error.note, statements)
+            self._leave_to_person(error.note, statements)
             return self.entered()
-        return self.entered() if self._is_guess(writer, statements) else writer
+        return self.entered() if self._propose_if_guess(writer, statements) else writer
 
-    def _each(
+    def _per_case(
         self, sign: Sign, points: Fraction, rate: Rate, statements: Sequence[Statement]
     ) -> Writer:
-        """Return a row whose points are for each case; a bonus needs a cap for that."""
+        """Return a row whose points are for each case. A bonus needs a cap for that, its own or a heading's."""
         item = self.item
-        caps = [one.points for one in statements if isinstance(one, Cap)]
-        if sign == "bonus" and not (caps or any(row.limit for row in item.ancestry()[1:])):
+        caps = [statement.points for statement in statements if isinstance(statement, Cap)]
+        headings = item.ancestry()[1:]
+        if sign == "bonus" and not (caps or any(heading.limit for heading in headings)):
             self._note(item, "rate", points)
             return self.entered()
-        for one in statements:
-            if isinstance(one, Requirement | Exemption):
-                self.notes.append(Note(one.origin, "requirement", (one.text,)))
+        for statement in statements:
+            if isinstance(statement, Requirement | Exemption):
+                self.notes.append(Note(statement.origin, "requirement", (statement.text,)))
         origin = Origin(item.row, self.id, item.title)
         most = min(caps, default=None)
         clause = Clause(item.title, origin, item.title, points, sign, rate=rate, at_most=most)
-        writer = self._writer()
+        writer = self._new_writer()
         writer.lines = list(adjustment_lines(writer, [clause]))
-        if self._is_guess(writer, statements):
+        if self._propose_if_guess(writer, statements):
             return self._without_guess(writer, [], [clause])
         return writer
 
 
+def _about_points(statements: Sequence[Statement], standard: Fraction) -> list[Statement]:
+    """Return the statements that are about points, and say more than that the row has its *standard*."""
+    return [
+        statement
+        for statement in statements
+        if isinstance(statement, Unread)
+        or (isinstance(statement, Clause) and not only_states_standard_points(statement, standard))
+    ]
+
+
+def _kept_beside_entered_points(
+    statements: Sequence[Statement], printed: Sequence[Clause]
+) -> list[Statement]:
+    """Return what still holds when a person enters the points: exemptions, requirements, caps on printed amounts."""
+    signs = {clause.sign for clause in printed}
+    return [
+        statement
+        for statement in statements
+        if isinstance(statement, Exemption | Requirement)
+        or (isinstance(statement, Cap) and statement.sign in signs)
+    ]
+
+
+def _rate_of_same_amount(
+    statements: Sequence[Statement], sign: Sign, points: Fraction
+) -> Rate | None:
+    """Return the rate of the only statement, if it plainly gives the printed *points* for each case.
+
+    Beside a penalty of 2, that is `Mỗi lần vắng trừ 2 điểm` (each absence takes 2 points).
+    """
+    if len(statements) != 1:
+        return None
+    (clause,) = statements
+    if not isinstance(clause, Clause) or clause.rate is None:
+        return None
+    counts_cases = not (clause.rate.is_step or clause.rate.is_implied)
+    is_same_amount = clause.points == points and clause.sign in (None, sign)
+    return clause.rate if counts_cases and is_same_amount and not clause.at_most else None
+
+
 def _pays_by_size(writer: Writer) -> bool:
+    """Say whether some line pays in proportion to its bare figure, as `core.percentage` does."""
     members = (member for line in writer.lines for member in line.members)
     return any(member.get("award") in PAYING_BY_SIZE for member in members)
 
 
-def _signed(statement: Statement, sign: Sign) -> Statement:
+def _with_default_sign(statement: Statement, sign: Sign) -> Statement:
     if isinstance(statement, Clause) and statement.sign is None:
         return evolve(statement, sign=sign)
     return statement
 
 
 def _is_level_or_remark(statement: Statement) -> bool:
-    """Say whether a statement leaves a unit no points but those of a level."""
+    """Say whether a statement is a plain level such as `Khá: 3 điểm` (fair: 3 points), or does not speak of points."""
     if isinstance(statement, Clause):
-        is_counted = statement.rate and not statement.rate.is_implied
-        return not (statement.sign or statement.share or is_counted)
+        is_per_case = statement.rate and not statement.rate.is_implied
+        return not (statement.sign or statement.share or is_per_case)
     about_points = f"{vocabulary.ABOUT_POINTS}|{vocabulary.POINT_WORD}"
     return not vocabulary.search_pattern(about_points, statement.text)

@@ -1,4 +1,13 @@
-"""An outline becomes the contents, criteria and measures of a covenant."""
+"""Turn the outline of a scoring table into the contents, criteria and measures of a covenant.
+
+An `Item` is a row. Its `worth` is its standard points or, where it prints none, the `parts_sum` of its children.
+A *group* is a row whose children are criteria, and a *method* item holds words on how its row is scored. In a section
+of bonuses or penalties a row has a *sign*, and the points that it prints are its *limit*.
+
+No words are lost: what is not applied raises a *question*, and is kept in a criterion's *wording*. A *body* is a part
+of the covenant as plain values, and a `Noted` is one with *notes*, the comments above it in the YAML.
+A `Writer` holds the lines and measures of one criterion; the rule `core.graded` means that a person enters the points.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +25,7 @@ from covenant_rules.model.terms import NO_MAXIMUM
 from covenant_rules.office.drafting.arithmetic import is_group, nodes_under
 from covenant_rules.office.drafting.criteria import CriterionReader, RuleState
 from covenant_rules.office.drafting.guesses import points_in_words
-from covenant_rules.office.drafting.items import Item, Question, ask
+from covenant_rules.office.drafting.items import Item, Question, question_about
 from covenant_rules.office.drafting.reviews import Drafted, add_reviews
 from covenant_rules.office.drafting.rule_text import MAX_WORDING, printed_words, wording_of
 from covenant_rules.office.drafting.words import Effect, number, says
@@ -67,10 +76,17 @@ class DefinitionBuilder:
 
     Attributes:
         loads: says whether a criterion loads with its measures; one that does not is left to a person.
+        rules: by row, what became of the rule of its criterion.
         ceilings: the sections that were held to their points, although their rows give more.
         marks: by row, the ids of the criteria that its questions mark.
         last_criterion: the body of the latest criterion, which stores the remarks after it.
         waiting_words: the rules of headings, which the next criterion stores.
+        limits: the caps on the bonuses and penalties of the whole covenant.
+        roles: by row, what became of it.
+        once: the rows that take points once, since nothing in them says “each”.
+        notes: the comments that wait for the next entry to stand beside.
+        ids: the id that each row was given.
+        with_repeated_numbers: the headings whose rows have numbers that also occur elsewhere.
     """
 
     root: Item
@@ -89,20 +105,21 @@ class DefinitionBuilder:
     roles: dict[str, Role] = field(factory=dict)
     line_count: int = 0
     once: list[str] = field(factory=list)
-    notes: list[str] = field(factory=list)  # they wait for the next entry to stand beside
-    names: dict[Item, str] = field(factory=dict)
-    taken: set[str] = field(factory=set)
-    repeated: set[Item | None] = field(factory=set)  # what is under these is numbered with them
+    notes: list[str] = field(factory=list)
+    ids: dict[Item, str] = field(factory=dict)
+    taken_ids: set[str] = field(factory=set)
+    with_repeated_numbers: set[Item | None] = field(factory=set)
 
     def contents(self) -> list[Noted]:
         """Return a content for each printed section; a table without sections is one content."""
         nodes = [node for node in nodes_under(self.root) if node.label.id]
         counts = Counter(node.label.id for node in nodes)
-        self.repeated = {node.under for node in nodes if counts[node.label.id] > 1}
+        self.with_repeated_numbers = {node.parent for node in nodes if counts[node.label.id] > 1}
         self.notes += map(_open_note, self.questions)
-        sections = self.root.items
+        sections = self.root.children
         contents = []
         if not any(is_group(section) for section in sections if section.worth):
+            # A flat list of criteria. Only lists of bonuses or penalties beside it are contents of their own.
             plain = [section for section in sections if not is_group(section)]
             contents += self._plain_content(plain, self.title)
             sections = [section for section in sections if is_group(section)]
@@ -111,7 +128,7 @@ class DefinitionBuilder:
                 contents += self._group(section)
             else:
                 contents += self._plain_content([section], section.title)
-        if contents:
+        if contents:  # no entry follows the last notes
             contents[-1] = Noted(contents[-1].body, [*contents[-1].notes, *self._take_notes()])
         return contents
 
@@ -124,69 +141,77 @@ class DefinitionBuilder:
         """Return a content with an open criterion for each passage that no row of the outline holds."""
         if not passages:
             return []
-        content = self._free(FURTHER)
-        criteria = []
-        for position, passage in enumerate(passages, 1):
-            title = shorten(passage.text, MAX_QUOTE, placeholder="…")
-            item = Item(f"{content}-{position}", title)
-            writer = Writer(self._free(item.row), item.title, Fraction(), self.measures)
-            lines: list[Body] = [
-                writer.entered(
-                    effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title)
-                )
-                for effect in passage.effects
-            ]
-            writer.lines = [WrittenLine(line) for line in lines or [NOTHING_ASKED]]
-            body = _body(item, writer)
-            if title != passage.text:
-                body["wording"] = passage.text[:MAX_WORDING]
-            self.measures |= writer.measures
-            self.line_count += len(writer.lines)
-            self.drafted.append(Drafted(item, body))
-            self.questions.append(Question(item, passage.reason))
-            note = f"{say('drafting.open', 'vi')}: {passage.reason.vi}."
-            criteria.append(Noted(body, [note]))
+        content_id = self._claim_id(FURTHER)
+        criteria = [
+            self._passage_criterion(passage, f"{content_id}-{position}")
+            for position, passage in enumerate(passages, 1)
+        ]
         title = say("drafting.further", "vi")
-        return [Noted({"id": content, "title": title, "points": Fraction(), "criteria": criteria})]
+        return [
+            Noted({"id": content_id, "title": title, "points": Fraction(), "criteria": criteria})
+        ]
 
-    def mark_criteria(self, column_doubts: Sequence[tuple[str, Text]]) -> None:
-        """Give each criterion its review, with the doubts about columns that are not read, by row."""
-        items = {item.row: item for item in reversed(list(self.root.walk()))}
+    def _passage_criterion(self, passage: Passage, name: str) -> Noted:
+        """Return a criterion without standard points that keeps a passage; a person enters its bonus or penalty."""
+        title = shorten(passage.text, MAX_QUOTE, placeholder="…")
+        item = Item(name, title)
+        writer = Writer(self._claim_id(name), item.title, Fraction(), self.measures)
+        lines: list[Body] = [
+            writer.entered(effect, NO_MAXIMUM, writer.id, _entered_title(passage, effect, title))
+            for effect in passage.effects
+        ]
+        writer.lines = [WrittenLine(line) for line in lines or [NOTHING_ASKED]]
+        body = _body(item, writer)
+        if title != passage.text:  # it was shortened
+            body["wording"] = passage.text[:MAX_WORDING]
+        self.measures |= writer.measures
+        self.line_count += len(writer.lines)
+        self.drafted.append(Drafted(item, body))
+        self.questions.append(Question(item, passage.reason))
+        return Noted(body, [f"{say('drafting.open', 'vi')}: {passage.reason.vi}."])
+
+    def mark_criteria(self, column_questions: Sequence[tuple[str, Text]]) -> None:
+        """Give each criterion its `review`, from all questions and those about unread columns, which are by row."""
+        items = _first_items_by_row(self.root)
         questions = [
-            Question(items[row], reason, items[row] if is_group(items[row]) else None)
-            for row, reason in column_doubts
+            Question(items[row], reason, governs=items[row] if is_group(items[row]) else None)
+            for row, reason in column_questions
             if row in items
         ]
         self.marks = add_reviews(self.drafted, [*self.questions, *questions])
 
     def _plain_content(self, items: Sequence[Item], title: str) -> list[Noted]:
+        """Return a content around top rows that are criteria themselves; none if they only remark something."""
         criteria = self._criteria(items, self.limits)
         if not criteria:
             return []
-        name = self._free(f"muc-{items[0].label.id or len(self.taken)}")
+        first = items[0]
+        content_id = self._claim_id(f"muc-{first.label.id or len(self.taken_ids)}")  # `mục`: part
         points = sum((item.worth for item in items), Fraction())
-        limits = (
-            {"bonus": items[0].limit}
-            if len(items) == 1 and items[0].sign == "bonus" and items[0].limit
-            else {}
-        )
-        body = {"id": name, "title": title, "points": points, "limits": limits}
+        limits = {}
+        if len(items) == 1 and first.sign == "bonus" and first.limit:
+            limits["bonus"] = first.limit
+        body = {"id": content_id, "title": title, "points": points, "limits": limits}
         return [Noted({**body, "criteria": criteria})]
 
     def _group(self, item: Item) -> list[Noted]:
-        """Return a content or heading, unless its rows only remark something."""
+        """Return a content or heading with its criteria.
+
+        That is nothing if its rows only remark something, and the bare criteria if it is nested too deeply.
+        """
         depth = len(item.ancestry())
-        name = self._name(item)
+        is_content = depth == 1
+        group_id = self._id_of(item)
         limits = self._printed_limits(item)
         if item.worth != item.parts_sum:
-            self._ask(ask(item, "sum", item.worth, item.parts_sum))
-        if item.unread and not item.unread.startswith("="):  # a sum that Excel did not save
-            self._ask(ask(item, "unread", item.unread, governs=item))
+            self._ask(question_about(item, "sum", item.worth, item.parts_sum))
+        if _has_words_for_points(item):
+            self._ask(question_about(item, "unread", item.unread_points, governs=item))
         self._account_for_heading(item)
         notes = self._take_notes()
-        criteria = self._criteria(item.items, limits)
-        if depth > 1 and limits:
-            self._ask(ask(item, "heading_limit", governs=item))
+        criteria = self._criteria(item.children, limits)
+        if limits and not is_content:  # a heading within a content gets no limits
+            self._ask(question_about(item, "heading_limit", governs=item))
             limits = {}
         if not criteria:
             self.notes += notes
@@ -196,45 +221,55 @@ class DefinitionBuilder:
             self.notes += notes
             return criteria
         # Unless the total contradicts them, the points of a section are the most that its rows can give.
-        if depth == 1 and self.root.worth == self.root.parts_sum and leaves_sum(item) > item.worth:
+        if is_content and self.root.worth == self.root.parts_sum and leaves_sum(item) > item.worth:
             limits["ceiling"] = item.worth
             self.ceilings.append(item)
-        body = {"id": name, "title": item.title, "points": item.worth, "limits": limits}
+        body = {"id": group_id, "title": item.title, "points": item.worth, "limits": limits}
         return [Noted({**body, "criteria": criteria}, [*notes, *self._take_notes()])]
 
     def _printed_limits(self, item: Item) -> dict[str, Fraction]:
-        """Return what a heading prints as the most that the rows under it give or take."""
+        """Return what a heading prints as the most that the rows under it give or take, such as `{"bonus": 5}`.
+
+        A cell that is no number, or that no row under the heading has a bonus or penalty for, is questioned.
+        """
         limits: dict[str, Fraction] = {}
         if item.sign and item.limit:
             limits[item.sign] = item.limit
-        for effect, cell in item.cells:
+        for effect, cell in item.adjustment_cells:
             points = number(cell)
-            inside = [row for child in item.items for row in child.walk()]
-            if points and any(effect in (row.sign, *dict(row.cells)) for row in inside):
+            rows = [row for child in item.children for row in child.walk()]
+            if points and any(
+                row.sign == effect or effect in dict(row.adjustment_cells) for row in rows
+            ):
                 limits[effect] = points
             else:
-                self._ask(ask(item, "more", governs=item))
+                self._ask(question_about(item, "more", governs=item))
         return limits
 
     def _account_for_heading(self, item: Item) -> None:
-        """List each rule that a heading states: lines belong to criteria."""
+        """Question each rule that a heading states, since only criteria have lines; keep its words for the next one."""
         points = item.worth or item.limit or Fraction()
+        statements = parse_rule_text(item.text, points, Origin(item.row, is_title=True))
+        # A cap or a clause that only repeats the heading's points is no rule.
         unapplied = [
-            one
-            for one in parse_rule_text(item.text, points, Origin(item.row, is_title=True))
-            if isinstance(one, Unread | Exemption | Requirement)
-            or (isinstance(one, Cap) and one.points != points)
-            or (isinstance(one, Clause) and not only_states_standard_points(one, points))
+            statement.text
+            for statement in statements
+            if isinstance(statement, Unread | Exemption | Requirement)
+            or (isinstance(statement, Cap) and statement.points != points)
+            or (
+                isinstance(statement, Clause) and not only_states_standard_points(statement, points)
+            )
         ]
-        for words in [statement.text for statement in unapplied] or points_in_words(item):
-            self._ask(ask(item, "requirement", words, governs=item))
+        for words in unapplied or points_in_words(item):
+            self._ask(question_about(item, "requirement", words, governs=item))
         if not unapplied and says("not_for_all", item.text):
-            self._ask(ask(item, "exempt", governs=item))
-        has_words_in_cell = item.unread and not item.unread.startswith("=")
-        if (unapplied and item.text != item.title) or has_words_in_cell:
+            self._ask(question_about(item, "exempt", governs=item))
+        has_more_than_title = item.text != item.title
+        if (unapplied and has_more_than_title) or _has_words_for_points(item):
             self.waiting_words.append(printed_words(item))
 
     def _criteria(self, items: Sequence[Item], limits: dict[str, Fraction]) -> list[Noted]:
+        """Return the criteria and headings for sibling rows; a cap in a remark among them goes into *limits*."""
         criteria = []
         caps: list[tuple[Item, Cap]] = []
         for item in items:
@@ -243,62 +278,78 @@ class DefinitionBuilder:
             if is_group(item):
                 criteria += self._group(item)
                 continue
-            reader = CriterionReader(item, self._name(item), self.measures, self.reads_rules)
-            writer, state = reader.read()
-            if writer.lines and self.loads and not self.loads(_body(item, writer), writer.measures):
-                writer, state = reader.entered(), RuleState.LEFT
-                writer.note(Origin(item.row), "by_person")
+            reader = CriterionReader(item, self._id_of(item), self.measures, self.reads_rules)
+            writer, state = self._read_loadable(reader)
             self._ask_notes(item, writer)
             caps += [(item, cap) for cap in reader.outer_caps]
             if writer.lines:
                 body = self._criterion(reader, writer, state)
                 criteria.append(Noted(body, self._take_notes()))
-            elif writer.notes or reader.outer_caps:
+            elif writer.notes or reader.outer_caps:  # a remark that bears on points
                 self._store_remark(item)
-            elif item.is_how and item.under:
-                self._account_for_method(item, item.under)
-        for item, cap in caps:
-            if cap.sign and _has_lines(criteria, cap.sign):
-                limits[cap.sign] = cap.points
-            elif cap.points != (item.under.points if item.under else None):
-                self._ask(ask(item, "requirement", cap.text, governs=item.under))
+            elif item.is_method and item.parent:
+                self._account_for_method(item, item.parent)
+        self._apply_caps(caps, criteria, limits)
         return criteria
 
+    def _read_loadable(self, reader: CriterionReader) -> tuple[Writer, RuleState]:
+        """Read a criterion. Where each is checked and this one does not load, a person enters its points."""
+        item = reader.item
+        writer, state = reader.read()
+        if writer.lines and self.loads and not self.loads(_body(item, writer), writer.measures):
+            writer, state = reader.entered(), RuleState.LEFT
+            writer.note(Origin(item.row), "by_person")
+        return writer, state
+
+    def _apply_caps(
+        self,
+        caps: Sequence[tuple[Item, Cap]],
+        criteria: Sequence[Noted],
+        limits: dict[str, Fraction],
+    ) -> None:
+        """Put the cap of each remark into *limits*, if *criteria* have a bonus or penalty for it to limit.
+
+        Any other cap is questioned, unless it only repeats the points of its heading.
+        """
+        for remark, cap in caps:
+            heading = remark.parent
+            if cap.sign and _has_lines(criteria, cap.sign):
+                limits[cap.sign] = cap.points
+            elif heading is None or cap.points != heading.points:
+                self._ask(question_about(remark, "requirement", cap.text, governs=heading))
+
     def _account_for_method(self, method: Item, heading: Item) -> None:
-        """Keep the words beside a heading that gave no line, and list the rule that they state."""
+        """Keep the words beside a heading that gave no line, and question the rule that they state."""
         self._store_remark(method)
         # They have no points of their own, so a share shows only against those of the heading.
         points = heading.worth or heading.limit or Fraction()
         for statement in parse_rule_text(method.text, points):
             if isinstance(statement, Clause | Unread):
-                self._ask(ask(method, "requirement", statement.text, governs=heading))
+                self._ask(question_about(method, "requirement", statement.text, governs=heading))
 
     def _ask_notes(self, item: Item, writer: Writer) -> None:
-        rows = {row.row: row for row in reversed(list(item.walk()))}
-        governs = item.under if item.is_how else None  # it stands in the row of its heading
+        """Make a question of each different note of a criterion, at the row that the note is about."""
+        rows = _first_items_by_row(item)
+        governs = item.parent if item.is_method else None  # it stands in the row of its heading
         for row, reason in dict.fromkeys((note.origin.row, note.reason) for note in writer.notes):
             self._ask(Question(rows.get(row, item), reason, governs))
 
     def _store_remark(self, item: Item) -> None:
-        """Keep the words of a row that has no lines with the criterion next to it."""
+        """Keep the words of a row that has no lines in the wording of the criterion before it.
+
+        Words beside a heading, and those above all criteria, go to the next criterion.
+        """
         words = "\n".join(map(printed_words, item.walk()))
-        if self.last_criterion is None or item.is_how:
+        if self.last_criterion is None or item.is_method:
             self.waiting_words.append(words)
         else:
             wording = f"{self.last_criterion['wording'] or ''}\n{words}".strip()
             self.last_criterion["wording"] = wording[:MAX_WORDING]
 
     def _criterion(self, reader: CriterionReader, writer: Writer, state: RuleState) -> Body:
+        """Return the body of a criterion that was read, and add its measures and rows to what the builder gathers."""
         item = reader.item
-        has_rule = _has_rule(writer, is_left=reader.is_left)
-        if not writer.measures and not item.worth:
-            self.roles[item.row] = Role.UNUSED if item.has_figure else Role.NOTE
-        elif not item.is_how:
-            self.roles[item.row] = Role.CRITERION if has_rule else Role.ENTERED
-            self.rules[item.row] = state
-        for row in item.walk():
-            if not row.is_how or row.row != item.row:
-                self.roles.setdefault(row.row, Role.DETAIL)
+        self._record_roles(reader, writer, state)
         self.measures |= writer.measures
         self.line_count += sum(len(line.members) for line in writer.lines)
         body = _body(item, writer)
@@ -307,13 +358,28 @@ class DefinitionBuilder:
         body["wording"] = wording[:MAX_WORDING] or None
         body["lines"] = [self._line(line) for line in writer.lines]
         self.last_criterion = body
+        # A rule that was only guessed is proposed in words, for a person to accept.
         guess = reader.proposed
         proposed = None if guess is None else reading_of(_body(item, guess), guess.measures)
         self.drafted.append(Drafted(item, body, reader.proposed_target or proposed))
         return body
 
+    def _record_roles(self, reader: CriterionReader, writer: Writer, state: RuleState) -> None:
+        """Record what became of a criterion's row, and of the rows under it."""
+        item = reader.item
+        if not writer.measures and not item.worth:  # it scores nothing, and only keeps its words
+            self.roles[item.row] = Role.UNUSED if item.has_figure else Role.NOTE
+        elif not item.is_method:
+            has_rule = _has_rule(writer, is_left=reader.is_left)
+            self.roles[item.row] = Role.CRITERION if has_rule else Role.ENTERED
+            self.rules[item.row] = state
+        for row in item.walk():
+            is_beside_title = row.is_method and row.row == item.row
+            if not is_beside_title:
+                self.roles.setdefault(row.row, Role.DETAIL)
+
     def _line(self, line: WrittenLine) -> Noted:
-        """Return a line with the rows that it was read from."""
+        """Return a line with a comment on the rows that it was read from; add those to `once` if it counts no cases."""
         if not line.clauses:
             return Noted(line.body)
         rows = ", ".join(dict.fromkeys(clause.origin.row for clause in line.clauses))
@@ -333,25 +399,42 @@ class DefinitionBuilder:
         self.notes = []
         return notes
 
-    def _name(self, item: Item) -> str:
-        """Return the id of a content or criterion: as the table numbers it, where it does so once."""
-        parent = item.under
+    def _id_of(self, item: Item) -> str:
+        """Return the id of a content or criterion, which is its number in the table.
+
+        Where numbers repeat, that of its heading comes first, as in `II.1`. The third row under `II` is `II-3` if it
+        has no number.
+        """
+        parent = item.parent
         if parent is None:
             return ""
-        if item not in self.names:
-            name = item.label.id or f"{self._name(parent) or 'muc'}-{parent.items.index(item) + 1}"
-            if item.label.id and parent in self.repeated:
-                name = f"{self._name(parent)}.{name}".strip(".")
-            self.names[item] = self._free(name)
-        return self.names[item]
+        if item not in self.ids:
+            if not item.label.id:
+                name = f"{self._id_of(parent) or 'muc'}-{parent.children.index(item) + 1}"
+            elif parent in self.with_repeated_numbers:
+                name = f"{self._id_of(parent)}.{item.label.id}".strip(".")
+            else:
+                name = item.label.id
+            self.ids[item] = self._claim_id(name)
+        return self.ids[item]
 
-    def _free(self, name: str) -> str:
-        """Return *name*, or one like it where it is taken."""
+    def _claim_id(self, name: str) -> str:
+        """Reserve and return *name* as an id, or one like it where it is taken."""
         name = name[-MAX_NAME:].lstrip(".-")
-        while name in self.taken:
-            name = f"{name}-{len(self.taken)}"
-        self.taken.add(name)
+        while name in self.taken_ids:
+            name = f"{name}-{len(self.taken_ids)}"
+        self.taken_ids.add(name)
         return name
+
+
+def _first_items_by_row(top: Item) -> dict[str, Item]:
+    """Return the items from *top* down by their rows; of a row with method items, the first is the row's own."""
+    return {item.row: item for item in reversed(list(top.walk()))}
+
+
+def _has_words_for_points(item: Item) -> bool:
+    """Say whether a cell of points holds no number; `=…` is only a sum that Excel did not save."""
+    return bool(item.unread_points) and not item.unread_points.startswith("=")
 
 
 def _body(item: Item, writer: Writer) -> dict[str, object]:
@@ -360,12 +443,14 @@ def _body(item: Item, writer: Writer) -> dict[str, object]:
 
 
 def _entered_title(passage: Passage, effect: Effect, title: str) -> str:
+    """Return the question for an entered amount; it names its *effect* where the passage has both."""
     if len(passage.effects) == 1:
         return title
     return say(f"drafting.entered_{effect}", "vi", title)
 
 
 def _has_rule(writer: Writer, *, is_left: bool) -> bool:
+    """Say whether some line is computed from figures. Of a criterion that *is_left*, a person enters the standard."""
     if is_left:  # the bonuses and penalties of its cells may still be rules
         return any(
             clause.sign and not clause.is_entered
@@ -377,15 +462,12 @@ def _has_rule(writer: Writer, *, is_left: bool) -> bool:
 
 
 def _has_lines(criteria: Sequence[Noted], effect: str) -> bool:
-    """Say whether some criterion among these, or under them, has a line of *effect*."""
+    """Say whether some criterion among these, or under them, has a line of *effect*, also within a group of lines."""
     for criterion in criteria:
         body: Body = criterion.body
-        if any(
-            effect in member
-            for line in body.get("lines", ())
-            for member in WrittenLine(line.body).members
-        ):
-            return True
+        for line in body.get("lines", ()):
+            if any(effect in member for member in WrittenLine(line.body).members):
+                return True
         if _has_lines(body.get("criteria", ()), effect):
             return True
     return False
@@ -397,9 +479,10 @@ def leaves_sum(item: Item) -> Fraction:
 
 
 def _quote(item: Item) -> str:
+    """Return a row for a comment, with its figures: `Hàng 15: «2 Dự họp» 4` (row 15: attending meetings)."""
     words = " ".join([item.label.number, *item.text.split()]).strip()
     points = item.limit if item.points is None else item.points
-    figures = [cell for _, cell in item.cells]
+    figures = [cell for _, cell in item.adjustment_cells]
     if points is not None:
         figures.insert(0, number_text(points, "vi"))
     return " ".join([f"{say('drafting.row', 'vi', item.row).capitalize()}: «{words}»", *figures])

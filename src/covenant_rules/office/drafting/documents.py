@@ -1,4 +1,9 @@
-"""The documents that a table asks units to hand in, from its column `Tài liệu kiểm chứng` or `Minh chứng`."""
+"""The documents that a table asks units to hand in, from its column `Tài liệu kiểm chứng` or `Minh chứng` (evidence).
+
+The *candidate* is the scoring table, with its rows by name, such as `15`. An `Item` is a node of its outline, and a
+`Drafted` is a criterion that was made of one. In a table that a unit has filled in, that column may hold the unit's own
+evidence instead.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +23,7 @@ from covenant_rules.office.scoring_tables.rows import PrintedRow
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.language import fold_for_search
 
+# Without accents: `Minh chứng`, `Tài liệu kiểm chứng` or `Hồ sơ chứng minh`, which all mean evidence.
 _HEADER = re.compile(r"(minh|kiem) chung|(tai lieu|ho so) chung minh|evidence|documents to hand in")
 _WORD = re.compile(r"[^\W\d_]\w")  # a dash, dots or an `x` name no document
 _TICKS = ("x", "X", "✓", "✔")
@@ -25,11 +31,11 @@ _TICKS = ("x", "X", "✓", "✔")
 
 def add_documents(candidate: Candidate, criteria: Sequence[Drafted]) -> None:
     """Give each criterion the documents of the headings above it, of its own row and of the rows under it."""
-    concerned = _criteria_by_row(candidate, criteria)
-    filled_rows = _filled_rows(candidate, criteria, concerned)
+    criteria_by_row = _criteria_by_row(candidate, criteria)
+    filled_rows = _filled_rows(candidate, criteria, criteria_by_row)
     texts: dict[Item, list[str]] = defaultdict(list)
     for name, text in _requested_documents(candidate.rows, filled_rows):
-        for criterion in concerned[name]:
+        for criterion in criteria_by_row[name]:
             texts[criterion].append(text)
     for drafted in criteria:
         if drafted.item in texts:
@@ -45,7 +51,7 @@ def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[
     by_row: dict[str, list[Item]] = {}
     # A section in a column of its own shares the row of its first criterion, which comes later and wins.
     for item in candidate.outline.root.walk():
-        if item in by_item and not (item.is_how and item.row in by_row):
+        if item in by_item and not (item.is_method and item.row in by_row):
             by_row[item.row] = by_item[item]
     previous: list[Item] = []
     for name, row in candidate.rows.items():
@@ -55,22 +61,22 @@ def _criteria_by_row(candidate: Candidate, criteria: Sequence[Drafted]) -> dict[
 
 
 def _filled_rows(
-    candidate: Candidate, criteria: Sequence[Drafted], concerned: Mapping[str, Sequence[Item]]
+    candidate: Candidate, criteria: Sequence[Drafted], criteria_by_row: Mapping[str, Sequence[Item]]
 ) -> set[str]:
     """Return the rows that speak of a criterion which a unit has scored. They hold that unit's own evidence."""
-    own_rows = {item.row for drafted in criteria for item in drafted.item.walk()}
+    rows_of_criteria = {item.row for drafted in criteria for item in drafted.item.walk()}
     scored: set[Item] = set()
     for name, row in candidate.rows.items():
         scores = list(_scores(row))
-        if name not in own_rows:  # the subtotals of an empty form show 0
+        if name not in rows_of_criteria:  # the subtotals of an empty form show 0
             scores = [score for score in scores if re.search("[1-9]", score)]
         if scores:
-            scored.update(concerned[name])
-    return {name for name in candidate.rows if not scored.isdisjoint(concerned[name])}
+            scored.update(criteria_by_row[name])
+    return {name for name in candidate.rows if not scored.isdisjoint(criteria_by_row[name])}
 
 
 def _scores(row: PrintedRow) -> Iterator[str]:
-    """Yield the points that somebody gave in a row."""
+    """Yield the points or ticks that somebody gave in a row, in a column such as `Điểm tự chấm` (own score)."""
     table = row.table
     for column, cell in table.body.get(row.number, {}).items():
         if column in table.columns.read or table.hint(column) not in (Hint.SCORE, Hint.POINTS):
@@ -85,11 +91,11 @@ def _requested_documents(
 ) -> Iterator[tuple[str, str]]:
     """Yield each row's name with its documents. A merged cell and `Như trên` (as above) repeat those above."""
     columns = {table: _document_columns(table) for table in {row.table for row in rows.values()}}
-    above: dict[int, str] = {}
+    above: dict[int, str] = {}  # the latest documents in each column
     for name, row in rows.items():
         for column in columns[row.table]:
             text = row.cell(column)
-            if name in filled_rows:
+            if name in filled_rows:  # a unit's own evidence is neither asked for nor repeated
                 above[column] = ""
                 continue
             if (ditto := search_pattern(AS_ABOVE, text)) and column in above:
@@ -102,6 +108,7 @@ def _requested_documents(
 
 
 def _document_columns(table: ScoringTable) -> list[int]:
+    """Return the columns whose header speaks of evidence, and that hold neither rules nor points."""
     return [
         column
         for column, texts in table.headers.items()

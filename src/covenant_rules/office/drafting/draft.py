@@ -1,4 +1,9 @@
-"""Import the scoring table of an office, and prove the result against what the table prints."""
+"""Import the scoring table of an office as a draft covenant, and check the result against what the table prints.
+
+The *candidate* is the table, or the run of tables, that was chosen in the file. Its *outline* is the tree of its rows.
+The *builder* turns that into contents and criteria. A *question* says what a row leaves open, and an *outside rule*
+is a paragraph about points above or below the table. Rows are called `15` or, among several tables, `2:15`.
+"""
 
 from __future__ import annotations
 
@@ -10,31 +15,32 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
-from covenant_rules.compiled.bloc import Bloc
-from covenant_rules.compiled.covenant import Effect
 from covenant_rules.compiler.covenant.builder import MAX_LINES
 from covenant_rules.compiler.documents.problems import read_data
-from covenant_rules.files.loader import load
-from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.formats import SUFFIXES, read_grids
 from covenant_rules.files.tabular.grid import Grid
-from covenant_rules.model.caps import Limits
 from covenant_rules.office.drafting.added_bands import question_added_bands
 from covenant_rules.office.drafting.criteria import RuleState
 from covenant_rules.office.drafting.definition import DefinitionBuilder, Passage, Role, leaves_sum
 from covenant_rules.office.drafting.documents import add_documents
 from covenant_rules.office.drafting.heading import document_title, lists_results, year_of
-from covenant_rules.office.drafting.items import unread_rules
 from covenant_rules.office.drafting.outside_text import (
     OutsideRule,
     mentions_of_points,
     rules_outside,
 )
+from covenant_rules.office.drafting.perfect_unit import (
+    DEFAULT_SETTINGS,
+    example_registrations,
+    loads_alone,
+    score_perfect_unit,
+)
+from covenant_rules.office.drafting.row_items import unread_rules
 from covenant_rules.office.drafting.rule_text import printed_words
 from covenant_rules.office.drafting.selection import TOO_MANY_ROWS, Candidate, select_tables
 from covenant_rules.office.drafting.stated_once import carry_rules
 from covenant_rules.office.drafting.words import says
-from covenant_rules.office.drafting.writing import plain_values, values, written
+from covenant_rules.office.drafting.writing import Noted, plain_values, text_values, yaml_text
 from covenant_rules.office.readers.old_word import convert_old_word
 from covenant_rules.office.readers.pdf_reader import read_pdf
 from covenant_rules.office.rule_text.statements import Note, Origin
@@ -42,8 +48,6 @@ from covenant_rules.office.rule_text.writer import Body
 from covenant_rules.office.scoring_tables.columns import TableColumns
 from covenant_rules.office.scoring_tables.header import ABOUT_POINTS, Hint
 from covenant_rules.office.scoring_tables.table import NO_CHOICE, ScoringTable, find_scoring_tables
-from covenant_rules.rules.registry import Registry
-from covenant_rules.scoring.cards import score_units
 from covenant_rules.text.added_fields import AddedFields
 from covenant_rules.text.diagnostics import (
     Diagnostic,
@@ -72,13 +76,6 @@ RULE_OUTSIDE = "W974"
 POINTS_MENTIONED = "W988"
 
 KINDS = (".docx", ".doc", ".pdf", ".xlsx", ".xls", ".ods", ".csv")
-# What no table says, so that the bloc has to decide it.
-DECIDED: Body = {
-    "rounding": {"decimals": 2, "mode": "half_up", "at": "total"},
-    "ranking": {"method": "dense", "precision": "rounded", "ties": "shared"},
-    "when_missing": "pending",
-}
-EXAMPLE_UNITS = 2
 MAX_CELLS = 200_000  # 500 rows, with two columns for each of 168 communes
 
 
@@ -131,12 +128,12 @@ class Draft(AddedFields):
 
     def definition(self, *, with_notes: bool = False) -> dict[str, Any]:
         """Return the covenant as new dicts that `load` takes; with notes, as a workbook takes it."""
-        return dict(values(self._body) if with_notes else plain_values(self._body))
+        return dict(text_values(self._body) if with_notes else plain_values(self._body))
 
     @property
     def registrations(self) -> str:
         """The text of `registrations.yaml`, with units to be renamed."""
-        return written(_example_units(self._body))
+        return yaml_text(example_registrations(self._body))
 
 
 def draft(
@@ -171,60 +168,73 @@ def draft(
             raise ReportError(diagnostic(UNKNOWN_FORMAT, file=name, kinds=", ".join(KINDS)))
         source = read_data(path, name)
     name = clean_name(name or "") or "bang-diem"
-    grids, pictures = _read(source, name)
+    grids, picture_pages = _read_file(source, name)
     grids = _chosen_grids(grids, tables, name)
-    # A workbook may hold long lists beside the scoring table.
-    oversized = [grid for grid in grids if len(grid.values) * grid.width > MAX_CELLS]
-    scoring_tables = [
-        *find_scoring_tables([grid for grid in grids if grid not in oversized], columns)
-    ]
-    results = [] if columns.points else [*filter(lists_results, scoring_tables)]
-    candidate, others = select_tables(
-        [table for table in scoring_tables if table not in results],
-        join_all=bool(tables),
-        columns_chosen=bool(columns.points),
-    )
-    if oversized and (candidate is None or tables):
-        raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MAX_LINES))
-    if candidate is None and any(
-        table.hint(table.columns.points) in ABOUT_POINTS for table in results
-    ):
-        raise ReportError(diagnostic(LIST_OF_RESULTS, results[0].grid.span(1, 1)))
-    if candidate is None:
-        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
-    if unread := set(tables) - {table.position for table in candidate.tables}:
-        raise ReportError(
-            diagnostic(NO_SCORING_TABLE, grids[sorted({*tables}).index(min(unread))].span(1, 1))
-        )
-    skipped = [*(table.grid for table in (*others, *results)), *oversized]
-    carried = carry_rules(candidate) if rules else set()
+    candidate, skipped = _find_candidate(grids, tables, columns, name)
+    carried = carry_rules(candidate) if rules else set()  # paragraphs that became the rules of rows
     outside = [rule for rule in rules_outside(candidate.tables) if rule.text not in carried]
     try:
-        result = _draft(candidate, outside, skipped, name, rules=rules)
+        result = _build_draft(candidate, outside, skipped, name, rules=rules)
     except SpecError:  # some rule does not load: find it, and leave it to a person
-        result = _draft(candidate, outside, skipped, name, rules=rules, checks_each=True)
+        result = _build_draft(candidate, outside, skipped, name, rules=rules, checks_each=True)
     diagnostics = list(result.diagnostics)
-    known = carried | {rule.text for rule in outside}
+    accounted_for = carried | {rule.text for rule in outside}
     for text, location in mentions_of_points(candidate.tables).items():
-        if text not in known:
+        if text not in accounted_for:
             diagnostics.append(diagnostic(POINTS_MENTIONED, location, text=text))
-    if pictures:
-        pages = ", ".join(map(str, pictures))
+    if picture_pages:
+        pages = ", ".join(map(str, picture_pages))
         diagnostics.append(diagnostic(PAGES_SKIPPED, Span(name, 1, 1), pages=pages))
     return evolve(result, diagnostics=tuple(diagnostics))
 
 
-def _read(data: bytes, name: str) -> tuple[Sequence[Grid], list[int]]:
+def _find_candidate(
+    grids: Sequence[Grid], positions: Sequence[int], columns: TableColumns, name: str
+) -> tuple[Candidate, list[Grid]]:
+    """Return the scoring table among *grids*, and the other tables with points, which are skipped.
+
+    The user may have chosen the *positions* of the tables, and their *columns*.
+
+    Raises:
+        ReportError: there is no scoring table, it is too large, or a chosen table is none.
+    """
+    # A workbook may hold long lists beside the scoring table.
+    oversized = [grid for grid in grids if len(grid.values) * grid.width > MAX_CELLS]
+    readable = [grid for grid in grids if grid not in oversized]
+    scoring_tables = list(find_scoring_tables(readable, columns))
+    # Lists of units with their scores are left out, unless the user has named the column of points.
+    results = [] if columns.points else list(filter(lists_results, scoring_tables))
+    candidate, others = select_tables(
+        [table for table in scoring_tables if table not in results],
+        join_all=bool(positions),
+        columns_chosen=bool(columns.points),
+    )
+    if oversized and (candidate is None or positions):
+        raise ReportError(diagnostic(TOO_MANY_ROWS, oversized[0].span(1, 1), limit=MAX_LINES))
+    if candidate is None:
+        if any(table.hint(table.columns.points) in ABOUT_POINTS for table in results):
+            raise ReportError(diagnostic(LIST_OF_RESULTS, results[0].grid.span(1, 1)))
+        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
+    if unread := set(positions) - {table.position for table in candidate.tables}:
+        # The chosen grids stand in the order of their positions.
+        first_unread = grids[sorted(set(positions)).index(min(unread))]
+        raise ReportError(diagnostic(NO_SCORING_TABLE, first_unread.span(1, 1)))
+    skipped = [table.grid for table in (*others, *results)]
+    return candidate, [*skipped, *oversized]
+
+
+def _read_file(data: bytes, name: str) -> tuple[Sequence[Grid], list[int]]:
     """Return the tables of a file, and the pages of a PDF that are only pictures."""
     suffix = PurePath(name).suffix.lower()
     if data.startswith(b"%PDF") or suffix == ".pdf":
         return read_pdf(data, name)
-    if suffix == ".doc" and not data.startswith(b"PK"):
+    if suffix == ".doc" and not data.startswith(b"PK"):  # `PK` begins a docx under the old suffix
         data = convert_old_word(data, name)
     return read_grids(data, name), []
 
 
 def _chosen_grids(grids: Sequence[Grid], positions: Sequence[int], name: str) -> list[Grid]:
+    """Return the tables or worksheets at *positions*, from 1; without any, all that are not hidden."""
     by_position = {grid.sheet.number if grid.sheet else 1: grid for grid in grids}
     for position in positions:
         if position not in by_position:
@@ -235,7 +245,7 @@ def _chosen_grids(grids: Sequence[Grid], positions: Sequence[int], name: str) ->
     return [grid for grid in grids if not grid.hidden]
 
 
-def _draft(
+def _build_draft(
     candidate: Candidate,
     outside: Sequence[OutsideRule],
     skipped: Sequence[Grid],
@@ -244,21 +254,17 @@ def _draft(
     rules: bool,
     checks_each: bool = False,
 ) -> Draft:
+    """Write the covenant of the file *name*, score a perfect unit, and compare that with the printed total.
+
+    With *checks_each*, every criterion is first loaded alone, and one that fails is left to a person.
+    """
     outline = candidate.outline
     stem = PurePath(name).stem.strip() or name
     title = document_title(candidate.tables[0].preamble) or stem
-    loads = _loads if checks_each else None
     questions = [*outline.questions, *question_added_bands(outline.root)]
+    loads = loads_alone if checks_each else None
     builder = DefinitionBuilder(outline.root, title, rules, questions, loads)
-    contents = builder.contents()
-    is_scored = builder.asks_anything
-    contents += builder.further_content([*_passages(candidate, builder, outside)])
-    add_documents(candidate, builder.drafted)
-    builder.mark_criteria([*_column_doubts(candidate)])
-    if builder.line_count > MAX_LINES:
-        raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MAX_LINES))
-    if not (contents and is_scored):
-        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
+    contents = _build_contents(candidate, builder, outside, name)
     printed = outline.total.worth if outline.total else None
     body = {
         "covenant": id_of(stem)[:60] or "bang-diem",
@@ -266,20 +272,19 @@ def _draft(
         "title": title,
         "source": name,
         "scale": printed,
-        **DECIDED,
+        **DEFAULT_SETTINGS,
         "limits": builder.limits,
         "contents": contents,
         "measures": builder.measures,
     }
-    text = f"{say('drafting.intro', 'vi', name)}\n{written(body)}"
-    perfect, highest = _score_perfect_unit(text, body)
-    rows = tuple(_account(candidate, builder))
-    agrees = printed in (None, perfect) or (printed == highest and outline.root.points == perfect)
-    # A ceiling would make any sum agree; only one that the table prints as such is no surplus.
-    uncapped = (item for item in builder.ceilings if not says("up_to", item.text))
-    surplus = sum((leaves_sum(item) - item.worth for item in uncapped), Fraction())
-    agrees = agrees and not (surplus and printed)
-    diagnostics = [*_warnings(candidate, rows, outside, skipped)]
+    text = f"{say('drafting.intro', 'vi', name)}\n{yaml_text(body)}"
+
+    perfect, highest = score_perfect_unit(text, body)
+    surplus = _surplus(builder)
+    total_includes_bonus = printed == highest and outline.root.points == perfect
+    agrees = (printed in (None, perfect) or total_includes_bonus) and not (surplus and printed)
+    rows = tuple(_row_accounts(candidate, builder))
+    diagnostics = list(_warnings(candidate, rows, outside, skipped))
     if outline.total and not agrees:
         location = next(row.location for row in rows if row.row == outline.total.row)
         diagnostics.insert(
@@ -301,11 +306,40 @@ def _draft(
     )
 
 
+def _build_contents(
+    candidate: Candidate, builder: DefinitionBuilder, outside: Sequence[OutsideRule], name: str
+) -> list[Noted]:
+    """Return the table's contents, and one for the words outside them; each criterion has its documents and review.
+
+    Raises:
+        ReportError: they have too many lines, or the table itself scores nothing.
+    """
+    contents = builder.contents()
+    table_scores_something = builder.asks_anything
+    contents += builder.further_content(list(_passages(candidate, builder, outside)))
+    add_documents(candidate, builder.drafted)
+    builder.mark_criteria(list(_questions_about_columns(candidate)))
+    if builder.line_count > MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, Span(name, 1, 1), limit=MAX_LINES))
+    if not (contents and table_scores_something):
+        raise ReportError(diagnostic(NO_SCORING_TABLE, Span(name, 1, 1)))
+    return contents
+
+
+def _surplus(builder: DefinitionBuilder) -> Fraction:
+    """Return by how much criteria exceed the sections that a ceiling holds to their points.
+
+    A ceiling would make any sum agree. Only one that the table prints as such, with `tối đa` (at most), is no surplus.
+    """
+    sections = (section for section in builder.ceilings if not says("up_to", section.text))
+    return sum((leaves_sum(section) - section.worth for section in sections), Fraction())
+
+
 def _passages(
     candidate: Candidate, builder: DefinitionBuilder, outside: Sequence[OutsideRule]
 ) -> Iterator[Passage]:
     """Yield the words that no criterion holds: rows with points that are not used, and rules around the table."""
-    unused = {row.row for row in _unused(tuple(_account(candidate, builder)))}
+    unused = {row.row for row in _unused(tuple(_row_accounts(candidate, builder)))}
     if unused:
         text = "\n".join(printed_words(item) for item in candidate.items if item.row in unused)
         yield Passage(text, word("drafting.unused_rows"))
@@ -317,6 +351,7 @@ def _passages(
 
 
 def _unused(rows: Sequence[RowAccount]) -> list[RowAccount]:
+    """Return the rows that print points which are neither used nor questioned."""
     return [row for row in rows if row.role is Role.UNUSED and not row.questions]
 
 
@@ -336,8 +371,8 @@ def _column_name(table: ScoringTable, column: int) -> str:
     return " ".join(table.headers.get(column, ())) or column_letters(column)
 
 
-def _column_doubts(candidate: Candidate) -> Iterator[tuple[str, Text]]:
-    """Yield each row that has a cell in a column that is not read, with the doubt about that cell."""
+def _questions_about_columns(candidate: Candidate) -> Iterator[tuple[str, Text]]:
+    """Yield each row that has a cell in a column that is not read, with the words of a question about that cell."""
     unread = _unread_columns(candidate)
     for name, row in candidate.rows.items():
         for column in unread[row.table]:
@@ -346,56 +381,12 @@ def _column_doubts(candidate: Candidate) -> Iterator[tuple[str, Text]]:
                 yield name, Note(Origin(name), "column", (header, cell)).reason
 
 
-def _loads(criterion: Body, measures: Body) -> bool:
-    content = {
-        "id": "noi-dung",
-        "title": "…",
-        "points": criterion["points"],
-        "criteria": [criterion],
-    }
-    body = {"covenant": "thu", "edition": "1", "title": "…", **DECIDED}
-    body |= {"contents": [content], "measures": measures}
-    try:
-        _score_perfect_unit(written(plain_values(body)), body)
-    except SpecError:
-        return False
-    return True
-
-
-def _example_units(body: Body) -> Body:
-    units = [
-        {"unit": f"don-vi-{index}", "title": say("drafting.unit", "vi", index)}
-        for index in range(1, EXAMPLE_UNITS + 1)
-    ]
-    return {"covenant": body["covenant"], "units": units}
-
-
-def _score_perfect_unit(text: str, body: Body) -> tuple[Fraction, Fraction]:
-    """Load the very text that is written, and return its best total without and with bonuses."""
-    bloc = load(text.encode(), registry=Registry.of(), registrations=_example_units(body))
-    bloc = evolve(bloc, registrations=bloc.registrations[:1])
-    highest = _best_total(bloc)
-    if all(line.effect is not Effect.BONUS for line in bloc.covenant.lines):
-        return highest, highest
-    # A limit on the whole would count again what the ceiling of a section has cut.
-    contents = tuple(
-        evolve(content, limits=evolve(content.limits, bonus=Fraction()))
-        for content in bloc.covenant.contents
-    )
-    without_bonus = evolve(bloc.covenant, contents=contents, limits=Limits())
-    return _best_total(evolve(bloc, covenant=without_bonus)), highest
-
-
-def _best_total(bloc: Bloc) -> Fraction:
-    (card,) = score_units(bloc, DEFAULT_STAGE)
-    return card.unrounded.high or Fraction()
-
-
-def _account(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAccount]:
+def _row_accounts(candidate: Candidate, builder: DefinitionBuilder) -> Iterator[RowAccount]:
+    """Yield what became of each row. One that the builder did not take is a total, unused, or without points a note."""
     roles = {item.row: Role.UNUSED for item in candidate.items if item.has_figure}
     roles |= {item.row: Role.TOTAL for item in candidate.items if item.is_total}
     roles |= builder.roles
-    reasons: dict[str, dict[Text, None]] = {}
+    reasons: dict[str, dict[Text, None]] = {}  # by row, in their order and each once
     for question in builder.questions:
         reasons.setdefault(question.item.row, {})[question.reason] = None
     for name, row in candidate.rows.items():
@@ -413,6 +404,7 @@ def _warnings(
     outside: Sequence[OutsideRule],
     skipped: Sequence[Grid],
 ) -> Iterator[Diagnostic]:
+    """Yield a warning for each question, and for the rows, paragraphs, columns and tables that were not applied."""
     for row in rows:
         for reason in row.questions:
             yield diagnostic(OPEN_ROW, row.location, row=row.row, reason=reason)
@@ -425,6 +417,7 @@ def _warnings(
             yield diagnostic(HIDDEN_ROWS, location, rows=", ".join(map(str, hidden)))
     for rule in outside:
         yield diagnostic(RULE_OUTSIDE, rule.location, text=rule.text)
+    # Reversed, so that a header which several tables share is reported at the first of them.
     unread = {
         _column_name(table, column): table.grid.span(1, column)
         for table, columns in reversed(_unread_columns(candidate).items())
@@ -438,6 +431,7 @@ def _warnings(
 
 
 def _columns_read(table: ScoringTable) -> Mapping[str, tuple[str, str]]:
+    """Return the letter and the header of each column that was read, such as `{"points": ("C", "Điểm")}`."""
     columns = table.columns
     by_role = {
         "text": columns.text,

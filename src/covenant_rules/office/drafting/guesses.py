@@ -1,4 +1,9 @@
-"""Whether the reading of a criterion is only a guess, and what a person enters in its place."""
+"""Checks on the rule that was read from a criterion's words. It is only a *guess* if it leaves some of them unused.
+
+An `Item` is a row of the table. A `Writer` holds the lines that were made of its words. Those words were parsed into
+*statements*; a `Clause` is a condition with its points, and its *sign* says whether it is a bonus or a penalty.
+A `Note` tells a person what to look at. Where a guess is not applied, a person *enters* the points.
+"""
 
 from __future__ import annotations
 
@@ -23,14 +28,15 @@ from covenant_rules.office.rule_text.writer import Writer
 
 
 def left_unused(
-    item: Item, writer: Writer, statements: Sequence[Statement], listed: Sequence[Note]
+    item: Item, writer: Writer, statements: Sequence[Statement], earlier_notes: Sequence[Note]
 ) -> list[Note]:
-    """Return what the rows of *item* say, and a right rule would use; *listed* is named already."""
+    """Return a note for each word or figure in the rows of *item* that a right rule would use, and its lines do not."""
     rows = list(item.walk())
     text = "\n".join(row.text for row in rows)
-    known = {one.points for one in statements if isinstance(one, Cap | Clause)}
+    # Points are accounted for if a statement has them, a row prints them, or a note quotes them.
+    known = {statement.points for statement in statements if isinstance(statement, Cap | Clause)}
     known |= {points for row in rows for points in (row.points, row.limit) if points}
-    for note in (*listed, *writer.notes):
+    for note in (*earlier_notes, *writer.notes):
         known |= {figure for figure in figures_about_points(_quoted(note)) if figure is not None}
     return [
         *unused_word_notes(writer, text),
@@ -46,11 +52,11 @@ def unused_in_cells(writer: Writer, printed: Sequence[Clause]) -> list[Note]:
 
 
 def lone_bands(writer: Writer) -> Iterator[Note]:
-    """Yield a note for each band that is asked as met or not, although a unit may pass it."""
+    """Yield a note for each band such as “80 to 90 %” that is asked as met or not, although a unit may pass it."""
     for line in writer.lines:
-        is_asked = any(rule in line.body.values() for rule in ("core.yes_no", "core.levels"))
-        if is_asked and (values := values_around(line.clauses)):
-            yield Note(line.clauses[0].origin, "gap", (values,))
+        is_choice = any(rule in line.body.values() for rule in ("core.yes_no", "core.levels"))
+        if is_choice and (uncovered := values_around(line.clauses)):
+            yield Note(line.clauses[0].origin, "gap", (uncovered,))
 
 
 def disordered_bands(writer: Writer) -> Iterator[Note]:
@@ -71,7 +77,7 @@ def unread_exemptions(item: Item, writer: Writer) -> list[Note]:
 
 
 def points_in_words(item: Item) -> list[str]:
-    """Return points that a row spells out, as in “trừ hai điểm”; in a title the grammar passes them over."""
+    """Return points that a row spells out, as `trừ hai điểm` (takes two points); in a title the grammar skips them."""
     match = PATTERNS["points_in_words"].search(item.text)
     return [match[0]] if match else []
 
@@ -81,25 +87,26 @@ def _quoted(note: Note) -> str:
 
 
 def _has_terms(text: str) -> bool:
+    """Say whether *text* has something that a rule would use: a comparison, a per cent, or points."""
     return bool(comparison_in(text) or per_cents_in(text) or figures_about_points(text))
 
 
 def entered_instead(guess: Writer, statements: Sequence[Statement]) -> dict[Statement, Clause]:
-    """Return what a person enters for each bonus or penalty whose figure *guess* does not use."""
-    # The lines hold copies of the clauses.
-    unsound = {
+    """Return, for each bonus or penalty with a figure that *guess* does not use, a clause that a person enters."""
+    # The lines hold copies of the clauses, so those are found by their row, words and sign.
+    misread = {
         (clause.origin.row, clause.text, clause.sign)
         for clause in clauses_with_unused_figures(guess)
         if clause.sign
     }
     return {
-        one: _entered(one, guess)
-        for one in statements
-        if isinstance(one, Clause) and (one.origin.row, one.text, one.sign) in unsound
+        clause: _as_entered(clause, guess)
+        for clause in statements
+        if isinstance(clause, Clause) and (clause.origin.row, clause.text, clause.sign) in misread
     }
 
 
-def _entered(clause: Clause, guess: Writer) -> Clause:
+def _as_entered(clause: Clause, guess: Writer) -> Clause:
     return evolve(
         clause,
         is_entered=True,
@@ -112,7 +119,8 @@ def _entered(clause: Clause, guess: Writer) -> Clause:
 
 def _most_of(clause: Clause, guess: Writer) -> Fraction | None:
     """Return the most that the words of a bonus or penalty may mean, if anything limits them."""
-    if comparison_in(clause.condition) and not clause.rate:
+    if comparison_in(clause.condition) and not clause.rate:  # given once, if a threshold is passed
         return clause.points
+    # For each case: its own cap, that of its kind in the criterion, or for a penalty the standard points.
     most = clause.at_most or guess.limits.get(str(clause.sign))
     return most or (guess.points if clause.sign == "penalty" else None)

@@ -1,4 +1,4 @@
-"""What the lines above a table, and its header, say about the document."""
+"""What the lines above a table, and its header, say about the document: its title, its year, and what it lists."""
 
 from __future__ import annotations
 
@@ -11,22 +11,27 @@ from covenant_rules.text.language import fold_for_search
 
 MAX_TITLE = 250
 MAX_TITLE_LINES = 3
+# `Phụ lục 1: Bảng chấm điểm thi đua` (annex 1: scoring table of the emulation); the group is all after the annex.
 _TITLE = re.compile(
     r"(?:(?:phụ lục|mẫu|bảng|biểu)(?: số)? [\divx]+[a-z]?\b[.: -]*)?"
     r"((?:bảng|phiếu|biểu|thang|khung|bộ|giao ước|tiêu chí|tiêu chuẩn|chỉ số|nội dung|quy định)\b"
     r".*(?:điểm|đánh giá|thi đua|xếp loại|tiêu chí|chỉ số).*|(?:tiêu chí|chỉ số) .+)",
     re.IGNORECASE,
 )
+# A line that no longer belongs to a title: `(Kèm theo …)` (attached to), `I. Nhiệm vụ` (tasks), `Đơn vị: …` (unit).
 _AFTER_TITLE = re.compile(
     r"[(\[_-]|(?:ban hành )?kèm theo|\w{1,4}[.)] |.*(?::|…|\.\.\.|\t)", re.IGNORECASE
 )
+# `năm 2026` (year 2026), `năm học 2025-2026` (school year)
 _YEAR = re.compile(r"\bnăm(?: học| thi đua)?:? (20\d\d)(?: ?[-–] ?(20\d\d))?\b", re.IGNORECASE)
-_NAMES_UNITS = (
+# Without accents, a header such as `Tên đơn vị` (name of the unit) or `Họ và tên` (full name).
+_HEADER_OF_NAMES = (
     r"(?:ten )?(?:cac )?(?:don vi|co quan|dia phuong|truong|xa|phuong|tap the|ca nhan|chi bo)\b"
     r"|ho (?:va )?ten"
 )
-_NAMES_PLACES = r"\b(?:xep (?:hang|thu)|thu hang|vi thu)\b"
-_UNIT = re.compile(
+_HEADER_OF_RANKS = r"\b(?:xep (?:hang|thu)|thu hang|vi thu)\b"  # `Xếp hạng` (rank)
+# `Xã An Bình` (a commune) or `Phòng Nội vụ` (an office), but not `Phòng, chống …` (prevention).
+_NAME_OF_UNIT = re.compile(
     r"(?:Xã|Phường|Huyện|Thị trấn|Sở|UBND|Trường (?!hợp)|Phòng (?!,|chống|ngừa)|Chi cục) ?[A-ZĐ]"
 )
 
@@ -39,14 +44,15 @@ def document_title(lines: Sequence[str]) -> str:
     """
     for index, line in enumerate(lines):
         match = _TITLE.fullmatch(line.strip()) if len(line) <= MAX_TITLE else None
-        if match is None or line.rstrip().endswith((":", ".")):
+        if match is None or line.rstrip().endswith((":", ".")):  # a sentence is no title
             continue
         title = [match[1]]
         for following in lines[index + 1 : index + MAX_TITLE_LINES]:
             if _AFTER_TITLE.match(following) or len(following) > MAX_TITLE:
                 break
             title.append(following)
-        return " ".join(" ".join(title).partition("(Kèm theo")[0].split())
+        before_reference, _, _ = " ".join(title).partition("(Kèm theo")  # “(Attached to …”
+        return " ".join(before_reference.split())
     return ""
 
 
@@ -59,13 +65,15 @@ def year_of(title: str) -> str:
 def lists_results(table: ScoringTable) -> bool:
     """Say whether the rows of a table are units or people with their scores, and no criteria."""
     columns = table.columns
-    header = fold_for_search(" ".join(table.headers.get(columns.text, ())))
-    if table.hint(columns.text) is Hint.TEXT:
+    text_header = fold_for_search(" ".join(table.headers.get(columns.text, ())))
+    if table.hint(columns.text) is Hint.TEXT:  # a header such as `Tiêu chí` (criterion)
         return False
-    if re.match(_NAMES_UNITS, header):
+    if re.match(_HEADER_OF_NAMES, text_header):
         return True
-    others = (fold_for_search(" ".join(texts)) for texts in table.headers.values())
-    if any(re.search(_NAMES_PLACES, text) for text in others):
+    all_headers = (fold_for_search(" ".join(texts)) for texts in table.headers.values())
+    if any(re.search(_HEADER_OF_RANKS, header) for header in all_headers):
         return True
+    # No header decides, so more than half of the rows must begin like the name of a unit.
     texts = [cells[columns.text] for cells in table.body.values() if columns.text in cells]
-    return 2 * sum(bool(_UNIT.match(text)) for text in texts) > len(texts)
+    unit_names = [text for text in texts if _NAME_OF_UNIT.match(text)]
+    return 2 * len(unit_names) > len(texts)

@@ -1,4 +1,14 @@
-"""A first outline, as the numbers of the rows suggest it. `arithmetic` holds it to the sums."""
+"""A first outline of a scoring table, as the numbers of its rows suggest it. `regrouping` holds it to the sums.
+
+An `Item` is a row, and its *label* is its number or bullet. `2.1` *extends* `2`, and `3` *follows* `2`. A label's
+*style* is its kind of number, such as `1.1` or `I`. The *open rows* are the last placed row and those above it,
+innermost first; the next row goes under one of them, or under the root.
+
+A *section* is a top row without a number. A *wide* row begins in the column of numbers. A *running* number counts
+criteria through the whole table, across its headings. A row with a *group level* is a heading in a column of its own,
+beside its rows. A *method* item holds words on how its row is scored. `sign_of` finds “bonuses” or “penalties” in a
+title.
+"""
 
 from __future__ import annotations
 
@@ -28,19 +38,19 @@ def outline_by_numbers(items: Sequence[Item]) -> tuple[Item, list[Total]]:
     root = Item("")
     placer = _Placer(root, root)
     totals = []
-    rows = [item for item in items if not item.is_how]
+    rows = [item for item in items if not item.is_method]
     following = dict(zip_longest(rows, rows[1:]))
     for item in items:
         if item.is_total:
             totals.append(Total(item, placer.last))
-        elif item.is_how:
+        elif item.is_method:
             placer.last.add(item)
         else:
             after_total = bool(totals) and totals[-1].after is placer.last
             item.is_section |= placer.begins_section(item, following[item], after_total=after_total)
             if item.is_section and not item.has_figure:
                 item.points = points_in_title(item.text)
-            if after_total and _is_about_the_whole(item):
+            if after_total and _is_about_the_whole(item):  # it is no part of the last criterion
                 placer.last = root.add(item)
             else:
                 placer.place(item)
@@ -48,13 +58,20 @@ def outline_by_numbers(items: Sequence[Item]) -> tuple[Item, list[Total]]:
 
 
 def _is_about_the_whole(item: Item) -> bool:
-    """Say whether a row under a total is a remark with a figure or an exclusion, which no criterion above it owns."""
-    is_plain = not (item.has_figure or item.label.parts or item.is_section or sign_of(item.title))
+    """Say whether a row under a total is a remark on the whole table, with a number or a veto in it.
+
+    An example is `Đơn vị dưới 50 điểm không xếp loại` (a unit under 50 points gets no class).
+    """
+    is_plain = not (item.has_figure or item.is_numbered or item.is_section or sign_of(item.title))
     is_rule = any(map(str.isdigit, item.text)) or says("unranked", item.text)
     return is_plain and is_rule and not says("cap_of_all", item.text)
 
 
 def _is_note(item: Item) -> bool:
+    """Say whether a row without points is a remark, or only a common cap.
+
+    Those are `Ghi chú: …` (note), and `Tổng điểm trừ không quá 5 điểm` (the penalties total at most 5 points).
+    """
     is_remark = says("note", item.text) or says("aside", item.title)
     is_cap = says("cap", item.text) and says("cap_of_all", item.text) and not sign_of(item.title)
     return not item.has_figure and (is_remark or (is_cap and not says("amount", item.text)))
@@ -66,51 +83,67 @@ class _Placer:
 
     root: Item
     last: Item
-    rules: set[Item] = field(factory=set)  # rows that give or take points themselves
+    # Rows that state a bonus or a penalty themselves; the unnumbered rows after one do not go under it.
+    amount_rows: set[Item] = field(factory=set)
 
     def place(self, item: Item) -> None:
-        open_rows = self.last.ancestry()[-MAX_DEPTH:]
-        if item.label.parts:  # no heading stands under a criterion of a running list
-            last_running = max((i for i, row in enumerate(open_rows) if row.is_running), default=-1)
-            if not _is_part_of_running(item, open_rows):
-                open_rows = open_rows[last_running + 1 :]
-        if item.is_running:
-            parent = next((row for row in open_rows if row.label.parts or row.is_section), None)
-        elif item.is_section:
-            parent = None
-        elif item.group_level:
-            parent = _above_group(item, open_rows)
-        else:
-            # A row never leaves the group beside it, nor the heading above its table.
-            group = next((row for row in open_rows if _encloses(row, item)), None)
-            inside = open_rows[: open_rows.index(group)] if group else open_rows
-            find = self._above_numbered if item.label.parts else self._above_unnumbered
-            parent = find(item, inside) or group
+        """Put *item* under its parent, or under the root, and make it the last row."""
+        parent = self._parent_of(item, self._open_rows_for(item))
         self.last = (parent or self.root).add(item)
-        if item.points is None and (item.cells or says("amount", item.title)):
-            self.rules.add(item)
+        if item.points is None and (item.adjustment_cells or says("amount", item.title)):
+            self.amount_rows.add(item)
+
+    def _open_rows_for(self, item: Item) -> list[Item]:
+        """Return the open rows. A numbered row closes a criterion with a running number, unless it is a part of it."""
+        open_rows = self.last.ancestry()[-MAX_DEPTH:]
+        if not item.is_numbered or _is_part_of_running(item, open_rows):
+            return open_rows
+        running = [index for index, row in enumerate(open_rows) if row.is_running]
+        return open_rows[running[-1] + 1 :] if running else open_rows
+
+    def _parent_of(self, item: Item, open_rows: list[Item]) -> Item | None:
+        if item.is_running:
+            return _innermost_heading(open_rows)
+        if item.is_section:
+            return None
+        if item.group_level:
+            return _parent_of_group(item, open_rows)
+        # A row never leaves the group beside it, nor the heading above its table.
+        enclosing = next((row for row in open_rows if _encloses(row, item)), None)
+        inside = open_rows[: open_rows.index(enclosing)] if enclosing else open_rows
+        if item.is_numbered:
+            return self._parent_of_numbered(item, inside) or enclosing
+        return self._parent_of_unnumbered(item, inside) or enclosing
 
     def begins_section(self, item: Item, following: Item | None, *, after_total: bool) -> bool:
-        if item.label.parts or item.label.bullet or item.group_level or _is_note(item):
+        """Say whether a row without a number or bullet opens a top section, by its looks and the *following* row."""
+        if item.is_numbered or item.label.bullet or item.group_level or _is_note(item):
             return False
-        if item.title.partition("(")[0].isupper() and " " in item.title:
+        before_brackets, _, _ = item.title.partition("(")
+        if before_brackets.isupper() and " " in item.title:  # `XÂY DỰNG ĐẢNG` (party building)
             return True
-        if after_total and sign_of(item.title):
+        if after_total and sign_of(item.title):  # `Điểm thưởng` (bonus points) under the total
             return True
-        if following is None or says("figure", item.text.partition("(")[0]) or item.cells:
+        # A row that states points outside brackets, or prints a bonus or a penalty, is a rule.
+        states_points = says("figure", item.text.partition("(")[0]) or item.adjustment_cells
+        if following is None or states_points:
             return False
         if item.is_wide and not following.is_wide and not self.last.is_wide:
-            return not any(row.is_wide and row.label.parts for row in self.last.ancestry())
+            # A merged row between ordinary ones, unless the table numbers such headings.
+            return not any(row.is_wide and row.is_numbered for row in self.last.ancestry())
         if self._is_bare_heading(item, following):
             return True
-        if not following.label.parts:
-            return False
-        if self.last is self.root:
+        return following.is_numbered and self._heads_numbered_list(item, following)
+
+    def _heads_numbered_list(self, item: Item, following: Item) -> bool:
+        """Say whether an unnumbered row opens a section, of which the numbered *following* row is the first."""
+        if self.last is self.root:  # it is the first row of the table
             return True
-        # The list of the section before begins again, or goes on after that section is full.
         top = self.last.ancestry()[-1]
-        if top.is_section and top.items and top.items[0].label.style == following.label.style:
-            return following.label.is_first or (bool(item.points) and top.points == top.parts_sum)
+        if top.is_section and top.children and top.children[0].label.style == following.label.style:
+            # The list of the section before begins again, or goes on after that section is full.
+            is_full = top.points == top.parts_sum
+            return following.label.is_first or (bool(item.points) and is_full)
         return bool(sign_of(item.title)) and following.label.parts == ("1",)
 
     def _is_bare_heading(self, item: Item, following: Item) -> bool:
@@ -118,51 +151,55 @@ class _Placer:
         is_title = item.title[0].isupper() and not says("amount", item.text)
         if item.has_figure or not is_title or not following.points or following.is_total:
             return False
-        if self.last is self.root:
+        if self.last is self.root:  # it is the first row of the table
             return True
-        first = self.root.items[0]
-        if not (first.is_section and first.items) or first.points or first.label.parts:
+        first = self.root.children[0]
+        if not (first.is_section and first.children) or first.points or first.is_numbered:
             return False
-        opening = first.items[0].label
-        is_alike = (opening.style, opening.bullet) == (
-            following.label.style,
-            following.label.bullet,
-        )
+        # The rows under both must be labelled alike, and the first heading must not stand out more than this one.
+        opening, label = first.children[0].label, following.label
+        is_alike = (opening.style, opening.bullet) == (label.style, label.bullet)
         return is_alike and not (first.is_wide or first.title.isupper())
 
-    def _above_numbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
+    def _parent_of_numbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
+        """Return the parent that a row's number suggests; None for the top."""
         label = item.label
         for row in open_rows:
-            if label.extends(row.label):
-                # A penalty belongs to the unnumbered criterion directly above it.
-                previous = row.items[-1] if row.items else row
-                is_criterion = previous.points and not (previous.label.parts or previous.is_how)
+            if label.extends(row.label):  # `2.1` under `2`
+                # A bonus or penalty belongs to the unnumbered criterion directly above it.
+                previous = row.children[-1] if row.children else row
+                is_criterion = previous.points and not (previous.is_numbered or previous.is_method)
                 return previous if is_criterion and item.effect and item.points is None else row
-            if label.follows(row.label) and label.word == row.label.word:
-                return row.under
-        if sibling := _sibling(label, open_rows):
-            return sibling.under
-        if not label.is_first:
+            if label.follows(row.label) and label.word == row.label.word:  # `3` after `2`
+                return row.parent
+        if sibling := _sibling(label, open_rows):  # `5` after `2`
+            return sibling.parent
+        if not label.is_first:  # it does not begin a new list, as `1` or `a` does
             for row in open_rows:
-                if label.follows(row.label, any_case=True):
-                    return row.under
-            continues_top = any(label.follows(row.label) for row in self.root.items[-3:])
+                if label.follows(row.label, any_case=True):  # `C` after `b`
+                    return row.parent
+            continues_top = any(label.follows(row.label) for row in self.root.children[-3:])
             is_in_section = self.last.is_section or self.last.label.style in ("I", "A")
-            is_major = label.word or label.style in ("I", "A")
+            is_major = label.word or label.style in ("I", "A")  # `Phần 2` (part 2), `II`, `B`
             if continues_top or (is_major and not is_in_section):
                 return None
-        return next((row for row in open_rows if row.label.parts or row.is_section), None)
+        return _innermost_heading(open_rows)
 
-    def _above_unnumbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
-        is_note = _is_note(item)
+    def _parent_of_unnumbered(self, item: Item, open_rows: Sequence[Item]) -> Item | None:
+        """Return the innermost open row that is numbered, a section, or opens the row's list; None for the top."""
+        if _is_note(item):  # it is about a heading with standard points, or a whole section
+            headings = (row for row in open_rows if row.is_numbered or row.is_section)
+            return next((row for row in headings if row.worth or row.parent is self.root), None)
         for row in open_rows:
-            if row.label.parts or row.is_section:
-                is_top = row.under is self.root
-                if (row.worth or is_top) if is_note else row not in self.rules:
-                    return row
-            elif not is_note and row not in self.rules and _introduces(row, item):
+            if row in self.amount_rows:
+                continue
+            if row.is_numbered or row.is_section or _introduces(row, item):
                 return row
         return None
+
+
+def _innermost_heading(open_rows: Sequence[Item]) -> Item | None:
+    return next((row for row in open_rows if row.is_numbered or row.is_section), None)
 
 
 def _is_part_of_running(item: Item, open_rows: Sequence[Item]) -> bool:
@@ -186,20 +223,28 @@ def _sibling(label: Label, open_rows: Sequence[Item]) -> Item | None:
 
 
 def _encloses(row: Item, item: Item) -> bool:
-    return bool(row.group_level and not item.is_wide) or bool(row.is_section and row.label.parts)
+    """Say whether *item* must stay under *row*: the group in the column beside it, or its table's numbered heading."""
+    is_group_beside = bool(row.group_level) and not item.is_wide
+    return is_group_beside or (row.is_section and row.is_numbered)
 
 
-def _above_group(group: Item, open_rows: Sequence[Item]) -> Item | None:
+def _parent_of_group(group: Item, open_rows: Sequence[Item]) -> Item | None:
+    """Return the parent of a heading in a column of groups: that of the one before it in its column, if there is one.
+
+    Otherwise it is a group further left, or an ordinary row that does not have both points and rows of its own.
+    """
     for row in open_rows:
         if row.group_level == group.group_level:
-            return row.under
+            return row.parent
     outer = (row for row in open_rows if row.group_level < group.group_level)
-    return next((row for row in outer if row.group_level or not row.points or not row.items), None)
+    return next(
+        (row for row in outer if row.group_level or not row.points or not row.children), None
+    )
 
 
 def _introduces(row: Item, item: Item) -> bool:
     """Say whether an unnumbered row opens the list that *item* is in: `-` holds `+`."""
-    order = ("", "*", "-", "+")
+    order = ("", "*", "-", "+")  # the bullets, from the outermost
     if order.index(item.label.bullet) <= order.index(row.label.bullet):
         return False
     return bool(row.points or row.text.endswith(":") or sign_of(row.title) or item.points)

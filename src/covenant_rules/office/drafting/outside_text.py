@@ -1,4 +1,7 @@
-"""Rules that stand above or below a table. One that reaches no row becomes a criterion."""
+"""Find the rules in the Vietnamese paragraphs above or below a table. One that reaches no row becomes a criterion.
+
+A *rule of targets* says what meeting or missing a plan earns, and is meant for many rows at once.
+"""
 
 from __future__ import annotations
 
@@ -15,29 +18,40 @@ from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.diagnostics import Span
 
 MIN_SENTENCE_WORDS = 5
-# "Tổng cộng 100 điểm" and "Điểm thưởng 5 điểm" are headings.
+# `nộp chậm trừ 1 điểm` (a late report takes 1 point).
+# `Tổng cộng 100 điểm` (total) and `Điểm thưởng 5 điểm` (bonus points) are headings.
 _CHANGES_POINTS = (
     r"(?<!tổng )(?<!điểm )\b(trừ|cộng|thưởng)(?: [^\W\d]+){0,3}:? \d[\d.,]* ?(?:điểm|đ\b|%)"
 )
+# `không xét thi đua` (not considered for awards), `hạ một bậc` (one class lower)
 _EXCLUDES = r"\bkhông (được )?(bình xét|xét|xếp loại|xếp hạng)\b|\bhạ (một|\d+) bậc\b"
+# `tính điểm theo tỷ lệ` (scored in proportion)
 _IN_PROPORTION = r"\b(?:tính|chấm|điểm)(?: \w+){0,2} (?:theo|tương ứng(?: với)?) (?:t[ỷỉ] lệ|%)"
+# In proportion, or `đủ điểm` (full points), `được điểm tối đa` (gets the most), `được 5 điểm` (gets 5 points),
+# `không có điểm` (no points) or `Điểm = …` (a formula).
 _GIVES_POINTS = (
     rf"{_IN_PROPORTION}|(?:%|\d/\d|\bnửa|\bhết|\btoàn bộ|\bđủ|\btrọn) ?(?:của |số )?điểm\b"
     r"|(?:\b(?:được|đạt|tính|cho|chấm|hưởng|nhân|nhân với|bằng|x)|[×*]) ?(?:số )?điểm (?:tối đa|chuẩn)"
     r"|\b(?:được|tính|cho|chấm|thì|tốt|khá):? \d[\d.,]* điểm(?! trở)|(?<![\d.,])0 điểm"
     r"|\bkhông (?:được |tính |cho |chấm |có )+điểm\b|\bđiểm(?: \w+){0,3} ?="
 )
+# `điểm` as points, and not in `thời điểm` (moment), `địa điểm` (place), `bảng điểm` (scoring table) and the like.
 _POINTS = r"(?<!thời )(?<!địa )(?<!trọng )(?<!thí )(?<!kiểm )(?<!bảng )\bđiểm\b"
 # Here the word names the table, the work of scoring, a total, a heading's points or a blank, or means something else.
+# `thang điểm` (scale), `(20 điểm)`, `Tổng điểm: 100` (total), `I. Nhiệm vụ 60 điểm` (tasks), `Điểm tự chấm: ......`
 _NO_RULE = (
     r"\b(?:chấm|thang|khung|biểu|phiếu|đặc|quan|ưu|khuyết) điểm\b|\([^()\d]*[\d.,]+ điểm\)"
     r"|\btổng(?: số| cộng)?(?: điểm)?(?: chuẩn| tối đa)?(?: là)?:? [\d.,]+(?: điểm)?\W*$"
     r"|^[\dIVX]+[.)] [^\d,;.]*[\d.,]+ điểm$|^[^:]*: ?[.…]{4}"
 )
+# `nhân với` (multiplied by), `chia cho` (divided by), or a sign of arithmetic
 _FORMULA = r"\b(?:nhân với|chia cho|bằng t[ỷỉ] lệ|x)\b|[×*=]"
+# `nhân với hệ số` (multiplied by a factor), `bị trừ` (loses), `được cộng` (gains)
 _COMPUTES = r"\b(?:nhân với|chia cho|t[ỷỉ] lệ|phần trăm|hệ số|bị trừ|được cộng|được thưởng)\b"
-_MET_OR_MISSED = r"\b(?:đạt|hoàn thành|vượt)\b"
+_MET_OR_MISSED = r"\b(?:đạt|hoàn thành|vượt)\b"  # meets, completes, exceeds
+# `cứ vượt 5%` (for each 5 % above)
 _STEP = r"\b(?:mỗi|cứ)(?: [^\W\d]+){0,4} \d[\d.,]* ?%"
+# The start of a further case: `- Không đạt …` (a miss), `Riêng …` (except for), `Đối với chỉ tiêu …` (for the target)
 _GOES_ON = (
     r"^(?:[-–+•*]|\w[.)])? ?(?:(?:trường hợp|nếu|đơn vị|thực hiện|không|chưa|cứ|mỗi) ){0,3}"
     r"(?:đạt|hoàn thành|vượt|riêng|(?:đối )?với (?:các )?chỉ tiêu(?! định tính)|điểm ?=|\d+ ?%)"
@@ -91,6 +105,7 @@ def paragraphs_around(table: ScoringTable) -> list[str]:
 
 
 def _is_about_points(text: str) -> bool:
+    """Say whether a paragraph gives points, computes them, or bars a unit; a title in capitals computes nothing."""
     if search_pattern(f"{_GIVES_POINTS}|{_EXCLUDES}", text) or says("points_in_words", text):
         return True
     return (
@@ -100,48 +115,60 @@ def _is_about_points(text: str) -> bool:
 
 
 def is_rule_of_targets(text: str) -> bool:
-    """Say whether *text* tells what meeting or missing a plan earns."""
-    if (
-        search_pattern(PERCENT_OF_PLAN, text)
-        and search_pattern(_POINTS, text)
-        and search_pattern(_FORMULA, text)
-    ):
+    """Say whether *text* tells what meeting or missing a plan earns.
+
+    These say “meeting the target earns full points” and “points = result / plan × standard points”:
+
+    >>> is_rule_of_targets("Đạt chỉ tiêu được đủ điểm")
+    True
+    >>> is_rule_of_targets("Điểm = kết quả / kế hoạch × điểm chuẩn")
+    True
+    """
+    is_formula = search_pattern(_POINTS, text) and search_pattern(_FORMULA, text)
+    if is_formula and search_pattern(PERCENT_OF_PLAN, text):
         return True
     if not search_pattern(_GIVES_POINTS, text):
         return False
-    is_met_or_missed = search_pattern(TARGET, text) and search_pattern(
-        rf"{_IN_PROPORTION}|{_MET_OR_MISSED}", text
-    )
-    return bool(
-        search_pattern(AGAINST_PLAN, text)
-        or (is_met_or_missed and not search_pattern("định tính", text))
-    )
+    if search_pattern(AGAINST_PLAN, text):
+        return True
+    names_outcome = search_pattern(rf"{_IN_PROPORTION}|{_MET_OR_MISSED}", text)
+    is_qualitative = search_pattern("định tính", text)  # such a target has no figure
+    return bool(search_pattern(TARGET, text) and names_outcome and not is_qualitative)
 
 
 def rule_of_targets(paragraphs: Sequence[str]) -> list[str]:
-    """Return those *paragraphs* that say how targets are scored; the rule may go on as a list."""
-    passages: list[list[str]] = []
+    """Return those *paragraphs* that say how targets are scored; the rule may go on as a list.
+
+    Where there is such a rule, any paragraph about steps above or below a target belongs to it.
+    """
+    passages: list[list[str]] = []  # each an opening paragraph with those that continue it
     for text in filter(None, paragraphs):
-        if passages and _goes_on(passages[-1][0], text):
+        if passages and _continues(opening=passages[-1][0], text=text):
             passages[-1].append(text)
         else:
             passages.append([text])
-    rule = [text for texts in passages if is_rule_of_targets("\n".join(texts)) for text in texts]
+    rule = []
+    for passage in passages:
+        if is_rule_of_targets("\n".join(passage)):
+            rule += passage
     return [text for text in paragraphs if text in rule or (rule and _is_about_steps(text))]
 
 
-def _goes_on(opening: str, text: str) -> bool:
-    is_lead = search_pattern(TARGET, opening) and search_pattern(
-        r":$|\bđối với\b|\bcách (?:tính|chấm)", opening
-    )
+def _continues(opening: str, text: str) -> bool:
+    """Say whether *text* is a further case of a rule of targets, or of a lead such as `Đối với các chỉ tiêu:`."""
+    # A colon at the end, `đối với` (for), or `cách tính` (how it is computed).
+    introduces = search_pattern(r":$|\bđối với\b|\bcách (?:tính|chấm)", opening)
+    is_lead = introduces and search_pattern(TARGET, opening)
     return bool(search_pattern(_GOES_ON, text) and (is_lead or is_rule_of_targets(opening)))
 
 
 def _is_about_steps(text: str) -> bool:
+    """Say whether *text* is like `Cứ vượt chỉ tiêu 5% cộng 1 điểm` (each 5 % above the target adds 1 point)."""
     return bool(_effects(text) and search_pattern(TARGET, text) and search_pattern(_STEP, text))
 
 
 def _effects(text: str) -> tuple[Effect, ...]:
+    """Return `penalty` if *text* takes points (`trừ`), and `bonus` if it adds some, in the order of its words."""
     verbs = re.findall(_CHANGES_POINTS, text.casefold())
     effects: list[Effect] = ["penalty" if verb == "trừ" else "bonus" for verb in verbs]
     return tuple(dict.fromkeys(effects))

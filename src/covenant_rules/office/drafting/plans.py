@@ -1,6 +1,9 @@
 """What `import` adds to the grammar for words about a plan or target, such as a question for its per cent.
 
 The grammar also reads the rules that are typed in stored workbooks, so it must not learn this.
+A `Writer` holds the lines and measures of one criterion; a measure's title is its *question*. A line is its own only
+*member*, unless it is a group such as `best_of`. A target's *terms* are what the words say of meeting it, of a miss
+(`below`) and of a bonus.
 """
 
 from __future__ import annotations
@@ -34,18 +37,22 @@ def terms_of(item: Item, statements: Sequence[Statement]) -> TargetTerms | None:
     """Return the terms of a criterion's target, if its words are only about one."""
     if not item.worth:
         return None
-    if not statements:  # `Đạt chỉ tiêu được giao`, beside the points
+    if not statements:
+        # Beside the points, `Đạt chỉ tiêu được giao` (meets the assigned target) means `…: đủ điểm` (full points).
         statements = parse_rule_text(f"{wording_of(item).rstrip('.')}: đủ điểm", item.worth)
     terms = read_terms(item.title, statements, item.worth)
     if terms is not None and item.rule_source in ("heading", "outside"):
-        # There a further penalty or a cap may be for each row, or for all of them together.
+        # In a rule for many rows, a further penalty or a cap may be for each, or for all of them together.
         has_cap = any(isinstance(statement, Cap) for statement in statements)
         return None if terms.others or has_cap else terms
     return terms
 
 
 def ask_for_percent_of_plan(writer: Writer) -> None:
-    """Let each question about a per cent of the plan say so, and accept more than 100."""
+    """Let each question about a per cent of the plan say so in its title, and accept more than 100.
+
+    Its words are like `đạt 90% kế hoạch` (reaches 90 % of the plan).
+    """
     if has_registered_target(writer):
         return
     for name, measure in writer.measures.items():
@@ -57,11 +64,10 @@ def ask_for_percent_of_plan(writer: Writer) -> None:
             continue
         high = measure["high"]
         if high == FULL_PERCENT:
-            lines = [_open_above(line, name) for line in writer.lines]
-            if may_exceed_100_percent(
-                [member for line in lines for member in line.members_scoring(name)], words
-            ):
-                writer.lines = lines
+            opened_lines = [_open_above(line, name) for line in writer.lines]
+            members = [member for line in opened_lines for member in line.members_scoring(name)]
+            if may_exceed_100_percent(members, words):
+                writer.lines = opened_lines
                 high = MAX_PERCENT_OF_PLAN
         writer.measures[name] = {**measure, "title": _against_plan(measure["title"]), "high": high}
 
@@ -73,10 +79,10 @@ def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) ->
     writer.measures[measure] = {**writer.measures[measure], "title": title}
     if terms.below == "proportion":
         award = _in_proportion(measure)
-    else:
+    else:  # all or nothing
         table = {f">= {FULL_PERCENT}": writer.points, "otherwise": Fraction(0)}
         award = {"award": "core.banded", "with": {"table": table}, "from": {"value": measure}}
-    if terms.below is None:
+    if terms.below is None:  # the words do not say what a miss earns
         writer.note(origin, "missed_target")
     clause = Clause(terms.met or terms.missed, origin, terms.met, writer.points)
     writer.lines = [WrittenLine(award, (clause,))]
@@ -88,6 +94,7 @@ def write_percent_of_plan(writer: Writer, terms: TargetTerms, origin: Origin) ->
 
 
 def _against_plan(title: str) -> str:
+    """Return a question that says that it is about the plan, unless it names a plan or target already."""
     return title if search_pattern(TARGET, title) else say("drafting.against_plan", "vi", title)
 
 
@@ -106,6 +113,7 @@ def _open_above(line: WrittenLine, measure: str) -> WrittenLine:
 
 
 def _member_open_above(member: Body, measure: str) -> Body:
+    """Return a single line whose points stop rising at 100 %, and whose band `90 .. 100` has become `>= 90`."""
     if measure not in member.get("from", {}).values():
         return member
     if member.get("award") == "core.percentage":

@@ -1,4 +1,10 @@
-"""Rows that print a bonus or a penalty in a cell become clauses; their words must agree with the cell."""
+"""Turn the bonuses and penalties that rows print in cells into clauses; a row's words must agree with its cell.
+
+An `Item` is a row, and its `worth` is its standard points. A `Clause` is a condition with its points. Its *sign* says
+whether it is a bonus or a penalty, its *rate* that it is for each case, and `is_entered` that a person enters up to
+that many points. A `Cap` limits several clauses, and `Unread` holds words about points that were not understood.
+A `Note` tells a person what to look at.
+"""
 
 from __future__ import annotations
 
@@ -38,42 +44,45 @@ class PrintedAmounts:
     caps: list[Cap] = field(factory=list)
 
     def clauses(self) -> list[Clause]:
-        """Return a clause for each amount, in the order of the table."""
+        """Return a clause for each amount, in the order of the table; also gather `notes` and `caps`."""
         item = self.criterion
-        own = [] if item.worth else list(self._cells(item))
-        return [*own, *self._under(item)]
+        # Beside standard points, the criterion's own cells are limits, which the caller reads.
+        own = [] if item.worth else list(self._clauses_of_cells(item))
+        return [*own, *self._clauses_under(item)]
 
-    def _under(self, item: Item) -> Iterator[Clause]:
-        for row in item.items:
+    def _clauses_under(self, item: Item) -> Iterator[Clause]:
+        for row in item.children:
             if has_cells(row):
-                yield from self._row(row)
-            elif row.points is not None:
+                yield from self._clauses_of_row(row)
+            elif row.points is not None:  # a level, which may have amounts under it
                 self._check_level(row)
-                yield from self._under(row)
+                yield from self._clauses_under(row)
 
     def _check_level(self, row: Item) -> None:
-        """Accept the cell beside a level only where it repeats what that level loses."""
-        for effect, cell in row.cells:
+        """Note a cell beside a level, unless it repeats what that level loses: a penalty of 2 beside 3 of 5 points."""
+        for effect, cell in row.adjustment_cells:
             if effect != "penalty" or number(cell) != self.criterion.worth - row.worth:
                 self.notes.append(Note(Origin(row.row), "more"))
 
-    def _row(self, row: Item) -> Iterator[Clause]:
-        yield from self._cells(row)
-        if not (row.cells or says("choice", row.text) or says("if_full", row.text)):
-            self._account_for(
-                parse_rule_text(row.text.rstrip(":") + ":", self.criterion.worth, self._origin(row))
-            )
+    def _clauses_of_row(self, row: Item) -> Iterator[Clause]:
+        """Yield the clauses of a row's own cells, then those of the rows under it; account for all other words."""
+        yield from self._clauses_of_cells(row)
+        standard = self.criterion.worth
+        # “One of the following” and “if the standard points are reached” are applied by `_under_heading`.
+        if not (row.adjustment_cells or says("choice", row.text) or says("if_full", row.text)):
+            as_heading = row.text.rstrip(":") + ":"
+            self._account_for(parse_rule_text(as_heading, standard, self._origin(row)))
         clauses: list[Clause] = []
-        for child in row.items:
+        for child in row.children:
             if has_cells(child):
-                clauses += self._row(child)
+                clauses += self._clauses_of_row(child)
             else:
                 text = "\n".join(inner.text for inner in child.walk())
-                self._account_for(parse_rule_text(text, self.criterion.worth, Origin(child.row)))
+                self._account_for(parse_rule_text(text, standard, Origin(child.row)))
         yield from self._under_heading(row, clauses)
 
     def _account_for(self, statements: list[Statement]) -> None:
-        """Keep the caps among words that have no cell of their own, and list the rest."""
+        """Keep the caps among words that have no cell of their own, and note the other statements as not applied."""
         for statement in statements:
             if isinstance(statement, Cap):
                 self.caps.append(statement)
@@ -85,88 +94,120 @@ class PrintedAmounts:
                 self.notes.append(Note(statement.origin, "requirement", (statement.text,)))
 
     def _under_heading(self, heading: Item, clauses: list[Clause]) -> Iterator[Clause]:
-        """Yield *clauses* with what the row above them says of all."""
-        whole = (row for row in self.criterion.items if row.points == self.criterion.worth)
-        is_implied = any(
-            row.title.partition(" (")[0].casefold() in heading.text.casefold() for row in whole
+        """Yield *clauses* with what the row above them says of all.
+
+        They may count only at full standard points, only one of them may count, or each may be for each case.
+        """
+        # A heading that repeats the title of the level with all the points is taken to require that level.
+        best_levels = (row for row in self.criterion.children if row.points == self.criterion.worth)
+        names_best_level = any(
+            row.title.partition(" (")[0].casefold() in heading.text.casefold()
+            for row in best_levels
         )
-        if clauses and is_implied:
+        if clauses and names_best_level:
             self.notes.append(Note(Origin(heading.row), "condition"))
-        only_if_full = is_implied or says("if_full", heading.text)
+        only_if_full = names_best_level or says("if_full", heading.text)
         is_choice = says("choice", heading.text)
-        is_each = not is_choice and read_rate(heading.text) is not None
+        is_per_case = not is_choice and read_rate(heading.text) is not None
         for clause in clauses:
             yield evolve(
                 clause,
                 only_if_full=clause.only_if_full or only_if_full,
                 choice=self._origin(heading) if is_choice else clause.choice,
-                rate=clause.rate or (Rate() if is_each else None),
+                rate=clause.rate or (Rate() if is_per_case else None),
             )
 
     def _origin(self, row: Item) -> Origin:
-        """Return where a row stands; its measure keeps its words, since filled tables are matched by them."""
+        """Return where a row stands, with the id and title for its measure; a nested row's is `HEADING: ROW`.
+
+        The measure keeps the row's words, since filled tables are matched by them.
+        """
         title = row.title
-        around = row.under
-        if around is not None and row is not self.criterion and around is not self.criterion:
-            title = f"{around.title.rstrip(':')}: {title}"
+        heading = row.parent
+        if heading is not None and row is not self.criterion and heading is not self.criterion:
+            title = f"{heading.title.rstrip(':')}: {title}"
         return Origin(row.row, self.name if row is self.criterion else row.label.id, title)
 
-    def _cells(self, row: Item) -> Iterator[Clause]:
-        if not row.cells:
+    def _clauses_of_cells(self, row: Item) -> Iterator[Clause]:
+        """Yield the clauses for the bonus and the penalty that one row prints, read together with its words."""
+        if not row.adjustment_cells:
             return
         origin = self._origin(row)
         statements = parse_rule_text(row.text, self.criterion.worth, evolve(origin, is_title=True))
-        spoken = [one for one in statements if isinstance(one, Clause) and one.points]
-        caps = [one for one in statements if isinstance(one, Cap)]
-        cells = [self._by_its_sign(origin, sign, cell) for sign, cell in row.cells]
-        signs = dict(cells)
-        for statement in statements:
-            is_stray = isinstance(statement, Clause) and statement in spoken
-            if isinstance(statement, Unread | Exemption) or (
-                is_stray and isinstance(statement, Clause) and statement.sign not in (None, *signs)
-            ):
-                self.notes.append(Note(origin, "requirement", (statement.text,)))
+        in_words = [clause for clause in statements if isinstance(clause, Clause) and clause.points]
+        caps = [cap for cap in statements if isinstance(cap, Cap)]
+        cells = [self._with_true_sign(origin, sign, cell) for sign, cell in row.adjustment_cells]
+        self._note_words_without_cell(statements, origin, [sign for sign, _ in cells])
         for sign, cell in cells:
-            same = [
-                evolve(one, origin=origin, sign=sign) for one in spoken if one.sign in (None, sign)
+            of_this_sign = [
+                evolve(clause, origin=origin, sign=sign)
+                for clause in in_words
+                if clause.sign in (None, sign)
             ]
-            clauses = self._cell(row, sign, cell, same)
+            clauses = self._clauses_of_cell(row, sign, cell, of_this_sign)
             if len(caps) == len(clauses) == 1 and caps[0].points >= clauses[0].points:
-                clauses = [
-                    evolve(clauses[0], at_most=caps.pop().points, rate=clauses[0].rate or Rate())
-                ]
-            around = None if row is self.criterion or row.under is None else self._origin(row.under)
-            yield from (evolve(clause, list_of=around) for clause in clauses)
+                # `tối đa 3 điểm` (at most 3 points) beside a cell of 1: it is 1 for each case, up to 3.
+                (clause,) = clauses
+                clauses = [evolve(clause, at_most=caps.pop().points, rate=clause.rate or Rate())]
+            heading = (
+                None if row is self.criterion or row.parent is None else self._origin(row.parent)
+            )
+            yield from (evolve(clause, list_of=heading) for clause in clauses)
         self.caps += caps
 
-    def _by_its_sign(self, origin: Origin, sign: Sign, cell: str) -> tuple[Sign, str]:
+    def _note_words_without_cell(
+        self, statements: list[Statement], origin: Origin, signs: list[Sign]
+    ) -> None:
+        """Note what a row's words say beyond its cells, which have these *signs*: a bonus beside a penalty, say."""
+        for statement in statements:
+            has_other_sign = (
+                isinstance(statement, Clause)
+                and statement.points
+                and statement.sign not in (None, *signs)
+            )
+            if has_other_sign or isinstance(statement, Unread | Exemption):
+                self.notes.append(Note(origin, "requirement", (statement.text,)))
+
+    def _with_true_sign(self, origin: Origin, sign: Sign, cell: str) -> tuple[Sign, str]:
         """Take a negative number for a penalty, in whichever column it stands."""
         if sign == "bonus" and cell.startswith(("-", "–")) and number(cell):
             self.notes.append(Note(origin, "sign"))
             return "penalty", cell
         return sign, cell
 
-    def _cell(self, row: Item, sign: Sign, cell: str, spoken: list[Clause]) -> list[Clause]:
+    def _clauses_of_cell(
+        self, row: Item, sign: Sign, cell: str, in_words: list[Clause]
+    ) -> list[Clause]:
+        """Return the clauses for one cell, given the amounts of its sign that the row states *in_words*.
+
+        Where the two cannot be reconciled, a note says so, and a person enters the amount.
+        """
         origin = self._origin(row)
         points = number(cell)
         printed = Clause(row.title, origin, row.title, points or Fraction(), sign)
-        if says("unranked", cell):
+        if says("unranked", cell):  # `không xếp loại` (not classified)
             return [evolve(printed, is_veto=True)]
-        if points and not spoken and says("up_to", cell):
-            return [evolve(printed, is_entered=True)]
-        in_cell = Rate() if row.is_each or says("per", cell) else None
-        if points and not spoken:
-            rate = read_rate(row.text) or in_cell
+        rate_of_cell = Rate() if row.is_per_case or says("per", cell) else None  # `-1 điểm/lần`
+        if points and not in_words:  # only the cell has an amount
+            if says("up_to", cell):  # `tối đa 10` (at most 10)
+                return [evolve(printed, is_entered=True)]
+            rate = read_rate(row.text) or rate_of_cell
             return [evolve(printed, rate=rate, threshold=read_threshold(row.title))]
-        is_one_rule = len({clause.rate is None for clause in spoken}) == 1
-        if points and is_one_rule and {clause.points for clause in spoken} == {points}:
-            if spoken[-1].rate and spoken[-1].rate.is_step:
-                return spoken
-            rate = spoken[-1].rate or read_rate(row.text) or in_cell
-            return [evolve(spoken[-1], text=row.title, condition=row.title, rate=rate)]
-        first = spoken[0] if len(spoken) == 1 and not spoken[0].share else None
-        if points and first and first.points < points and first.at_most in (None, points):
-            return [evolve(first, at_most=points, rate=first.rate or Rate())]
+
+        # The words repeat the cell's amount, and either all of them count cases or none does.
+        are_alike = len({clause.rate is None for clause in in_words}) == 1
+        if points and are_alike and {clause.points for clause in in_words} == {points}:
+            last = in_words[-1]
+            if last.rate and last.rate.is_step:  # steps such as “each 5 %” need their own words
+                return in_words
+            rate = last.rate or read_rate(row.text) or rate_of_cell
+            return [evolve(last, text=row.title, condition=row.title, rate=rate)]
+
+        # The words say “1 point for each model” and the cell says 5: the cell is the cap.
+        only = in_words[0] if len(in_words) == 1 and not in_words[0].share else None
+        if points and only and only.points < points and only.at_most in (None, points):
+            return [evolve(only, at_most=points, rate=only.rate or Rate())]
+
         self.notes.append(Note(origin, "differs", (cell,)))
         most = points or self.criterion.worth or NO_MAXIMUM
         return [evolve(printed, points=most, is_entered=True)]

@@ -1,4 +1,8 @@
-"""The key `review` of each imported criterion: what is still open, and the fingerprint of what was read."""
+"""The key `review` of each imported criterion: why it is still `open`, a `proposed` rule, and what was `read`.
+
+The last is a fingerprint of its words and rule. An `Item` is a row of the table, and a `Question` is what a row leaves
+open. A question *marks* the criteria that a person must confirm because of it.
+"""
 
 from __future__ import annotations
 
@@ -30,51 +34,58 @@ def add_reviews(criteria: Sequence[Drafted], questions: Sequence[Question]) -> d
     """Give each criterion its `review`. Return, by row, the ids of the criteria that its questions mark."""
     if not criteria:
         return {}
-    under: dict[Item, list[Drafted]] = {}
+    criteria_under: dict[Item, list[Drafted]] = {}
     for drafted in criteria:
         for heading in _headings_above(drafted.item):
-            under.setdefault(heading, []).append(drafted)
+            criteria_under.setdefault(heading, []).append(drafted)
     owners = {row.row: drafted for drafted in criteria for row in drafted.item.walk()}
+    # The inner dicts keep their keys in order, and each once.
     reasons: dict[str, dict[Text, None]] = {drafted.body["id"]: {} for drafted in criteria}
     marks: dict[str, dict[str, None]] = {}
     for question in questions:
         row = question.item.row
-        owner = owners.get(row)
-        if question.governs in under:
-            marked = under[question.governs]
+        owner = owners.get(row)  # the criterion of which the row is a part
+        if question.governs in criteria_under:  # it is about a rule for a whole heading
+            marked = criteria_under[question.governs]
         else:
             marked = [owner or _neighbour(question.item, criteria)]
         title = shorten(question.item.title, MAX_TITLE, placeholder="…")
-        of_row = word("rule_review.of_row").filled(row, title, question.reason)
+        reason_with_row = word("rule_review.of_row").filled(row, title, question.reason)
         for drafted in marked:
-            reasons[drafted.body["id"]][question.reason if drafted is owner else of_row] = None
+            reason = question.reason if drafted is owner else reason_with_row
+            reasons[drafted.body["id"]][reason] = None
             marks.setdefault(row, {})[drafted.body["id"]] = None
     for drafted in criteria:
-        doubts = Text.joined("; ", reasons[drafted.body["id"]])
-        values = plain_values(drafted.body)
-        # Where a person enters all points, no rule was made of the words.
-        has_rule = any("core.graded" not in line.values() for line in single_lines(values))
-        review = {
-            "open": {"vi": doubts.vi, "en": doubts.en} if doubts.vi else None,
-            "proposed": drafted.proposed,
-            "read": fingerprint(values) if has_rule else None,
-        }
-        drafted.body["review"] = {key: value for key, value in review.items() if value}
+        drafted.body["review"] = _review(drafted, Text.joined("; ", reasons[drafted.body["id"]]))
     return {row: list(ids) for row, ids in marks.items()}
+
+
+def _review(drafted: Drafted, reasons: Text) -> dict[str, Any]:
+    values = plain_values(drafted.body)
+    # Where a person enters all points, no rule was made of the words.
+    has_rule = any("core.graded" not in line.values() for line in single_lines(values))
+    review = {
+        "open": {"vi": reasons.vi, "en": reasons.en} if reasons.vi else None,
+        "proposed": drafted.proposed,
+        "read": fingerprint(values) if has_rule else None,
+    }
+    return {key: value for key, value in review.items() if value}
 
 
 def _headings_above(item: Item) -> Iterator[Item]:
     """Yield the rows above *item*, and last the root."""
-    while item.under is not None:
-        item = item.under
+    while item.parent is not None:
+        item = item.parent
         yield item
 
 
 def _neighbour(item: Item, criteria: Sequence[Drafted]) -> Drafted:
-    """Return the first criterion under a heading, or the last one before a total."""
-    in_table = [drafted for drafted in criteria if drafted.item.under is not None] or criteria
+    """Return the criterion to mark for a row that is part of none: the first after a heading, else the last before."""
+    # Criteria for the words outside the table have no place in the outline.
+    in_table = [drafted for drafted in criteria if drafted.item.parent is not None] or criteria
     before = [drafted for drafted in in_table if _position(drafted.item) < _position(item)]
-    if before and (not item.items or len(before) == len(in_table)):
+    has_later = len(before) < len(in_table)
+    if before and not (item.children and has_later):
         return before[-1]
     return in_table[len(before)]
 

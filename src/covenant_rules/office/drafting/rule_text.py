@@ -1,4 +1,10 @@
-"""The one rule text of a criterion, gathered from wherever the table puts it."""
+"""Gather the words of a criterion from its row and the rows under it, as one wording and as parsed statements.
+
+An `Item` is a row; a *method* item holds words on how its row is scored. In a section of bonuses or penalties a row has
+a *sign*, and the points that it prints are its *limit*. Among *statements*, a `Clause` is a condition with its points
+(with a *rate*, for each case), and a `Cap` limits several. A `Requirement` is only listed for a person, whereas
+`Unread` words keep the rule from being applied.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +31,7 @@ from covenant_rules.office.rule_text.thresholds import read_threshold
 from covenant_rules.text.language import number_text
 
 MAX_WORDING = 30_000  # a cell of a workbook holds little more
-_DEPTHS = {"+": 3, "-": 2}
+_DEPTHS = {"+": 3, "-": 2}  # how far each bullet indents its line
 
 
 def wording_of(item: Item) -> str:
@@ -43,54 +49,59 @@ def printed_words(row: Item) -> str:
 
 
 def _with_figures(text: str, row: Item, points: Fraction | None) -> str:
+    """Return *text* with a row's cells in brackets after its first line: `Dự họp [5 điểm; trừ 1]` (5, less 1)."""
     figures = [] if points is None else [f"{number_text(points, 'vi')} điểm"]
-    for effect, cell in row.cells:
-        verb = "cộng" if effect == "bonus" else "trừ"
-        is_bare = cell[0].isdigit()
-        figures.append(f"{verb} {cell}" if is_bare else cell)
-    if row.unread:
-        figures.append(row.unread)
-    title, newline, rest = text.partition("\n")
+    for effect, cell in row.adjustment_cells:
+        verb = "cộng" if effect == "bonus" else "trừ"  # add, subtract
+        is_bare_number = cell[0].isdigit()
+        figures.append(f"{verb} {cell}" if is_bare_number else cell)
+    if row.unread_points:
+        figures.append(row.unread_points)
     if not figures:
         return text
+    title, newline, rest = text.partition("\n")
     return f"{title} [{'; '.join(figures)}]{newline}{rest}".strip()
 
 
 def _below(item: Item) -> Iterator[Item]:
-    for child in item.items:
+    for child in item.children:
         yield from child.walk()
 
 
 def has_cells(row: Item) -> bool:
     """Say whether a row, or one under it, prints a bonus or a penalty instead of standard points."""
-    return row.points is None and any(inner.cells for inner in row.walk())
+    return row.points is None and any(inner.adjustment_cells for inner in row.walk())
 
 
 def statements_of(item: Item, standard: Fraction, name: str) -> list[Statement]:
-    """Return what the words of a criterion say; rows with a bonus or penalty cell are left out."""
+    """Return what the words of the criterion *name*, of *standard* points, say.
+
+    Rows that only print a bonus or a penalty in a cell are left out, since `PrintedAmounts` reads those.
+    """
     parser = Parser(standard)
-    if item.worth or not item.cells:
-        parser.read(item.text, Origin(item.row, name, is_title=not item.is_how, is_beside=True))
-    for child in item.items:
+    if item.worth or not item.adjustment_cells:
+        parser.read(item.text, Origin(item.row, name, is_title=not item.is_method, is_beside=True))
+    for child in item.children:
         _read_row(parser, child, is_limited=item.limit is not None)
     return parser.statements
 
 
 def _read_row(parser: Parser, row: Item, *, is_limited: bool) -> None:
+    """Add the statements of a row and of those under it. A criterion that *is_limited* is itself a bonus or penalty."""
     if has_cells(row):
         return
-    is_beside = row.is_how and row.under is not None and row.under.row == row.row
+    is_beside = row.is_method and row.parent is not None and row.parent.row == row.row
     origin = Origin(row.row, row.label.id, is_beside=is_beside)
     points = row.limit if row.points is None else row.points
-    if points is None:
+    if points is None:  # words alone, such as `Mỗi lần chậm trừ 1 điểm` (each delay takes 1 point)
         parser.read(row.text, origin, depth=_DEPTHS.get(row.label.bullet, 0))
-    elif row.sign and not is_limited:
+    elif row.sign and not is_limited:  # under `Điểm trừ` (penalty points) within a criterion
         parser.statements += _adjustment(row, row.sign, points, parser.standard)
-    elif row.scoring:
+    elif row.scored_children:  # points that are divided further make no rule
         parser.statements.append(Unread(printed_words(row), origin))
-    else:
+    else:  # a level, such as `Loại tốt` (good) beside 5
         parser.statements += _level(row, points, parser.standard, origin)
-    for child in row.items:
+    for child in row.children:
         _read_row(parser, child, is_limited=is_limited)
 
 
@@ -98,54 +109,53 @@ def _adjustment(row: Item, sign: Sign, points: Fraction, standard: Fraction) -> 
     """Return the statements of a row under a criterion that prints *points* as a bonus or penalty."""
     origin = Origin(row.row, row.label.id, row.title)
     statements = parse_rule_text(row.text, standard, evolve(origin, is_title=True))
-    if any(child.limit for child in row.items):
+    if any(child.limit for child in row.children):  # it heads other amounts, and caps their sum
         return [*statements, Cap(row.title, origin, points, sign, is_total=True)]
-    others = [one for one in statements if not isinstance(one, Clause)]
-    spoken = [one for one in statements if isinstance(one, Clause)]
-    if any(clause.points != points or clause.sign not in (None, sign) for clause in spoken):
+    in_words = [statement for statement in statements if isinstance(statement, Clause)]
+    others = [statement for statement in statements if not isinstance(statement, Clause)]
+    if any(clause.points != points or clause.sign not in (None, sign) for clause in in_words):
+        # The words say another amount than the cell. They count, and the row is listed for a person.
         return [*statements, Requirement(printed_words(row), origin)]
-    rate = spoken[0].rate if spoken else read_rate(row.text)
-    around = row.under
-    choice = (
-        Origin(around.row, "", around.title) if around and says("choice", around.text) else None
+    rate = in_words[0].rate if in_words else read_rate(row.text)
+    choice = None
+    if row.parent and says("choice", row.parent.text):  # only one of the rows there counts
+        choice = Origin(row.parent.row, "", row.parent.title)
+    # Where nothing says how the points are given, they are the most that a person may enter.
+    is_entered = not (rate or in_words or choice)
+    clause = Clause(
+        row.title, origin, row.title, points, sign, rate=rate, is_entered=is_entered, choice=choice
     )
-    is_entered = not (rate or spoken or choice)
-    return [
-        *others,
-        Clause(
-            row.title,
-            origin,
-            row.title,
-            points,
-            sign,
-            rate=rate,
-            is_entered=is_entered,
-            choice=choice,
-        ),
-    ]
+    return [*others, clause]
 
 
 def _level(row: Item, points: Fraction, standard: Fraction, origin: Origin) -> list[Statement]:
-    """Return the statements of a row that prints the points of its own condition."""
+    """Return the statements of a row that prints the *points* of its own condition.
+
+    If its words give no other points, its title is the condition, as `Đạt từ 90% trở lên` (90 % or more) beside 5.
+    """
     statements = [
-        statement
+        evolve(statement, origin=origin)
         for statement in parse_rule_text(row.text, standard, evolve(origin, is_title=True))
         if not (isinstance(statement, Clause) and only_states_standard_points(statement, points))
     ]
-    statements = [evolve(statement, origin=origin) for statement in statements]
-    given = [one for one in statements if isinstance(one, Clause) and one.sign != "penalty"]
-    if len(given) == 1 and given[0].rate and not given[0].at_most and given[0].points < points:
-        statements[statements.index(given[0])] = evolve(given[0], at_most=points)
-    elif any(clause.points > points for clause in given):
+    awards = [
+        clause for clause in statements if isinstance(clause, Clause) and clause.sign != "penalty"
+    ]
+    if not awards:
+        before_basis, _, _ = row.title.partition("Căn cứ")  # “Based on …” names the evidence
+        level = Clause(
+            row.title,
+            evolve(origin, title=row.title),
+            row.title,
+            points,
+            threshold=read_threshold(before_basis),
+            is_label=True,
+        )
+        return [level, *statements]
+    first = awards[0]
+    if len(awards) == 1 and first.rate and not first.at_most and first.points < points:
+        # The words say “1 point for each model” and the row prints 5, which is the cap.
+        statements[statements.index(first)] = evolve(first, at_most=points)
+    elif any(clause.points > points for clause in awards):  # the words give more than the row has
         statements.append(Unread(printed_words(row), origin))
-    if given:
-        return statements
-    clause = Clause(
-        row.title,
-        evolve(origin, title=row.title),
-        row.title,
-        points,
-        threshold=read_threshold(row.title.partition("Căn cứ")[0]),
-        is_label=True,
-    )
-    return [clause, *statements]
+    return statements

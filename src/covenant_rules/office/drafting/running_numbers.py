@@ -1,4 +1,8 @@
-"""Criteria that are numbered through the whole table, across headings that have numbers of their own."""
+"""Find the criteria that are numbered through the whole table, across headings that have numbers of their own.
+
+In a table numbered 1, 1, 2, 2, 3, the first 1 and one of the 2s may be headings, and the others a *run* of criteria.
+An `Item` is a row, and its `worth` is its standard points.
+"""
 
 from __future__ import annotations
 
@@ -12,40 +16,53 @@ MIN_RUN = 3
 
 
 def running_rows(items: Sequence[Item]) -> Iterator[set[str]]:
-    """Yield each set of rows that may be such a run. The sums have to prove one."""
+    """Yield the names of the rows of each possible run. The sums have to prove one."""
+    # Only plain numbers such as `3`: not `3.1`, `III` or `Mục 3` (part 3).
     numbered = [
-        item for item in items if item.label.style == "1" and not (item.label.word or item.is_how)
+        item
+        for item in items
+        if item.label.style == "1" and not (item.label.word or item.is_method)
     ]
     seen = []
     for by_points in (True, False):
-        run: list[Item] = []
-        for item in numbered:
-            number = int(item.label.parts[0])
-            if number == len(run) + 1:
-                run.append(item)
-            elif run and number == len(run):
-                # Of two rows with one number, one is a heading: the first, if it can hold the other.
-                can_hold = run[-1].points is None or run[-1].worth >= item.worth
-                is_heading = can_hold if by_points else number == 1
-                if is_heading:
-                    run[-1] = item
+        run = _longest_run(numbered, by_points=by_points)
         rows = {item.row for item in (*run, *_inserted(items, run))}
         if len(run) >= MIN_RUN and rows not in seen:
             seen.append(rows)
             yield rows
 
 
+def _longest_run(numbered: Sequence[Item], *, by_points: bool) -> list[Item]:
+    """Return the rows that count up from 1. Of two rows in turn with one number, one is a heading.
+
+    *by_points*, that is the first if its points can hold the other's. Otherwise it is the first only for the number 1.
+    """
+    run: list[Item] = []
+    for item in numbered:
+        number = int(item.label.parts[0])
+        if number == len(run) + 1:
+            run.append(item)
+        elif run and number == len(run):
+            first = run[-1]
+            can_hold = first.points is None or first.worth >= item.worth
+            first_is_heading = can_hold if by_points else number == 1
+            if first_is_heading:
+                run[-1] = item
+    return run
+
+
 def _inserted(items: Sequence[Item], run: Sequence[Item]) -> Iterator[Item]:
     """Yield each `3a` that was put in after the running number 3, and is no part of it."""
-    rows = [item for item in items if item.label.parts]
+    rows = [item for item in items if item.is_numbered]
     running = set(run)
     for position, item in enumerate(rows):
         if item not in running or item.points is None:
             continue
         lettered = [*takewhile(partial(_is_lettered, item), rows[position + 1 :])]
-        if sum(row.worth for row in lettered) != item.points:
+        if sum(row.worth for row in lettered) != item.points:  # its parts would add up to it
             yield from lettered
 
 
 def _is_lettered(running: Item, row: Item) -> bool:
+    """Say whether the number of *row* is that of *running* with one letter added, as `3a` for `3`."""
     return row.label.number[:-1] == running.label.number and row.label.number[-1].isalpha()

@@ -1,4 +1,9 @@
-"""Which tables of a file make up the scoring table."""
+"""Choose which tables of a file make up the scoring table.
+
+One scoring table may be printed as a *run* of several, such as one for each page or section. Each run is a *candidate*.
+A table's *caption* is the heading above it. Its `hint` for a column says what the header suggests, such as standard
+points or penalties. An outline *has proof* if some printed sum is that of the rows under it.
+"""
 
 from __future__ import annotations
 
@@ -8,8 +13,9 @@ from attrs import frozen
 
 from covenant_rules.compiler.covenant.builder import MAX_LINES
 from covenant_rules.compiler.documents.problems import LARGEST_FILE
-from covenant_rules.office.drafting.arithmetic import Regrouper
-from covenant_rules.office.drafting.items import Item, items_of
+from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.regrouping import Regrouper
+from covenant_rules.office.drafting.row_items import items_of
 from covenant_rules.office.drafting.running_numbers import running_rows
 from covenant_rules.office.drafting.totals import Outline, build_outline
 from covenant_rules.office.drafting.words import says, sign_of
@@ -23,6 +29,7 @@ TOO_MUCH_TEXT = "E106"
 TOO_MANY_ROWS = "E116"
 DETAIL_FACTOR = 3  # a table with this many times the rows of another, and its total, spells it out
 MAX_CANDIDATES = 30
+# The caption for a table of only bonuses or penalties that has none.
 _ADJUSTMENTS = {Hint.BONUS: "Điểm thưởng", Hint.PENALTY: "Điểm trừ"}
 
 
@@ -39,7 +46,10 @@ class Candidate:
 def select_tables(
     tables: Sequence[ScoringTable], *, join_all: bool, columns_chosen: bool
 ) -> tuple[Candidate | None, list[ScoringTable]]:
-    """Return the first scoring table whose sums hold, and the other tables that have points.
+    """Return the best candidate, and the other tables that have points.
+
+    The user may have chosen the tables (*join_all*) or the columns. Otherwise a candidate needs a header that speaks
+    of points, or sums that hold. A much longer table of the same total is preferred to its summary.
 
     Raises:
         ReportError: the only scoring table is larger than a covenant may be.
@@ -47,8 +57,8 @@ def select_tables(
     regrouper = Regrouper()
     candidates = []
     too_large = None
-    series = [[*tables]] if join_all and tables else [*_series(tables)]
-    for run in series[:MAX_CANDIDATES]:
+    runs = [list(tables)] if join_all and tables else list(_runs(tables))
+    for run in runs[:MAX_CANDIDATES]:
         try:
             candidate = _candidate(run, regrouper)
         except ReportError as error:
@@ -69,27 +79,30 @@ def select_tables(
 
 
 def _names_points(table: ScoringTable) -> bool:
-    return not table.columns.points or table.hint(table.columns.points) in ABOUT_POINTS | {
-        *_ADJUSTMENTS
-    }
+    """Say whether the header of a table's column of points speaks of points, or its points stand in its text."""
+    if not table.columns.points:
+        return True
+    hint = table.hint(table.columns.points)
+    return hint in ABOUT_POINTS or hint in _ADJUSTMENTS
 
 
 def _proves_itself(candidate: Candidate) -> bool:
     """Say whether a table that never speaks of points has sections that add up."""
     outline = candidate.outline
-    return outline.has_proof and any(section.scoring for section in outline.root.items)
+    return outline.has_proof and any(section.scored_children for section in outline.root.children)
 
 
 def _rank(candidate: Candidate) -> tuple[bool, bool, bool]:
+    """Return the key to sort by: a header about points counts most, then a sum that holds, then “standard points”."""
     table = candidate.tables[0]
     is_standard = table.hint(table.columns.points) is Hint.STANDARD
     return _names_points(table), candidate.outline.has_proof, is_standard
 
 
-def _series(tables: Sequence[ScoringTable]) -> Iterator[list[ScoringTable]]:
+def _runs(tables: Sequence[ScoringTable]) -> Iterator[list[ScoringTable]]:
     run: list[ScoringTable] = []
     for table in tables:
-        if run and not _goes_on(run, table):
+        if run and not _continues(run, table):
             yield run
             run = []
         run.append(table)
@@ -97,40 +110,52 @@ def _series(tables: Sequence[ScoringTable]) -> Iterator[list[ScoringTable]]:
         yield run
 
 
-def _goes_on(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
+def _continues(run: Sequence[ScoringTable], table: ScoringTable) -> bool:
     """Say whether a table is the next part of *run*, and not another form."""
     if table.is_continuation:
         return True
-    heading = caption_row(table)
-    if heading is not None and sign_of(heading.title):
+    caption = caption_row(table)
+    if caption is not None and sign_of(caption.title):  # `Điểm thưởng` (bonus points)
         return True
     if table.columns.points != run[-1].columns.points or not _names_points(table):
         return False
-    before = caption_row(run[-1])
-    first = next(printed_rows(table), None)
-    start = next(printed_rows(run[0]), None)
-    if first is None or start is None or first.title == start.title:
+    previous_caption = caption_row(run[-1])
+    first_row = next(printed_rows(table), None)
+    first_of_run = next(printed_rows(run[0]), None)
+    # A table that begins with the same row is another copy of the form.
+    if first_row is None or first_of_run is None or first_row.title == first_of_run.title:
         return False
-    if heading is not None and before is not None and heading.label.follows(before.label):
-        return "bảng" not in heading.title.casefold() and "đối với" not in heading.title.casefold()
+    if caption and previous_caption and caption.label.follows(previous_caption.label):
+        # `II.` after `I.` is the next section, unless it is another `bảng` (table), or `đối với` (for) other units.
+        title = caption.title.casefold()
+        return "bảng" not in title and "đối với" not in title
     is_next_page = table.headers == run[-1].headers and not table.preamble
-    return (is_next_page or bool(first.label.parts)) and first.label != start.label
+    begins_anew = first_row.label == first_of_run.label
+    return (is_next_page or bool(first_row.label.parts)) and not begins_anew
 
 
 def caption_row(table: ScoringTable) -> PrintedRow | None:
-    """Return the numbered heading above a table as its row 0; a table of only penalties always has one."""
-    adjustment = _ADJUSTMENTS.get(table.hint(table.columns.points))
+    """Return the caption of a table as its row 0, or None.
+
+    It is one of the two lines above the table: numbered, as `II. Xây dựng Đảng` (party building), or about bonuses or
+    penalties. A table that has only those takes no other caption, and gets one if it lacks it.
+    """
+    default_caption = _ADJUSTMENTS.get(table.hint(table.columns.points))
     for line in reversed(table.preamble[-2:]):
         label, text = split_label(" ".join(line.split()))
-        if sign_of(text) or (label.parts and not adjustment):
+        if sign_of(text) or (label.parts and not default_caption):
             return PrintedRow(table, 0, label, text, points_in_title(text))
-    if adjustment and not table.is_continuation:
-        return PrintedRow(table, 0, Label(), adjustment)
+    if default_caption and not table.is_continuation:
+        return PrintedRow(table, 0, Label(), default_caption)
     return None
 
 
 def captions(tables: Sequence[ScoringTable]) -> list[PrintedRow | None]:
-    """Return the heading of each table. Above the standard points, `Điểm thưởng: …` may be a rule instead."""
+    """Return the caption of each table.
+
+    Above a first table of standard points, a sentence such as `Điểm thưởng: mỗi sáng kiến cộng 1 điểm` (bonus: each
+    initiative adds 1 point) is a rule, and no caption.
+    """
     headings = [caption_row(table) for table in tables]
     first = headings[0]
     if first is not None and tables[0].hint(tables[0].columns.points) is Hint.STANDARD:
@@ -141,12 +166,39 @@ def captions(tables: Sequence[ScoringTable]) -> list[PrintedRow | None]:
 
 
 def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidate:
+    """Return a run of tables with its outline; where the sums fail, try numbers that run through the headings.
+
+    Raises:
+        ReportError: the tables have too many rows, or too much text.
+    """
     location = tables[0].grid.span(1, 1)
-    bodies = [cells for table in tables for cells in table.body.values()]
-    if len(bodies) > MAX_LINES:
+    body_rows = [cells for table in tables for cells in table.body.values()]
+    if len(body_rows) > MAX_LINES:
         raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
-    if sum(len(text) for cells in bodies for text in cells.values()) > LARGEST_FILE:
+    if sum(len(text) for cells in body_rows for text in cells.values()) > LARGEST_FILE:
         raise ReportError(diagnostic(TOO_MUCH_TEXT, location, limit=LARGEST_FILE // 1_000_000))
+    rows = _named_rows(tables)
+    items = items_of(rows)
+    if len(items) > 2 * MAX_LINES:
+        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
+    possible_running_rows = list(running_rows(items))  # before the outline changes its items
+    outline = build_outline(items, regrouper)
+    if not outline.is_proved:
+        for running in possible_running_rows:
+            fresh_items = items_of(rows)
+            for item in fresh_items:
+                item.is_running = item.row in running and item.is_numbered
+            other = build_outline(fresh_items, regrouper)
+            if other.is_proved and other.has_proof:
+                return Candidate(tuple(tables), dict(rows), tuple(fresh_items), other)
+    return Candidate(tuple(tables), dict(rows), tuple(items), outline)
+
+
+def _named_rows(tables: Sequence[ScoringTable]) -> list[tuple[str, PrintedRow]]:
+    """Return all rows with their names: `15` or, among several tables, `2:15`.
+
+    A caption is a row too if it is about bonuses or penalties, or if the tables are printed one for each section.
+    """
     headings = captions(tables)
     has_sections = any(heading and not sign_of(heading.title) for heading in headings[1:])
     rows: list[PrintedRow] = []
@@ -154,19 +206,6 @@ def _candidate(tables: Sequence[ScoringTable], regrouper: Regrouper) -> Candidat
         if heading is not None and (has_sections or sign_of(heading.title)):
             rows.append(heading)
         rows += printed_rows(table)
-    named = [
-        (f"{row.table.position}:{row.number}" if len(tables) > 1 else str(row.number), row)
-        for row in rows
-    ]
-    items = items_of(named)
-    if len(items) > 2 * MAX_LINES:
-        raise ReportError(diagnostic(TOO_MANY_ROWS, location, limit=MAX_LINES))
-    runs = list(running_rows(items))
-    outline = build_outline(items, regrouper)
-    for run in () if outline.is_proved else runs:
-        again = items_of(named)  # an outline changes its items
-        for item in again:
-            item.is_running = item.row in run and bool(item.label.parts)
-        if (through := build_outline(again, regrouper)).is_proved and through.has_proof:
-            return Candidate(tuple(tables), dict(named), tuple(again), through)
-    return Candidate(tuple(tables), dict(named), tuple(items), outline)
+    if len(tables) == 1:
+        return [(str(row.number), row) for row in rows]
+    return [(f"{row.table.position}:{row.number}", row) for row in rows]

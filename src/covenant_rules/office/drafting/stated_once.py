@@ -1,7 +1,11 @@
-"""A rule that a table states once reaches its rows, as if each of them printed it.
+"""Carry a rule that a table states once to all of its rows, as if each of them printed it.
 
-A merged cell and `Như trên` mean the rule above; a blank cell does not. A rule about the plan on a heading, or
-around the table, is for the rows that have a unit of measure and no rule.
+A merged cell and `Như trên` (as above) mean the rule above; a blank cell does not. A *rule of targets* says what
+meeting or missing a plan earns. On a heading, or around the table, it is for the rows that have a unit of measure and
+no rule.
+
+An `Item` is a row of the outline, and a *method* item under it holds words on how it is scored. A row's `rule_source`
+says where its rule came from. The *closing notes* are the rows of mere words that end the table.
 """
 
 from __future__ import annotations
@@ -29,19 +33,25 @@ from covenant_rules.office.scoring_tables.rows import PrintedRow
 from covenant_rules.office.scoring_tables.table import ScoringTable
 from covenant_rules.text.language import fold_for_search
 
+# `Như trên` (as above), `Chấm tương tự như mục trên` (scored like the item above), `-nt-` or a ditto mark
 AS_ABOVE = (
     r"^[-–( ]*(?:(?:(?:cách )?(?:chấm|tính)(?: điểm)? )?(?:tương tự như|giống như|như|giống|tương tự)"
     r"(?: (?:mục|tiêu chí|chỉ tiêu))? trên\b|(?:nt|n/t|tương tự|[\"”〃]|//)(?=[-–). ]*$))[-–).]*"
 )
+# `Chấm như mục 2` (scored like item 2)
 _AS_ELSEWHERE = r"^\(?(?:\w+ ){0,3}(?:như|tương tự) (?:mục|tiêu chí|chỉ tiêu) (?:số )?[\dIVX]+\b"
+# No unit of measure: `-`, `điểm` (points), `Đạt/không đạt` (pass or fail), `định tính` (qualitative), or a long text.
 _NO_UNIT = (
     r"^(?:[-–—.…_/x ]*|điểm|đạt|có|định tính|mức(?: độ)?|(?:xếp )?loại|.*\bkhông\b.*|.{41,})$"
 )
 
 
 def carry_rules(candidate: Candidate) -> set[str]:
-    """Give the rows their units of measure, and the rules stated elsewhere. Return the paragraphs that were used."""
-    nodes = [node for node in nodes_under(candidate.outline.root) if not node.is_how]
+    """Give the rows their units of measure, and the rules stated elsewhere. Return the paragraphs that were used.
+
+    The nearest rule wins: that of the row above, then of the innermost heading, then of the text around the table.
+    """
+    nodes = [node for node in nodes_under(candidate.outline.root) if not node.is_method]
     criteria = [node for node in nodes if node.worth and not is_group(node)]
     units = _units_of_measure(candidate)
     for criterion in criteria:
@@ -49,24 +59,30 @@ def carry_rules(candidate: Candidate) -> set[str]:
     _carry_down(nodes, candidate.rows)
 
     closing_notes = _closing_notes(candidate)
-    waiting = [criterion for criterion in criteria if not _has_rule(criterion, closing_notes)]
+    without_rule = [row for row in criteria if not _has_rule(row, closing_notes)]
     for heading in filter(is_group, reversed(nodes)):
-        below = [row for row in waiting if heading in row.ancestry() and not row.rule_source]
+        below = [row for row in without_rule if heading in row.ancestry() and not row.rule_source]
+        # A table without a column of units does not show which rows are measured, so all of them get the rule.
         _carry_from_heading(heading, _measured(below) if units else below, closing_notes)
-    waiting = [criterion for criterion in waiting if not criterion.rule_source]
-    targets = _measured(waiting) if units else list(filter(_seems_a_target, waiting))
-    used = _carry_from_outside(candidate, targets, closing_notes)
 
-    wordings = Counter(map(wording_of, criteria))
+    without_rule = [row for row in without_rule if not row.rule_source]
+    targets = _measured(without_rule) if units else list(filter(_seems_a_target, without_rule))
+    used_paragraphs = _carry_from_outside(candidate, targets, closing_notes)
+    _mark_shared_target_rules(criteria)
+    return used_paragraphs
+
+
+def _mark_shared_target_rules(criteria: Sequence[Item]) -> None:
+    """Mark each criterion whose rule of targets was carried to it, or is printed in other rows too."""
+    counts = Counter(map(wording_of, criteria))
     for criterion in criteria:
         wording = wording_of(criterion)
-        is_repeated = bool(criterion.rule_source) or wordings[wording] > 1
+        is_repeated = bool(criterion.rule_source) or counts[wording] > 1
         criterion.has_shared_target_rule = is_repeated and is_rule_of_targets(wording)
-    return used
 
 
 def _units_of_measure(candidate: Candidate) -> dict[str, str]:
-    """Return what the column ĐVT says, by row."""
+    """Return what the column `ĐVT` (unit of measure) says, by row: `ha` for `(Ha)`, but `USD` as it is."""
     columns = {table: _unit_column(table) for table in candidate.tables}
     units = {}
     above = ""
@@ -83,12 +99,15 @@ def _units_of_measure(candidate: Candidate) -> dict[str, str]:
 
 
 def _unit_column(table: ScoringTable) -> int:
+    """Return the column headed `ĐVT` or `Đơn vị tính` (unit of measure); 0 if there is none."""
     for column, texts in table.headers.items():
-        header = re.sub(r"\W", "", fold_for_search("".join(texts[-1:])))
-        cells = (row[column] for row in table.body.values() if column in row)
-        if header in ("dvt", "dvtinh", "donvitinh", "donvido"):
+        lowest_header = "".join(texts[-1:])
+        letters = re.sub(r"\W", "", fold_for_search(lowest_header))
+        if letters in ("dvt", "dvtinh", "donvitinh", "donvido"):
             return column
-        if header == "donvi" and any(map(is_unit_of_measure, cells)):  # or the body in charge
+        # `Đơn vị` (unit) alone may also be the body in charge, so its cells decide.
+        cells = (row[column] for row in table.body.values() if column in row)
+        if letters == "donvi" and any(map(is_unit_of_measure, cells)):
             return column
     return 0
 
@@ -101,73 +120,88 @@ def merged_from_above(row: PrintedRow, column: int) -> str:
 
 
 def _carry_down(nodes: Sequence[Item], rows: Mapping[str, PrintedRow]) -> None:
-    """Repeat the rule of a merged cell in each row beside it, and in place of `Như trên`."""
-    above: dict[int, str] = {}
+    """Repeat the rule of a merged cell in each row beside it, and in place of `Như trên` (as above)."""
+    rules_above: dict[int, str] = {}  # by column; empty after a cell that is no rule
     for node in nodes:
-        if node.row not in rows or node.group_level:
+        if node.row not in rows or node.group_level:  # such a heading has no cells of its own
             continue
         row = rows[node.row]
         columns = row.table.columns
         for column in (columns.method, columns.bonus, columns.penalty, *row.table.remark_columns):
             cell = row.cell(column)
-            rule = above.get(column, "")
+            rule = rules_above.get(column, "")
             is_merged = bool(merged_from_above(row, column))
             if (ditto := search_pattern(AS_ABOVE, cell)) and rule:
                 _remove_cell(node, cell)
-                _give(node, rule + cell[ditto.end() :], "above")
+                _give_rule(node, rule + cell[ditto.end() :], "above")
             elif (ditto or search_pattern(_AS_ELSEWHERE, cell)) and column == columns.method:
-                node.rule_source = "unknown"
+                node.rule_source = "unknown"  # no rule stands above, or it names another row
             elif cell:
-                above[column] = cell if _states_rule(node, cell) else ""
+                rules_above[column] = cell if _states_rule(node, cell) else ""
             elif is_merged and rule and not is_group(node):
-                _give(node, rule, "above")
+                _give_rule(node, rule, "above")
             elif is_merged and column in (columns.bonus, columns.penalty):
                 node.rule_source = "unknown"  # the amount may be for each row, or for all together
 
 
 def _states_rule(node: Item, cell: str) -> bool:
     """Say whether a cell of a row was taken for words about its points."""
-    texts = [node.text.partition("\n")[2], *(part.text for part in node.items if part.is_how)]
+    texts = [node.text.partition("\n")[2], *(part.text for part in node.children if part.is_method)]
     return any(cell[:MAX_RULE_TEXT] in text for text in texts) and any(map(str.isalpha, cell))
 
 
 def _remove_cell(node: Item, cell: str) -> None:
+    """Remove the words of a cell from wherever *node* holds them, and drop a method item that is then empty."""
     node.text = node.text.removesuffix(f"\n{cell}")
     node.bonus = node.bonus.replace(cell, "")
     node.penalty = node.penalty.replace(cell, "")
-    for part in node.items:
-        if part.is_how:
+    for part in node.children:
+        if part.is_method:
             part.text = part.text.replace(cell, "", 1).strip()
-    node.items = [part for part in node.items if part.text or part.has_figure or not part.is_how]
+    node.children = [
+        part for part in node.children if part.text or part.has_figure or not part.is_method
+    ]
 
 
-def _give(node: Item, rule: str, source: str) -> None:
+def _give_rule(node: Item, rule: str, source: str) -> None:
+    """Add *rule* to a row as its method, or to its text if the row prints only a bonus or a penalty."""
     node.rule_source = source
     node.is_cut |= len(rule) > MAX_RULE_TEXT
     if node.points is None and node.effect:  # both say what one case gives or takes
         node.text = f"{node.text}\n{rule[:MAX_RULE_TEXT]}"
     else:
-        node.add(Item(node.row, rule[:MAX_RULE_TEXT], is_how=True))
+        node.add(Item(node.row, rule[:MAX_RULE_TEXT], is_method=True))
 
 
 def _has_rule(criterion: Item, closing_notes: Sequence[Item]) -> bool:
-    of_table = {note.row for note in closing_notes}
+    """Say whether a criterion's own words say more about points than its standard; closing notes are not its own."""
+    rows_of_notes = {note.row for note in closing_notes}
     for statement in statements_of(criterion, criterion.worth, ""):
-        is_title = isinstance(statement, Clause) and only_states_standard_points(
+        repeats_points = isinstance(statement, Clause) and only_states_standard_points(
             statement, criterion.worth
         )
-        if not (is_title or isinstance(statement, Requirement) or statement.origin.row in of_table):
+        is_without_points = isinstance(statement, Requirement)
+        if not (repeats_points or is_without_points or statement.origin.row in rows_of_notes):
             return True
     return False
 
 
 def _measured(criteria: Sequence[Item]) -> list[Item]:
-    return [row for row in criteria if row.unit_of_measure or stated_unit_of(row.title)[1]]
+    return [row for row in criteria if row.unit_of_measure or _has_unit_in_title(row)]
+
+
+def _has_unit_in_title(row: Item) -> bool:
+    """Say whether a title names its unit of measure, as `Trồng rừng (ha)` (planting forest) does."""
+    _, unit = stated_unit_of(row.title)
+    return bool(unit)
 
 
 def _seems_a_target(criterion: Item) -> bool:
-    """Say whether its title or a heading shows a row to be measured, in a table without the column ĐVT."""
-    if stated_unit_of(criterion.title)[1] or search_pattern(r"^t[ỷỉ] lệ\b", criterion.title):
+    """Say whether a row seems to be measured, in a table without a column of units of measure.
+
+    Its title names a unit or begins with `Tỷ lệ` (rate), or it or a heading above it says `chỉ tiêu` (target).
+    """
+    if _has_unit_in_title(criterion) or search_pattern(r"^t[ỷỉ] lệ\b", criterion.title):
         return True
     return any(search_pattern(r"\bchỉ tiêu\b", row.title) for row in criterion.ancestry())
 
@@ -175,39 +209,42 @@ def _seems_a_target(criterion: Item) -> bool:
 def _carry_from_heading(
     heading: Item, criteria: Sequence[Item], closing_notes: Sequence[Item]
 ) -> None:
-    remarks = [row for row in heading.items if _is_remark(row) and row not in closing_notes]
-    under_title = heading.text.partition("\n")[2]
-    in_title = re.findall(r"\((.+)\)", heading.title)
-    paragraphs = rule_of_targets([*in_title, under_title, *(remark.text for remark in remarks)])
+    """Move a heading's rule of targets to *criteria*: from brackets in its title, from under that, or from a remark."""
+    remarks = [row for row in heading.children if _is_remark(row) and row not in closing_notes]
+    _, _, under_title = heading.text.partition("\n")
+    in_brackets = re.findall(r"\((.+)\)", heading.title)
+    paragraphs = rule_of_targets([*in_brackets, under_title, *(remark.text for remark in remarks)])
     if not paragraphs:
         return
     rule = "\n".join(paragraphs)
     for criterion in criteria:
-        _give(criterion, rule, "heading")
-    # A cell that is merged downwards has already reached its rows.
+        _give_rule(criterion, rule, "heading")
+    # The heading loses the rule once some row has it, be it through a cell that is merged downwards.
     if any(node.rule_source and rule in wording_of(node) for node in nodes_under(heading)):
         _detach([remark for remark in remarks if remark.text in paragraphs])
         for paragraph in paragraphs:
-            heading.text = (
-                heading.text.replace(f"({paragraph})", "").removesuffix(paragraph).strip()
-            )
+            without_brackets = heading.text.replace(f"({paragraph})", "")
+            heading.text = without_brackets.removesuffix(paragraph).strip()
 
 
 def _is_remark(item: Item) -> bool:
-    return not (item.has_figure or item.label.parts or item.items)
+    return not (item.has_figure or item.is_numbered or item.children)
 
 
 def _closing_notes(candidate: Candidate) -> list[Item]:
-    """Return the rows of words that end the table. In a workbook they are what stands under it."""
+    """Return the rows of words that end the table. In a workbook they are what stands under it.
+
+    They begin after the total, with a row merged across the columns, or with `Ghi chú` (note).
+    """
     notes: list[Item] = []
     is_after_total = False
     for item in candidate.items:
-        if not _is_remark(item):
+        if not _is_remark(item):  # the table goes on
             notes = []
             is_after_total = item.is_total
-        elif not item.is_how and (
-            notes or is_after_total or item.is_wide or says("note", item.text)
-        ):
+            continue
+        may_begin_notes = is_after_total or item.is_wide or says("note", item.text)
+        if not item.is_method and (notes or may_begin_notes):
             notes.append(item)
     return notes
 
@@ -215,30 +252,33 @@ def _closing_notes(candidate: Candidate) -> list[Item]:
 def _carry_from_outside(
     candidate: Candidate, criteria: Sequence[Item], closing_notes: Sequence[Item]
 ) -> set[str]:
+    """Give *criteria* the rule of targets around the table or in its closing notes; return the paragraphs used."""
     around = [text for table in candidate.tables for text in paragraphs_around(table)]
-    of_all = rule_of_targets([*dict.fromkeys(around), *(note.text for note in closing_notes)])
-    rules = dict(_rules_by_table(candidate.tables, of_all))
+    common_rule = rule_of_targets([*dict.fromkeys(around), *(note.text for note in closing_notes)])
+    rules = dict(_rules_by_table(candidate.tables, common_rule))
     used: set[str] = set()
     for criterion in criteria:
         row = candidate.rows.get(criterion.row)
         if row is not None and rules[row.table]:
-            _give(criterion, "\n".join(rules[row.table]), "outside")
+            _give_rule(criterion, "\n".join(rules[row.table]), "outside")
             used.update(rules[row.table])
     _detach([note for note in closing_notes if note.text in used])
     return used
 
 
 def _rules_by_table(
-    tables: Sequence[ScoringTable], of_all: list[str]
+    tables: Sequence[ScoringTable], common_rule: list[str]
 ) -> Iterator[tuple[ScoringTable, list[str]]]:
-    """Yield the rule of each table: the one above it where each of several has its own, or else all that is said."""
-    above = [rule_of_targets([" ".join(line.split()) for line in one.preamble]) for one in tables]
-    has_own = len(tables) > 1 and all(above)
-    for table, own in zip(tables, above, strict=True):
-        yield table, own if has_own else of_all
+    """Yield each table with its rule: the one above it where each of several has its own, or else the common one."""
+    rules_above = [
+        rule_of_targets([" ".join(line.split()) for line in table.preamble]) for table in tables
+    ]
+    each_has_own = len(tables) > 1 and all(rules_above)
+    for table, rule_above in zip(tables, rules_above, strict=True):
+        yield table, rule_above if each_has_own else common_rule
 
 
 def _detach(items: Sequence[Item]) -> None:
     for item in items:
-        if item.under is not None and item in item.under.items:
-            item.under.items.remove(item)
+        if item.parent is not None and item in item.parent.children:
+            item.parent.children.remove(item)

@@ -1,26 +1,32 @@
-"""Which printed sum belongs to what, and which sections stand outside the total."""
+"""Build the outline of a scoring table, and find out which printed sum belongs to what.
+
+An `Item` is a row. Its `worth` is its standard points or, where it prints none, the `parts_sum` of its children.
+A *section* is a row directly under the root. A row such as `Tổng cộng` (total) is the *subtotal* of a section, or a
+*grand total* of the whole table. A row with a *sign* is a bonus or a penalty, and its *limit* is the points it prints.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
-from fractions import Fraction
+from collections.abc import Sequence
 
 from attrs import frozen
 
 from covenant_rules.office.drafting.arithmetic import (
-    Regrouper,
     attach_rules,
     is_group,
     is_proved,
     settle_choices,
 )
-from covenant_rules.office.drafting.items import Item, Question, ask
+from covenant_rules.office.drafting.items import Item, Question, question_about
 from covenant_rules.office.drafting.outline import Total, outline_by_numbers
-from covenant_rules.office.drafting.words import Effect, names_both_signs, number, sign_of
-from covenant_rules.office.rule_text.parser import parse_rule_text
-from covenant_rules.office.rule_text.statements import Cap, Clause, Origin
+from covenant_rules.office.drafting.regrouping import Regrouper
+from covenant_rules.office.drafting.signs import mark_adjustments, sign_mixed_sections
+from covenant_rules.office.drafting.words import sign_of
 from covenant_rules.office.scoring_tables.printed import match_points, section_of_total_row
+
+# `Cộng I + II`, `Tổng mục I và II` (sum of parts I and II)
+_SEVERAL_SECTIONS = r"[+,]|\b(và|đến)\b"
 
 
 @frozen
@@ -44,60 +50,67 @@ class Outline:
 
     @property
     def has_proof(self) -> bool:
-        """Whether some printed sum is that of the rows under it."""
-        sums = (item for item in self.root.walk() if item.points and len(item.scoring) > 1)
+        """Whether some printed sum is that of several rows under it."""
+        sums = (item for item in self.root.walk() if item.points and len(item.scored_children) > 1)
         return any(item.points == item.parts_sum for item in sums)
 
 
 def build_outline(items: Sequence[Item], regrouper: Regrouper) -> Outline:
-    """Arrange the rows of a table by their numbers and their sums."""
+    """Arrange the rows of a table by their numbers and their sums. This changes the *items*."""
     root, totals = outline_by_numbers(items)
-    # A formula that Excel did not save is no fault of the table.
-    unread = [total.item for total in totals if total.item.unread[:1].isdigit()]
-    questions = [ask(item, "unread", item.unread) for item in unread]
-    grand_totals = _place_subtotals(
-        root, [total for total in totals if total.item.points], questions
-    )
-    printed = {total.item.worth for total in grand_totals}
-    root.points = max(printed, default=None)
-    for section in root.items:
+    # Only a cell that begins with a digit is questioned: a formula that Excel did not save is no fault of the table.
+    unread = [total.item for total in totals if total.item.unread_points[:1].isdigit()]
+    questions = [question_about(item, "unread", item.unread_points) for item in unread]
+    with_points = [total for total in totals if total.item.points]
+    grand_totals = _place_subtotals(root, with_points, questions)
+    printed_sums = {total.item.worth for total in grand_totals}
+    root.points = max(printed_sums, default=None)
+
+    # Which rows are levels, bonuses or penalties, or stand below the total, and so do not add up.
+    for section in root.children:
         settle_choices(section)
-    _sign_mixed_sections(root, questions)
-    _mark_adjustments(root, printed)
+    sign_mixed_sections(root, questions)
+    mark_adjustments(root, printed_sums)
     settle_choices(root)
     _cut_after_total(root, grand_totals)
-    bonus = sum(section.limit or 0 for section in root.items if section.sign == "bonus")
+
+    # The standard points of the whole, which the rows must reach.
     total = _whole_total(root, [total.item for total in grand_totals])
     if total is not None:
+        bonus = sum(section.limit or 0 for section in root.children if section.sign == "bonus")
         includes_bonus = total.worth == root.parts_sum + bonus
         root.points = root.parts_sum if includes_bonus else total.worth
+
     regrouper.regrouped.clear()
     regrouper.repair(root)
-    for section in root.items:
+    for section in root.children:
         _bound_rates(section)
     attach_rules(root)
-    questions += [ask(item, "regrouped") for item in dict.fromkeys(regrouper.regrouped)]
-    return Outline(root, _unwrap(root, total), tuple(questions))
+    questions += [question_about(item, "regrouped") for item in dict.fromkeys(regrouper.regrouped)]
+    return Outline(root, _remove_title_row(root, total), tuple(questions))
 
 
 def _bound_rates(heading: Item) -> None:
-    """Let a criterion that prints `2 điểm/lần` reach the points of its section, which caps them all."""
+    """Let a criterion that prints `2 điểm/lần` (2 points each time) reach the points of its section.
+
+    The section caps them all. One whose other rows reach its points already is left alone.
+    """
     if not heading.points or not is_group(heading):
         return
     is_full = heading.points == heading.parts_sum
-    for row in heading.items:
+    for row in heading.children:
         if row.points == heading.points:
             _bound_rates(row)
-        elif row.label.parts and _is_rate(row) and not is_full:
+        elif row.is_numbered and _is_rate(row) and not is_full:
             row.points = heading.points
 
 
 def _is_rate(row: Item) -> bool:
-    figure, slash, unit = row.unread.partition("/")
-    printed = match_points(figure + slash + unit[:2])
-    return bool(printed and printed["each"] and not printed["sign"]) and not (
-        row.sign or row.points
-    )
+    """Say whether all that a row prints is points for each case, without a plus or minus, as `2 điểm/lần`."""
+    figure, slash, unit = row.unread_points.partition("/")
+    printed = match_points(figure + slash + unit[:2])  # the words after the slash may be long
+    is_plain_rate = bool(printed and printed["each"] and not printed["sign"])
+    return is_plain_rate and not (row.sign or row.points)
 
 
 def _whole_total(root: Item, totals: Sequence[Item]) -> Item | None:
@@ -110,163 +123,91 @@ def _whole_total(root: Item, totals: Sequence[Item]) -> Item | None:
 
 
 def _place_subtotals(root: Item, totals: Sequence[Total], questions: list[Question]) -> list[Total]:
-    """Give each subtotal to its section, and return the totals of the whole table."""
-    standard = [section for section in root.items if section.worth and not sign_of(section.title)]
+    """Give each subtotal to its heading, or question it if that prints other points. Return the grand totals."""
+    standard_sections = [row for row in root.children if row.worth and not sign_of(row.title)]
     grand_totals = []
-    closed: set[Item] = set()
+    closed: set[Item] = set()  # the headings that have had their subtotal
     for total in totals:
-        title = total.item.title
-        headings = [row for row in total.after.ancestry() if row.items and row not in closed]
-        named = [row for row in headings if row.label.number == section_of_total_row(title)]
-        equal = [row for row in headings if row.worth == total.item.worth]
-        section = headings[-1] if headings and headings[-1].under is root else None
-        if section is None:
-            is_subtotal = False
-        elif sign_of(section.title):
-            is_subtotal = total.item.worth < sum(row.worth for row in standard)
-        else:
-            is_running = re.search(r"[+,]|\b(và|đến)\b", title)
-            is_partial = total.item.worth < sum(row.worth for row in standard[:2]) or equal
-            is_early = section in standard[:-1] and is_partial
-            is_usual = (
-                closed and total.item.worth < sum(row.worth for row in closed) + section.worth
-            )
-            is_subtotal = bool(is_early or is_usual) and not is_running
+        sum_row = total.item
+        # The open headings above it, innermost first; those that it names, as `Cộng mục II`; those of its points.
+        headings = [row for row in total.after.ancestry() if row.children and row not in closed]
+        named = [row for row in headings if row.label.number == section_of_total_row(sum_row.title)]
+        equal = [row for row in headings if row.worth == sum_row.worth]
+        section = headings[-1] if headings and headings[-1].parent is root else None
+        is_subtotal = section is not None and _looks_like_subtotal(
+            sum_row, section, standard_sections, closed, equals_a_heading=bool(equal)
+        )
         if not (named or is_subtotal):
             grand_totals.append(total)
             continue
         owner = (named or equal or headings)[-1]
         closed.add(owner)
         if owner.points is None:
-            owner.points = total.item.worth
-        elif owner.points != total.item.worth:
-            questions.append(ask(total.item, "sum", total.item.worth, owner.points))
+            owner.points = sum_row.worth
+        elif owner.points != sum_row.worth:
+            questions.append(question_about(sum_row, "sum", sum_row.worth, owner.points))
     return grand_totals
 
 
-def _sign_mixed_sections(root: Item, questions: list[Question]) -> None:
-    """Under a heading for bonuses and penalties alike, each row has to say which it is."""
-    for heading in [item for item in root.walk() if item.items and names_both_signs(item.title)]:
-        for row in heading.items:
-            if row.is_how or sign_of(row.title) or not row.worth:
-                continue
-            text = "\n".join(inner.text for inner in row.walk())
-            amounts = (
-                one for one in parse_rule_text(text, row.worth) if isinstance(one, Clause | Cap)
-            )
-            signs = {amount.sign for amount in amounts if amount.sign}
-            if len(signs) == 1:
-                _give_sign(row, signs.pop())
-            else:
-                questions.append(ask(row, "which_sign"))
+def _looks_like_subtotal(
+    sum_row: Item,
+    section: Item,
+    standard_sections: Sequence[Item],
+    closed: set[Item],
+    *,
+    equals_a_heading: bool,
+) -> bool:
+    """Say whether a sum after the rows of *section* is too small, or comes too early, to be the grand total.
 
-
-def _mark_adjustments(parent: Item, printed: Collection[Fraction | None]) -> None:
-    """Turn the points under `Điểm thưởng` or `Điểm trừ` into bonuses or penalties.
-
-    A bonus that the printed sum counts among the standard points stays there: it must not count twice.
+    *standard_sections* are all sections with standard points, and *closed* the headings that had a subtotal before.
     """
-    _settle_signs(parent)
-    signs = {child: sign_of(child.title) for child in parent.items if not child.is_how}
-    standard = sum(child.worth for child, sign in signs.items() if sign is None)
-    with_bonus = sum(child.worth for child, sign in signs.items() if sign != "penalty")
-    is_counted = with_bonus in printed and standard not in printed
-    # A section that has nothing else is earned by the rows under `Điểm cộng`.
-    is_only_way = not standard and 0 < (parent.points or 0) <= with_bonus
-    for child, sign in signs.items():
-        if sign is None or (sign == "bonus" and is_only_way):
-            _mark_adjustments(child, [child.points])
-        elif sign == "penalty" or not (is_counted and all(map(is_proved, child.walk()))):
-            _give_sign(child, sign)
-
-
-def _settle_signs(parent: Item) -> None:
-    """Let the points of *parent* say what a plus, or a missing minus, means in the rows under it."""
-    for row in parent.items:
-        # `Điểm cộng: +20` above all rows of a section of 20 says how its points are earned.
-        if row.items and row.plus and (row.plus, row.worth) == (parent.points, parent.parts_sum):
-            _count_as_standard(row)
-    if not parent.points or parent.points == parent.parts_sum:
-        return
-    with_plus = [row for row in parent.walk() if row.plus]
-    if (
-        parent.parts_sum
-        < parent.points
-        <= parent.parts_sum + sum(row.plus or 0 for row in with_plus)
-    ):
-        for row in with_plus:
-            _count_as_standard(row)
-    losses = [row for row in parent.scoring if not row.items and _names_own_loss(row)]
-    if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
-        for row in losses:
-            _give_sign(row, "penalty")
-
-
-def _count_as_standard(row: Item) -> None:
-    row.points = row.plus
-    row.plus = None
-    row.bonus = ""
-
-
-def _names_own_loss(row: Item) -> bool:
-    clauses = (one for one in parse_rule_text(row.text, Fraction()) if isinstance(one, Clause))
-    spoken = {(clause.sign, clause.points) for clause in clauses if clause.sign}
-    return spoken == {("penalty", row.points)} or row.text.rstrip(":").endswith(" trừ")
-
-
-def _give_sign(item: Item, sign: Effect) -> None:
-    item.sign = sign
-    item.limit = item.points or _limit_in_title(item, sign)
-    item.points = None
-    if sign == "penalty" and "/" in item.unread:
-        item.penalty = item.unread
-        item.unread = ""
-    elif sign == "penalty" and item.unread.startswith("-") and item.under:
-        # Of several amounts in one cell a person enters those that apply, up to the common cap.
-        item.limit = item.under.limit or number(item.under.penalty)
-    for child in item.items:
-        _give_sign(child, sign_of(child.title) or sign)
-
-
-def _limit_in_title(heading: Item, sign: Effect) -> Fraction | None:
-    """Return the limit that a heading names, as in `Điểm thưởng (tối đa 20 điểm)`."""
-    if sign_of(heading.title) is None or not heading.items:
-        return heading.points
-    statements = parse_rule_text(heading.title, Fraction(), Origin(is_title=True))
-    caps = [one.points for one in statements if isinstance(one, Cap) and one.sign in (None, sign)]
-    return caps[0] if len(caps) == len(statements) == 1 else heading.points
+    if sign_of(section.title):  # it follows the bonuses or penalties
+        return sum_row.worth < sum(row.worth for row in standard_sections)
+    if re.search(_SEVERAL_SECTIONS, sum_row.title):
+        return False
+    is_below_first_two = sum_row.worth < sum(row.worth for row in standard_sections[:2])
+    is_before_last_section = section in standard_sections[:-1]
+    if is_before_last_section and (is_below_first_two or equals_a_heading):
+        return True
+    # Earlier sections had their subtotals, and this sum does not include them.
+    return bool(closed) and sum_row.worth < sum(row.worth for row in closed) + section.worth
 
 
 def _cut_after_total(root: Item, totals: Sequence[Total]) -> None:
     """Remove the standard points below a total that the rows above it reach, such as a table of classes."""
     for total in totals:
         if total.after is root or total.item.worth != root.points:
-            continue
-        later = [row for row in root.walk() if row.position > total.item.position]
-        outermost = [row for row in later if row.under and row.under.position < total.item.position]
+            continue  # it stands above all rows, or is not the largest total
+        position = total.item.position
+        later = [row for row in root.walk() if row.position > position]
+        outermost = [row for row in later if row.parent and row.parent.position < position]
         surplus = [row for row in outermost if row.worth]
-        counted = [
+        # A row under a heading that prints its own points has not raised the sum of the root.
+        in_root_sum = [
             row for row in surplus if all(above.points is None for above in row.ancestry()[1:])
         ]
-        if root.parts_sum - sum(row.worth for row in counted) != root.points:
-            return
-        for row in surplus:
-            (row.under or root).items.remove(row)
+        if root.parts_sum - sum(row.worth for row in in_root_sum) == root.points:
+            for row in surplus:
+                (row.parent or root).children.remove(row)
         return
 
 
-def _unwrap(root: Item, total: Item | None) -> Item | None:
-    """Take an unnumbered title above all sections for the total, and return the row of the total."""
-    sections = root.scoring
-    if len(sections) != 1 or sections[0].label.parts or not sections[0].is_section:
+def _remove_title_row(root: Item, total: Item | None) -> Item | None:
+    """Where one unnumbered title stands above all sections, put those in its place. Return the row of the total.
+
+    The title's points are the total if the table prints no other.
+    """
+    sections = root.scored_children
+    if len(sections) != 1 or sections[0].is_numbered or not sections[0].is_section:
         return total
     title = sections[0]
-    if len(title.scoring) <= 1 or not all(section.scoring for section in title.scoring):
+    inner_sections = title.scored_children
+    if len(inner_sections) <= 1 or not all(section.scored_children for section in inner_sections):
         return total
-    index = root.items.index(title)
-    root.items[index : index + 1] = title.items
-    for section in title.items:
-        section.under = root
+    index = root.children.index(title)
+    root.children[index : index + 1] = title.children
+    for section in title.children:
+        section.parent = root
     title.is_total = True
     root.points = root.points or title.points
     return total or (title if title.points else None)

@@ -1,4 +1,7 @@
-"""A draft as YAML that people go on writing: what fits on a line stands on one, comments quote the table."""
+"""Write a draft as YAML that people go on editing: what fits on a line stands on one, and comments quote the table.
+
+A value that is written on one line is in *flow* style, as `{each: 0.5}`. The *notes* of an entry are its comments.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +17,7 @@ from attrs import frozen
 from covenant_rules.formula.quantity import unambiguous_text
 
 WIDTH = 110
+# A text that needs no quotes, such as `core.declining` or `Dự họp` (attending meetings), but not `no` or `1.2`.
 _PLAIN = re.compile(
     r"(?!(?:yes|no|true|false|null|on|off)$)[^\W\d][\w./%-]*(?: [\w./%()“”-]+)*", re.IGNORECASE
 )
@@ -27,22 +31,24 @@ class Noted:
     notes: Sequence[str] = ()
 
 
-def values(value: object) -> Any:
-    """Return what *value* says as text, lists and mappings; its remarks stand under `note`."""
+def text_values(value: object) -> Any:
+    """Return *value* as texts, lists and mappings, without empty entries; its notes stand under `note`."""
     if isinstance(value, Noted):
         notes = {"note": "\n".join(value.notes)} if value.notes else {}
-        return {**values(value.body), **notes}
+        return {**text_values(value.body), **notes}
     if isinstance(value, Mapping):
         return {
-            str(key): values(one) for key, one in value.items() if one is not None and one != {}
+            str(key): text_values(inner)
+            for key, inner in value.items()
+            if inner is not None and inner != {}
         }
     if isinstance(value, list | tuple):
-        return [values(one) for one in value]
+        return [text_values(inner) for inner in value]
     return unambiguous_text(value) if isinstance(value, Fraction) else str(value)
 
 
 def plain_values(value: object) -> Any:
-    """Return *value* as new dicts and lists with exact numbers, without its remarks."""
+    """Return *value* as new dicts and lists with exact numbers, without its notes and empty entries."""
     if isinstance(value, Noted):
         return plain_values(value.body)
     if isinstance(value, Mapping):
@@ -50,46 +56,51 @@ def plain_values(value: object) -> Any:
     return [*map(plain_values, value)] if isinstance(value, list | tuple) else value
 
 
-def written(body: Mapping[str, object]) -> str:
-    """Return *body* as the text of a file; what is None or empty is left out."""
-    return "\n".join(_mapping(body, "")) + "\n"
+def yaml_text(body: Mapping[str, object]) -> str:
+    """Return *body* as the text of a file; what is None or an empty mapping is left out."""
+    return "\n".join(_mapping_lines(body, "")) + "\n"
 
 
-def _mapping(body: Mapping[str, object], indent: str) -> Iterator[str]:
+def _mapping_lines(body: Mapping[str, object], indent: str) -> Iterator[str]:
+    """Yield the lines of a mapping. Each value follows its key if it fits there, and else stands under it."""
+    inner_indent = f"{indent}  "
     for key, value in body.items():
         if value is None or value == {}:
             continue
-        line = f"{indent}{_flow(key)}: "
+        start = f"{indent}{_flow(key)}: "
         if isinstance(value, str) and _is_block(value):
-            yield f"{line}|-"
-            yield from (f"{indent}  {text}" for text in value.split("\n"))
-            continue
-        if _fits(value, line) or not isinstance(value, Mapping | list | tuple):
-            yield line + _flow(value)
-            continue
-        yield line.rstrip()
-        if isinstance(value, Mapping):
-            yield from _mapping(value, f"{indent}  ")
+            yield f"{start}|-"
+            yield from (inner_indent + text for text in value.split("\n"))
+        elif _fits(value, start) or not isinstance(value, Mapping | list | tuple):
+            yield start + _flow(value)
+        elif isinstance(value, Mapping):
+            yield start.rstrip()
+            yield from _mapping_lines(value, inner_indent)
         else:
-            for one in value:
-                yield from _entry(one, f"{indent}  ")
+            yield start.rstrip()
+            for entry in value:
+                yield from _entry_lines(entry, inner_indent)
 
 
 def _is_block(text: str) -> bool:
+    """Say whether *text* can be written as a block after `|-`: several lines, none empty or padded with spaces."""
     lines = text.split("\n")
     return len(lines) > 1 and all(
-        line.isprintable() and line == line.strip() != "" for line in lines
+        line and line.isprintable() and line == line.strip() for line in lines
     )
 
 
-def _entry(one: object, indent: str) -> Iterator[str]:
-    for note in one.notes if isinstance(one, Noted) else ():
-        yield from wrap(
-            note, WIDTH, initial_indent=f"{indent}# ", subsequent_indent=f"{indent}#   "
-        )
-    body = one.body if isinstance(one, Noted) else one
+def _entry_lines(entry: object, indent: str) -> Iterator[str]:
+    """Yield the lines of one entry of a list, under its comments."""
+    body = entry
+    if isinstance(entry, Noted):
+        body = entry.body
+        for note in entry.notes:
+            yield from wrap(
+                note, WIDTH, initial_indent=f"{indent}# ", subsequent_indent=f"{indent}#   "
+            )
     if isinstance(body, Mapping) and not _fits(body, indent):
-        first, *others = _mapping(body, f"{indent}  ")
+        first, *others = _mapping_lines(body, f"{indent}  ")
         yield f"{indent}- {first.lstrip()}"
         yield from others
     else:
@@ -97,25 +108,29 @@ def _entry(one: object, indent: str) -> Iterator[str]:
 
 
 def _fits(value: object, before: str) -> bool:
-    """Return whether *value* stands on one line after *before*; a long text may run on at its end."""
+    """Say whether *value* can stand on one line after *before*; an entry that may have comments cannot."""
     if isinstance(value, Noted):
         return False
-    parts = (
-        [*value.values()]
-        if isinstance(value, Mapping)
-        else value
-        if isinstance(value, list | tuple)
-        else []
-    )
-    inner = [one for one in parts if isinstance(one, Noted | Mapping | list | tuple)]
-    last = len(_flow(parts[-1])) if parts and not inner and isinstance(value, Mapping) else 0
-    return all(_fits(one, "") for one in inner) and len(before + _flow(value)) - last <= WIDTH
+    parts: Sequence[object] = []
+    if isinstance(value, Mapping):
+        parts = list(value.values())
+    elif isinstance(value, list | tuple):
+        parts = value
+    nested = [part for part in parts if isinstance(part, Noted | Mapping | list | tuple)]
+    # The last value of a flat mapping, such as a long title, may run past the end of the line.
+    is_flat_mapping = isinstance(value, Mapping) and parts and not nested
+    overhang = len(_flow(parts[-1])) if is_flat_mapping else 0
+    if not all(_fits(part, "") for part in nested):
+        return False
+    return len(before + _flow(value)) - overhang <= WIDTH
 
 
 def _flow(value: object) -> str:
     """Return *value* on one line."""
     if isinstance(value, Mapping):
-        entries = (f"{_flow(key)}: {_flow(one)}" for key, one in value.items() if one is not None)
+        entries = (
+            f"{_flow(key)}: {_flow(inner)}" for key, inner in value.items() if inner is not None
+        )
         return "{" + ", ".join(entries) + "}"
     if isinstance(value, list | tuple):
         return f"[{', '.join(map(_flow, value))}]"

@@ -1,0 +1,222 @@
+"""Where the numbering of a table gives sums that do not hold, search for the outline in which all of them do.
+
+Rows of 10, 6, 4, 5, 3, 2 points under a total of 15 are two headings: 10 = 6 + 4, and 5 = 3 + 2.
+The rows keep their order. A *tree* is a row with the following rows that the search puts under it, and a *forest*
+is a run of trees that are siblings. Of several outlines that add up, the one with the highest *score* wins.
+An `Item` is a row, and its `worth` is its standard points. Its points are *proved* if its children agree with them.
+A label's *style* is its kind of number, such as `1.1` or `I`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+from itertools import pairwise
+
+from attrs import define, field, frozen
+
+from covenant_rules.office.drafting.arithmetic import (
+    has_standard_points,
+    is_proved,
+    reads_as_levels,
+)
+from covenant_rules.office.drafting.items import Item
+from covenant_rules.office.drafting.outline import MAX_DEPTH
+
+MAX_STEPS = 200_000  # of the search, for one table; beyond them the numbering stands as it is
+_SCORE_PER_PART = 2
+_SCORE_OF_ONLY_PART = -1  # one part that equals its heading proves nothing, and may be its sibling
+_SCORE_OF_NEXT_NUMBER = 4
+_SCORE_OF_UNLIKE_SIBLING = -4
+
+
+@frozen
+class _Tree:
+    """A row with the rows that the search puts under it."""
+
+    item: Item
+    parts: tuple[_Tree, ...] = ()
+    score: int = 0
+    depth: int = 0
+
+
+@frozen
+class _Forest:
+    trees: tuple[_Tree, ...] = ()
+    score: int = 0
+    style: str = ""  # of its numbered rows
+
+
+@define
+class Regrouper:
+    """Repairs outlines. It counts the *steps* of all its searches, and keeps the first row of each *regrouped* run."""
+
+    steps: int = 0
+    regrouped: list[Item] = field(factory=list)
+
+    def repair(self, item: Item) -> bool:
+        """Regroup the rows under *item* where that is needed, the deepest first; say whether all its sums hold."""
+        unproved = [child for child in item.children if not self.repair(child)]
+        is_root = item.parent is None
+        holds = item.worth == item.parts_sum if is_root else is_proved(item)
+        # A flat table without a total has no sum that could fail, but may still have sections.
+        is_flat = not any(row.scored_children for row in item.children)
+        may_hide_sections = is_root and item.points is None and is_flat
+        if holds and not unproved and not may_hide_sections:
+            return True
+        for is_thorough in (False, True):
+            rows = list(_movable_rows(item, is_thorough=is_thorough))
+            forest = self._search([row for row in rows if has_standard_points(row)], item.points)
+            if forest is not None and not _only_hides_rows(forest):
+                former_parents = [row.parent for row in rows]
+                _rebuild(item, forest.trees, rows)
+                if former_parents != [row.parent for row in rows]:
+                    self.regrouped.append(forest.trees[0].item)
+                return True
+        return False
+
+    def _search(self, rows: Sequence[Item], total: Fraction | None) -> _Forest | None:
+        """Return the best forest of all *rows* that adds up to *total*, or None."""
+        trees = self._possible_trees(rows)
+        if total is None:  # without a total, every section has to prove itself by several parts
+            trees = [
+                {end: tree for end, tree in by_end.items() if len(tree.parts) > 1}
+                for by_end in trees
+            ]
+        for end, forest in self._forests(trees, 0, total):
+            if end == len(rows) and (total or len(forest.trees) > 1):
+                return forest
+        return None
+
+    def _possible_trees(self, rows: Sequence[Item]) -> list[dict[int, _Tree]]:
+        """Return the trees that each row may head: `trees[start][end]` covers `rows[start:end]`.
+
+        They are built from the last row upwards, since the parts of a tree are trees of later rows.
+        """
+        movable = set(rows)
+        trees: list[dict[int, _Tree]] = [{} for _ in rows]
+        for start in reversed(range(len(rows))):
+            row = rows[start]
+            trees[start][start + 1] = _Tree(row)
+            has_fixed_parts = not movable.issuperset(row.scored_children)
+            if start + 1 == len(rows) or has_fixed_parts or not _may_head(row, rows[start + 1]):
+                continue
+            if levels := _levels_after(rows, start):
+                end = start + 1 + len(levels)
+                trees[start][end] = _Tree(row, levels, score=len(levels), depth=1)
+            for end, forest in self._forests(trees, start + 1, row.worth):
+                depth = 1 + max(tree.depth for tree in forest.trees)
+                is_bullet_over_numbers = row.label.bullet and not row.is_numbered and forest.style
+                if depth < MAX_DEPTH and not is_bullet_over_numbers:
+                    count = len(forest.trees)
+                    score = _SCORE_PER_PART * count if count > 1 else _SCORE_OF_ONLY_PART
+                    trees[start][end] = _Tree(row, forest.trees, forest.score + score, depth)
+        return trees
+
+    def _forests(
+        self, trees: Sequence[dict[int, _Tree]], start: int, total: Fraction | None
+    ) -> Iterator[tuple[int, _Forest]]:
+        """Yield each end that siblings from *start* can reach while adding up to *total*, with the best such forest.
+
+        `trees[start][end]` covers the rows from `start` to before `end`. Without a *total*, any sum will do.
+        """
+        # The best forest so far, by the position of the next row and then by the sum that it has reached.
+        pending = {start: {Fraction(): _Forest()}}
+        while pending and self.steps < MAX_STEPS:
+            position = min(pending)
+            for reached, forest in pending.pop(position).items():
+                if forest.trees and total in (None, reached):
+                    yield position, forest
+                if position == len(trees):
+                    continue
+                for end, tree in trees[position].items():  # each tree that could come next
+                    self.steps += 1
+                    style = tree.item.label.style or forest.style
+                    new_sum = reached if total is None else reached + tree.item.worth
+                    has_other_style = forest.style not in ("", style)
+                    if new_sum > (total or 0) or has_other_style:
+                        continue
+                    score = forest.score + tree.score + _sibling_score(forest, tree)
+                    rivals = pending.setdefault(end, {})
+                    if new_sum not in rivals or rivals[new_sum].score < score:
+                        rivals[new_sum] = _Forest((*forest.trees, tree), score, style)
+
+
+def _only_hides_rows(forest: _Forest) -> bool:
+    """Say whether a sum was reached merely by putting rows under their equals in one list."""
+    nested = [tree for tree in forest.trees if tree.parts]
+    return bool(nested) and all(map(_is_chain, nested))
+
+
+def _is_chain(tree: _Tree) -> bool:
+    """Say whether each row of a tree has at most one part, and that has the same label, such as `-` under `-`."""
+    return len(tree.parts) <= 1 and all(
+        part.item.label == tree.item.label and _is_chain(part) for part in tree.parts
+    )
+
+
+def _sibling_score(forest: _Forest, tree: _Tree) -> int:
+    """Return the score of *tree* as the next sibling in *forest*: `3` after `2` gains, `5` or a bullet loses."""
+    if not forest.trees:
+        return 0
+    before = forest.trees[-1].item.label
+    label = tree.item.label
+    if label.parts or before.parts:  # at least one is numbered
+        return _SCORE_OF_NEXT_NUMBER if label.follows(before) else _SCORE_OF_UNLIKE_SIBLING
+    return 0 if label.bullet == before.bullet else _SCORE_OF_UNLIKE_SIBLING
+
+
+def _movable_rows(item: Item, *, is_thorough: bool) -> Iterator[Item]:
+    """Yield the rows under *item* that the search may move. What a number such as `2.1` places stays there.
+
+    The rows under a child whose sums all hold stay too, unless the search *is_thorough*.
+    """
+    for child in item.children:
+        if child.is_method:
+            continue
+        yield child
+        parts = child.scored_children
+        are_fixed = all(part.is_method or part.label.extends(child.label) for part in parts)
+        if child.points is None or are_fixed:
+            continue
+        if is_thorough or not all(map(is_proved, child.walk())):
+            yield from _movable_rows(child, is_thorough=is_thorough)
+
+
+def _may_head(row: Item, following: Item) -> bool:
+    """Say whether the *following* row may be the first part of *row*, judging by their labels."""
+    if not row.points:
+        return False
+    if row.is_numbered and following.is_numbered:  # `a)` may begin a list under `2`, but `3` not
+        return following.label.is_first or following.parent is row
+    return not (row.label.bullet and following.is_numbered)
+
+
+def _levels_after(rows: Sequence[Item], start: int) -> tuple[_Tree, ...]:
+    """Return the rows after *start* that are its levels: alike, and falling from its points, as 5, 3, 0 after 5."""
+    first = rows[start + 1]
+    if first.worth != rows[start].worth:
+        return ()
+    options = [first]
+    for before, row in pairwise(rows[start + 1 : start + MAX_DEPTH]):
+        is_alike = (row.label.style, row.label.bullet) == (first.label.style, first.label.bullet)
+        if row.worth >= before.worth or not is_alike:
+            break
+        options.append(row)
+    is_choice = len(options) > 1 and reads_as_levels(Item("", children=options))
+    return tuple(map(_Tree, options)) if is_choice else ()
+
+
+def _rebuild(item: Item, trees: Sequence[_Tree], rows: Sequence[Item]) -> None:
+    """Hang *rows* under *item* as the *trees* of the search have them; a row without points keeps its parent."""
+    parents = {row: row.parent or item for row in rows}
+    pending = [(item, tree) for tree in trees]
+    while pending:
+        parent, tree = pending.pop()
+        parents[tree.item] = parent
+        pending += [(tree.item, part) for part in tree.parts]
+    # All rows are taken off first, and then added in the order of the table.
+    for row in (item, *rows):
+        row.children = [child for child in row.children if child not in parents]
+    for row in rows:
+        parents[row].add(row)

@@ -1,0 +1,121 @@
+"""Which rows of an outline print bonuses or penalties in the column of standard points.
+
+An `Item` is a row. Its `worth` is its standard points or, where it prints none, the `parts_sum` of its children.
+A row that gets a *sign*, `bonus` or `penalty`, has no standard points any more: what it prints becomes its *limit*.
+`sign_of` reads the sign in a title such as `Điểm thưởng` (bonus points) or `Điểm trừ` (penalty points).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from fractions import Fraction
+
+from covenant_rules.office.drafting.arithmetic import is_proved
+from covenant_rules.office.drafting.items import Item, Question, question_about
+from covenant_rules.office.drafting.words import Effect, names_both_signs, number, sign_of
+from covenant_rules.office.rule_text.parser import parse_rule_text
+from covenant_rules.office.rule_text.statements import Cap, Clause, Origin
+
+
+def sign_mixed_sections(root: Item, questions: list[Question]) -> None:
+    """Give each row under `Điểm thưởng, điểm trừ` (bonuses, penalties) the sign in its own words, or question it."""
+    headings = [item for item in root.walk() if item.children and names_both_signs(item.title)]
+    for heading in headings:
+        for row in heading.children:
+            if row.is_method or sign_of(row.title) or not row.worth:
+                continue
+            text = "\n".join(inner.text for inner in row.walk())
+            signs = {
+                statement.sign
+                for statement in parse_rule_text(text, row.worth)
+                if isinstance(statement, Clause | Cap) and statement.sign
+            }
+            if len(signs) == 1:
+                _give_sign(row, signs.pop())
+            else:
+                questions.append(question_about(row, "which_sign"))
+
+
+def mark_adjustments(parent: Item, printed_sums: Collection[Fraction | None]) -> None:
+    """Give its sign to each section of bonuses or penalties under *parent*, for which the table has *printed_sums*.
+
+    A bonus that the printed sum counts among the standard points stays there: it must not count twice.
+    """
+    _settle_signs(parent)
+    signs = {child: sign_of(child.title) for child in parent.children if not child.is_method}
+    standard = sum(child.worth for child, sign in signs.items() if sign is None)
+    with_bonus = sum(child.worth for child, sign in signs.items() if sign != "penalty")
+    sum_counts_bonus = with_bonus in printed_sums and standard not in printed_sums
+    # A section that has nothing else is earned by the rows under `Điểm cộng` (added points).
+    has_only_bonus = not standard and 0 < (parent.points or 0) <= with_bonus
+    for child, sign in signs.items():
+        if sign is None or (sign == "bonus" and has_only_bonus):
+            mark_adjustments(child, [child.points])
+        elif sign == "penalty" or not (sum_counts_bonus and all(map(is_proved, child.walk()))):
+            _give_sign(child, sign)
+
+
+def _settle_signs(parent: Item) -> None:
+    """Let the points of *parent* say what a plus, or a missing minus, means in the rows under it."""
+    for row in parent.children:
+        # `Điểm cộng: +20` (added points) above all rows of a section of 20 says how its points are earned.
+        repeats_section = row.plus_points == parent.points and row.worth == parent.parts_sum
+        if row.children and row.plus_points and repeats_section:
+            _count_as_standard(row)
+    if not parent.points or parent.points == parent.parts_sum:
+        return
+    # In a section of 10 with rows of `6` and `+4`, the 4 are needed to reach its points.
+    with_plus = [row for row in parent.walk() if row.plus_points]
+    plus_sum = sum(row.plus_points or 0 for row in with_plus)
+    if parent.parts_sum < parent.points <= parent.parts_sum + plus_sum:
+        for row in with_plus:
+            _count_as_standard(row)
+    # Rows that speak of a loss are penalties if the others alone reach the section's points, or there are none.
+    losses = [row for row in parent.scored_children if not row.children and _names_own_loss(row)]
+    if parent.parts_sum - sum(row.worth for row in losses) in (0, parent.points):
+        for row in losses:
+            _give_sign(row, "penalty")
+
+
+def _count_as_standard(row: Item) -> None:
+    row.points = row.plus_points
+    row.plus_points = None
+    row.bonus = ""
+
+
+def _names_own_loss(row: Item) -> bool:
+    """Say whether a row's words take the points that it prints.
+
+    Beside a `2`, they are `Nộp chậm trừ 2 điểm` (a late report takes 2 points), or only `Nộp chậm trừ:`.
+    """
+    amounts = {
+        (statement.sign, statement.points)
+        for statement in parse_rule_text(row.text, Fraction())
+        if isinstance(statement, Clause) and statement.sign
+    }
+    return amounts == {("penalty", row.points)} or row.text.rstrip(":").endswith(" trừ")
+
+
+def _give_sign(item: Item, sign: Effect) -> None:
+    """Make *item* a bonus or a penalty, and so the rows under it, unless their own titles say the other."""
+    item.sign = sign
+    item.limit = item.points or _limit_in_title(item, sign)
+    item.points = None
+    if sign == "penalty" and "/" in item.unread_points:  # `2 điểm/lần` (2 points each time)
+        item.penalty = item.unread_points
+        item.unread_points = ""
+    elif sign == "penalty" and item.unread_points.startswith("-") and item.parent:
+        # Of several amounts in one cell a person enters those that apply, up to the common cap.
+        item.limit = item.parent.limit or number(item.parent.penalty)
+    for child in item.children:
+        _give_sign(child, sign_of(child.title) or sign)
+
+
+def _limit_in_title(heading: Item, sign: Effect) -> Fraction | None:
+    """Return the limit in a heading such as `Điểm thưởng (tối đa 20 điểm)`, bonus of at most 20; else its points."""
+    if sign_of(heading.title) is None or not heading.children:
+        return heading.points
+    statements = parse_rule_text(heading.title, Fraction(), Origin(is_title=True))
+    caps = [cap.points for cap in statements if isinstance(cap, Cap) and cap.sign in (None, sign)]
+    states_only_a_cap = len(caps) == len(statements) == 1
+    return caps[0] if states_only_a_cap else heading.points
