@@ -1,5 +1,6 @@
 """The review of a criterion's rule against the office's words for it.
 
-`reading` says a rule in sentences that `retyping` reads back exactly. `examples` computes it at its edges.
-`agreement` compares it with the words, and `states` decides what a person still has to confirm.
+`examples` computes a rule at the `edges` where its points change, with the criterion compiled `alone`.
+`agreement` compares it with the words by their points, and `figures` by their numbers.
+`states` decides what a person still has to confirm, with the help of `fingerprints`.
 """

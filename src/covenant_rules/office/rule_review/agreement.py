@@ -1,4 +1,10 @@
-"""The comparison of the rule that a criterion's words give with the rule that is applied, by their points."""
+"""Compare the rule that a criterion's words give with the rule that is applied, by the points that both give.
+
+The words are compiled into a second criterion, the *worded* one. Each of the two has *questions*, the figures that it
+depends on. They are paired, and both rules are scored for the same answers, while all other answers are *flawless*:
+those that earn the standard points. A question *is entered* if its answer is the points themselves.
+A target's *terms* are what the words say of meeting it, of a miss (`below`) and of a bonus.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +12,7 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 from fractions import Fraction
-from typing import Any
+from typing import Any, NamedTuple
 
 from attrs import evolve, frozen
 
@@ -24,11 +30,11 @@ from covenant_rules.office.rule_review.alone import (
     scorer_of,
 )
 from covenant_rules.office.rule_review.edges import (
-    allowed,
     capped_answers,
-    changed,
     flawless_answers,
+    reportable,
     telling_answers,
+    with_answer,
 )
 from covenant_rules.office.rule_review.examples import result_text
 from covenant_rules.office.rule_review.figures import has_bonus, has_row_of_bonuses
@@ -69,31 +75,10 @@ class _IncomparableError(Exception):
 
 def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison | None:
     """Return how the wording of *criterion* compares with its lines; None where that cannot be computed."""
-    wording = criterion.wording or ""
-    if say("drafting.amended", "vi", "") in wording:
-        return None  # such words state one rule, and then overrule a part of it
-    body: dict[str, Any] = {"id": "1", "title": criterion.title.vi, "points": criterion.points}
-    around: dict[str, Any] = {"contents": [body]}
-    terms = _terms_of(criterion)
-    target = _target_of(criterion)
-    try:
-        if terms is not None and target is not None:
-            if not has_bonus(criterion) and has_row_of_bonuses(covenant):
-                terms = evolve(terms, bonus=None)
-            _write_terms(around, body, terms, target)
-            is_assumed = True
-        else:
-            warnings = replace_rule(around, body, wording)
-            is_assumed = any(warning.code == RULE_ASSUMES for warning in warnings)
-            if is_assumed and is_only_guessed(body, wording):
-                return None
-    except SpecError:
+    compiled = _compile_words(criterion, covenant)
+    if compiled is None:
         return None
-    if is_assumed:
-        _adopt_counting_of_steps(body, criterion)
-    worded_covenant = compile_alone(body, around["measures"])
-    if worded_covenant is None:
-        return None
+    worded_covenant, is_assumed = compiled
     (worded_criterion,) = worded_covenant.criteria
     worded = scorer_of(worded_criterion, worded_covenant)
     applied = scorer_of(criterion, evolve(covenant, rounding=worded_covenant.rounding))
@@ -103,10 +88,41 @@ def compare_with_words(criterion: Criterion, covenant: Covenant) -> Comparison |
         difference = _difference(_Side.of(worded), _Side.of(applied))
     except _IncomparableError:
         return None
-    # Words without `mỗi` do not say whether points are taken once.
+    # Words without `mỗi` (each) do not say whether points are taken once.
     is_once = any(line.rule.id == "core.if_any" for line in worded_criterion.lines)
     is_certain = not (is_assumed or is_once)
-    return Comparison(difference, is_certain, _kinds(worded) == _kinds(applied))
+    return Comparison(difference, is_certain, is_complete=_kinds(worded) == _kinds(applied))
+
+
+def _compile_words(criterion: Criterion, covenant: Covenant) -> tuple[Covenant, bool] | None:
+    """Return a covenant of the one criterion that the wording gives, and whether that rests on an assumption.
+
+    It is None where the words cannot be read, or their rule would only be a guess.
+    """
+    wording = criterion.wording or ""
+    if say("drafting.amended", "vi", "") in wording:  # `Sửa đổi: …` (amended)
+        return None  # such words state one rule, and then overrule a part of it
+    body: dict[str, Any] = {"id": "1", "title": criterion.title.vi, "points": criterion.points}
+    values: dict[str, Any] = {"contents": [body]}  # of a covenant, which gets the new measures
+    terms = _terms_of(criterion)
+    target = _target_of(criterion)
+    try:
+        if terms is not None and target is not None:  # both the words and the rule have a target
+            if not has_bonus(criterion) and has_row_of_bonuses(covenant):
+                terms = evolve(terms, bonus=None)  # that row may pay the bonus
+            _write_terms(values, body, terms, target)
+            is_assumed = True
+        else:
+            warnings = replace_rule(values, body, wording)
+            is_assumed = any(warning.code == RULE_ASSUMES for warning in warnings)
+            if is_assumed and is_only_guessed(body, wording):
+                return None
+    except SpecError:
+        return None
+    if is_assumed:
+        _adopt_counting_of_steps(body, criterion)
+    worded = compile_alone(body, values["measures"])
+    return None if worded is None else (worded, is_assumed)
 
 
 def _terms_of(criterion: Criterion) -> TargetTerms | None:
@@ -126,22 +142,28 @@ def _target_of(criterion: Criterion) -> Target | None:
 
 
 def _write_terms(
-    around: dict[str, Any], body: dict[str, Any], terms: TargetTerms, target: Target
+    covenant: dict[str, Any], body: dict[str, Any], terms: TargetTerms, target: Target
 ) -> None:
-    """Write *terms* into *body*. What an office's words leave open is taken from the applied *target*."""
+    """Write *terms* as the rule of the criterion *body*, by way of the fixed sentence for a target.
+
+    What an office's words leave open is taken from the applied *target*: its unit, direction and number, and a miss.
+    """
     line = target.line
-    misses = {"core.target_met": "nothing", "core.target_ratio": "ratio"}
-    unsaid = {"below": misses.get(line.rule.id, "proportion")}
-    unit = {Unit.PERCENT: "%", Unit.MONEY: "đồng"}.get(target.quantity.unit, "số")
+    below_by_rule = {"core.target_met": "nothing", "core.target_ratio": "ratio"}
+    defaults = {"below": below_by_rule.get(line.rule.id, "proportion")}
+    unit = {Unit.PERCENT: "%", Unit.MONEY: "đồng"}.get(target.quantity.unit, "số")  # `số`: number
     better = "higher" if target.direction > 0 else "lower"
-    name = f"{quotable_title(terms.title)} ({unit})"
-    replace_rule(around, body, reading_of_terms(terms, name, [better], unsaid))
-    if target.setting in line.settings:
+    question = f"{quotable_title(terms.title)} ({unit})"
+    replace_rule(covenant, body, reading_of_terms(terms, question, [better], defaults))
+    if target.setting in line.settings:  # a fixed target, and not one that each unit registers
         body["with"]["target"] = line.settings[target.setting]
 
 
 def _kinds(scorer: Scorer) -> Counter[tuple[bool, bool, frozenset[Node]]]:
-    """Count the questions by what their points do not show: their kind, and the weights of a computed figure."""
+    """Count the questions by what their points do not show.
+
+    That is whether each is a choice, whether it is a per cent, and the constants in its formula if it is computed.
+    """
     kinds: Counter[tuple[bool, bool, frozenset[Node]]] = Counter()
     for question in scorer.questions:
         nodes = arrange([question.formula]) if question.formula is not None else ()
@@ -176,7 +198,7 @@ class _Side:
         return cls(scorer, flawless_answers(scorer))
 
     @property
-    def asked(self) -> dict[int, Question]:
+    def compared_questions(self) -> dict[int, Question]:
         """The questions by position, without standard points that a person enters: words need not name those."""
         return {
             position: question
@@ -186,68 +208,91 @@ class _Side:
 
     def result(self, answers: Mapping[int, Fraction]) -> Result:
         """Return the result of a unit that is flawless but for *answers*."""
-        given = self.flawless
+        all_answers = self.flawless
         for position, answer in answers.items():
-            given = changed(given, position, answer)
-        result = self.scorer.result(given)
+            all_answers = with_answer(all_answers, position, answer)
+        result = self.scorer.result(all_answers)
         if self.scorer.criterion.points and result.points < 0:
             return evolve(result, points=Fraction(0))  # few words say whether there is a floor
         return result
 
     def answers(self, position: int) -> list[Fraction]:
+        """Return the answers to try for one question: those around its thresholds, and at its caps."""
         return [
             *telling_answers(self.scorer, self.scorer.questions[position]),
             *capped_answers(self.scorer, position, self.flawless),
         ]
 
 
+class _SameAnswer(NamedTuple):
+    """One answer, as each of the two rules takes it; they may number their levels differently."""
+
+    worded: Fraction
+    applied: Fraction
+
+
 @frozen
 class _Pair:
-    """A question of the words and one of the applied rule, with answers that mean the same to both."""
+    """The positions of a question of the words and of one of the applied rule, with answers that both score alike."""
 
     worded: int
     applied: int
-    answers: tuple[tuple[Fraction, Fraction], ...]
+    answers: tuple[_SameAnswer, ...]
 
 
 def _difference(worded: _Side, applied: _Side) -> Text | None:
+    """Return the first difference in words, or None.
+
+    It may lie in an exemption, in the number of questions, in the points for one answer, or in those for all together.
+    """
     questions = applied.scorer.questions
-    if questions and all(question.is_entered for question in questions) and worded.asked:
+    if (
+        questions
+        and all(question.is_entered for question in questions)
+        and worded.compared_questions
+    ):
         raise _IncomparableError  # a person applies the words
     exemption = worded.scorer.criterion.not_applicable
     if exemption not in (None, applied.scorer.criterion.not_applicable):
         return word("rule_review.exemption_differs")
-    if len(worded.asked) != len(applied.asked):
+    worded_count, applied_count = len(worded.compared_questions), len(applied.compared_questions)
+    if worded_count != applied_count:
         lines = applied.scorer.criterion.lines
         if any(len(line.sources) > 1 or not line.rule.id.startswith("core.") for line in lines):
             raise _IncomparableError  # such a rule may compute the words' figure from several
-        return word("rule_review.questions_differ").filled(len(worded.asked), len(applied.asked))
-    pairs = _pairs(worded, applied)
-    if isinstance(pairs, Text):
+        return word("rule_review.questions_differ").filled(worded_count, applied_count)
+    pairs = _pair_questions(worded, applied)
+    if isinstance(pairs, Text):  # some answer is scored differently
         return pairs
-    # Shared caps show only when all answers are bad, or all are good.
+    return _difference_at_extremes(worded, applied, pairs)
+
+
+def _difference_at_extremes(worded: _Side, applied: _Side, pairs: list[_Pair]) -> Text | None:
+    """Return how the rules differ when all answers are bad, or all are good. Only there does a shared cap show."""
     for choose, key in ((min, "at_worst"), (max, "at_best")):
-        by_words = {}
-        by_rule = {}
+        worded_answers = {}
+        applied_answers = {}
         for pair in pairs:
-            rated = [(worded.result({pair.worded: both[0]}), both) for both in pair.answers]
-            _, (by_words[pair.worded], by_rule[pair.applied]) = choose(rated)
-        results = (worded.result(by_words), applied.result(by_rule))
-        if results[0] != results[1]:
-            return _told(word(f"rule_review.{key}"), *results)
+            rated = [(worded.result({pair.worded: same.worded}), same) for same in pair.answers]
+            _, extreme = choose(rated)
+            worded_answers[pair.worded] = extreme.worded
+            applied_answers[pair.applied] = extreme.applied
+        by_words, by_rule = worded.result(worded_answers), applied.result(applied_answers)
+        if by_words != by_rule:
+            return _points_differ_text(word(f"rule_review.{key}"), by_words, by_rule)
     return None
 
 
-def _pairs(worded: _Side, applied: _Side) -> list[_Pair] | Text:
-    """Pair each question with the one of the most similar title that scores alike; or return a difference."""
+def _pair_questions(worded: _Side, applied: _Side) -> list[_Pair] | Text:
+    """Pair each question with the one of the most similar title that scores alike; or return a difference in words."""
     pairs = []
-    unpaired = applied.asked
-    for position, question in worded.asked.items():
+    unpaired = applied.compared_questions
+    for position, question in worded.compared_questions.items():
         likeness = {other: _likeness(question, unpaired[other]) for other in unpaired}
         nearest = [other for other in unpaired if likeness[other] == max(likeness.values())]
-        attempts = [_paired(worded, position, applied, other) for other in nearest]
+        attempts = [_try_pair(worded, position, applied, other) for other in nearest]
         pair = next((attempt for attempt in attempts if isinstance(attempt, _Pair)), attempts[0])
-        if isinstance(pair, Text):
+        if isinstance(pair, Text):  # none of the nearest scores alike
             return pair
         pairs.append(pair)
         del unpaired[pair.applied]
@@ -255,74 +300,97 @@ def _pairs(worded: _Side, applied: _Side) -> list[_Pair] | Text:
 
 
 def _likeness(first: Question, second: Question) -> Fraction:
-    ours, theirs = (
-        set(re.findall(r"[^\W\d]+", one.title.vi.casefold())) for one in (first, second)
+    """Return the share of words that two titles have in common: 1/3 for “late reports” and “late files”."""
+    first_words, second_words = (
+        set(re.findall(r"[^\W\d]+", question.title.vi.casefold())) for question in (first, second)
     )
-    return Fraction(len(ours & theirs), len(ours | theirs) or 1)
+    return Fraction(len(first_words & second_words), len(first_words | second_words) or 1)
 
 
-def _paired(worded: _Side, position: int, applied: _Side, other: int) -> _Pair | Text:
-    ours = worded.scorer.questions[position]
-    theirs = applied.scorer.questions[other]
-    answers = _same_answers(ours, theirs, [*worded.answers(position), *applied.answers(other)])
+def _try_pair(
+    worded: _Side, worded_position: int, applied: _Side, applied_position: int
+) -> _Pair | Text:
+    """Return two questions as a pair if each answer earns the same in both; else the difference in words."""
+    worded_question = worded.scorer.questions[worded_position]
+    applied_question = applied.scorer.questions[applied_position]
+    figures = [*worded.answers(worded_position), *applied.answers(applied_position)]
+    answers = _same_answers(worded_question, applied_question, figures)
     if answers is None:
-        return _paired_by_results(worded, position, applied, other)
-    for our_answer, their_answer in answers:
-        results = (worded.result({position: our_answer}), applied.result({other: their_answer}))
-        if results[0] != results[1]:
-            return _told(_answer_text(theirs, their_answer), *results)
-    return _Pair(position, other, tuple(answers))
+        return _try_pair_by_results(worded, worded_position, applied, applied_position)
+    for answer in answers:
+        by_words = worded.result({worded_position: answer.worded})
+        by_rule = applied.result({applied_position: answer.applied})
+        if by_words != by_rule:
+            case = _answer_text(applied_question, answer.applied)
+            return _points_differ_text(case, by_words, by_rule)
+    return _Pair(worded_position, applied_position, tuple(answers))
 
 
 def _same_answers(
-    ours: Question, theirs: Question, figures: list[Fraction]
-) -> list[tuple[Fraction, Fraction]] | None:
-    """Return answers that mean the same to both questions, or None where only their results can be compared."""
-    units = {ours.quantity.unit, theirs.quantity.unit}
-    if units == {Unit.YES_NO} and ours.title.vi == theirs.title.vi:
-        return [(answer, answer) for answer in (Fraction(0), Fraction(1))]
-    if ours.is_choice or theirs.is_choice or ours.is_entered or theirs.is_entered:
-        our_names, their_names = ([*map(name_key, one.quantity.names)] for one in (ours, theirs))
-        if not our_names or sorted(our_names) != sorted(their_names):
+    worded: Question, applied: Question, figures: list[Fraction]
+) -> list[_SameAnswer] | None:
+    """Return answers that mean the same to both questions, or None where only their results can be compared.
+
+    They are yes and no, the levels by their names, or those of *figures* that both questions accept.
+    """
+    units = {worded.quantity.unit, applied.quantity.unit}
+    if units == {Unit.YES_NO} and worded.title.vi == applied.title.vi:
+        return [_SameAnswer(answer, answer) for answer in (Fraction(0), Fraction(1))]
+    if worded.is_choice or applied.is_choice or worded.is_entered or applied.is_entered:
+        worded_levels = list(map(name_key, worded.quantity.names))
+        applied_levels = list(map(name_key, applied.quantity.names))
+        if not worded_levels or sorted(worded_levels) != sorted(applied_levels):
             return None
         return [
-            (Fraction(level), Fraction(their_names.index(name)))
-            for level, name in enumerate(our_names)
+            _SameAnswer(Fraction(level), Fraction(applied_levels.index(name)))
+            for level, name in enumerate(worded_levels)
         ]
-    if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:
+    if len(units) > 1 and units & {Unit.PERCENT, Unit.DATE}:  # only one of them is a rate or a date
         # A count of cases is no rate, but it may stand for the steps of one.
         has_steps = any(
             "each" in line.settings
-            for line in (*ours.lines, *theirs.lines)
+            for line in (*worded.lines, *applied.lines)
             if "count" not in line.sources
         )
         if units == {Unit.COUNT, Unit.PERCENT} and not has_steps:
             return None
         raise _IncomparableError
-    shared = allowed(allowed(figures, ours.quantity), theirs.quantity)
-    if not shared:
+    common = reportable(reportable(figures, worded.quantity), applied.quantity)
+    if not common:
         raise _IncomparableError
-    return [(figure, figure) for figure in shared]
+    return [_SameAnswer(figure, figure) for figure in common]
 
 
-def _paired_by_results(worded: _Side, position: int, applied: _Side, other: int) -> _Pair | Text:
-    ours = {worded.result({position: answer}): answer for answer in worded.answers(position)}
-    theirs = {applied.result({other: answer}): answer for answer in applied.answers(other)}
-    # The grammar adds a level for a unit that is in none; the words do not state it.
-    names = worded.scorer.questions[position].quantity.names
-    added = say("drafting.none_of_them", "vi")
-    ours = {
-        result: answer
-        for result, answer in ours.items()
-        if result in theirs or not (names and names[int(answer)] == added)
+def _try_pair_by_results(
+    worded: _Side, worded_position: int, applied: _Side, applied_position: int
+) -> _Pair | Text:
+    """Return two unlike questions as a pair if they can give the same results; else one that only one side gives."""
+    # An answer for each result.
+    by_words = {
+        worded.result({worded_position: answer}): answer
+        for answer in worded.answers(worded_position)
     }
-    if ours.keys() == theirs.keys():
-        return _Pair(position, other, tuple((ours[result], theirs[result]) for result in ours))
-    if unworded := theirs.keys() - ours.keys():
-        result = max(unworded)
-        answer = _answer_text(applied.scorer.questions[other], theirs[result])
-        return word("rule_review.not_in_words").filled(answer, result_text(result))
-    return word("rule_review.not_applied").filled(result_text(max(ours.keys() - theirs.keys())))
+    by_rule = {
+        applied.result({applied_position: answer}): answer
+        for answer in applied.answers(applied_position)
+    }
+    # The grammar adds a level for a unit that is in none; the words do not state it, so the rule need not have it.
+    levels = worded.scorer.questions[worded_position].quantity.names
+    added_level = say("drafting.none_of_them", "vi")
+    by_words = {
+        result: answer
+        for result, answer in by_words.items()
+        if result in by_rule or not (levels and levels[int(answer)] == added_level)
+    }
+    if by_words.keys() == by_rule.keys():
+        answers = (_SameAnswer(by_words[result], by_rule[result]) for result in by_words)
+        return _Pair(worded_position, applied_position, tuple(answers))
+    if only_by_rule := by_rule.keys() - by_words.keys():
+        result = max(only_by_rule)
+        case = _answer_text(applied.scorer.questions[applied_position], by_rule[result])
+        return word("rule_review.not_in_words").filled(case, result_text(result))
+    only_by_words = by_words.keys() - by_rule.keys()
+    return word("rule_review.not_applied").filled(result_text(max(only_by_words)))
 
 
 def _answer_text(question: Question, answer: Fraction) -> Text:
@@ -330,5 +398,5 @@ def _answer_text(question: Question, answer: Fraction) -> Text:
     return word("rule_review.for_answer").filled(question.title, figure)
 
 
-def _told(case: Text, worded: Result, applied: Result) -> Text:
+def _points_differ_text(case: Text, worded: Result, applied: Result) -> Text:
     return word("rule_review.points_differ").filled(case, result_text(worded), result_text(applied))

@@ -1,4 +1,9 @@
-"""One criterion by itself: compiled from its values, and computed as a function of its answers."""
+"""One criterion by itself: compiled from its values, and computed as a function of its answers.
+
+A *question* is a figure that the criterion depends on, and *answers* has one value for each. A computed figure,
+such as a ratio, is one question: a *stand-in* symbol takes the place of its formula. A *switch* is a symbol that the
+engine sets instead of a unit, such as whether a criterion applies.
+"""
 
 from __future__ import annotations
 
@@ -29,8 +34,9 @@ from covenant_rules.text.language import Text
 
 Answers = tuple[Fraction, ...]
 
-GRADED = "core.graded"
-_AROUND = {
+GRADED = "core.graded"  # the rule by which a person enters the points
+# What a covenant must say besides its criteria.
+_BARE_COVENANT = {
     "covenant": "alone",
     "edition": "1",
     "title": "-",
@@ -84,7 +90,7 @@ class Question:
 
 @frozen(order=True)
 class Result:
-    """What some answers earn. Results are ordered from worst to best."""
+    """What some answers earn; a unit *is_ranked* unless a veto holds. Results are ordered from worst to best."""
 
     is_ranked: bool
     points: Fraction
@@ -119,16 +125,16 @@ class Scorer:
 def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> Covenant | None:
     """Return the covenant of one written criterion with rules of `core`, or None where it has an error."""
     content = {"id": "_", "title": "-", "points": criterion.get("points"), "criteria": [criterion]}
-    values = {**_AROUND, "contents": [content], "measures": dict(measures)}
+    values = {**_BARE_COVENANT, "contents": [content], "measures": dict(measures)}
     try:
         document = parse_yaml(to_yaml_text(values), "-")
         problems = Problems(document.places)
-        shape = structure(document, WrittenCovenant, problems)
-        if shape is None:
+        written = structure(document, WrittenCovenant, problems)
+        if written is None:
             return None
-        scope = LineScope(Registry.of(), problems, when_missing=shape.when_missing)
-        declare_measures(shape.measures, scope)
-        covenant = build_covenant(shape, scope)
+        scope = LineScope(Registry.of(), problems, when_missing=written.when_missing)
+        declare_measures(written.measures, scope)
+        covenant = build_covenant(written, scope)
     except CovenantError:
         return None
     if any(problem.severity is Severity.ERROR for problem in problems.found):
@@ -138,13 +144,12 @@ def compile_alone(criterion: Mapping[str, Any], measures: Mapping[str, Any]) -> 
 
 def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
     """Return the scorer of *criterion*, or None where its points depend on other units or on a registration."""
-    if not criterion.items:
+    if not criterion.items:  # it has no lines, as a slot that each unit fills
         return None
     content = Content("", criterion.title, criterion.points, (criterion,))
     ranking = evolve(covenant.ranking, tie_breakers=())
-    formula = build_whole_formula(
-        evolve(covenant, contents=(content,), periods=(), ranking=ranking)
-    )
+    only_criterion = evolve(covenant, contents=(content,), periods=(), ranking=ranking)
+    formula = build_whole_formula(only_criterion)
     stand_ins, questions = _questions(criterion, covenant)
 
     def with_stand_ins(root: Node) -> Node:
@@ -153,11 +158,13 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
     points = with_stand_ins(formula.nodes[criterion.id].points)
     vetoes = with_stand_ins(tree.add(*formula.vetoes.values()))
     lines = {line.id: with_stand_ins(line.formula) for line in criterion.lines}
-    asked = {question.symbol for question in questions}
+
+    # Every symbol that is no question needs a fixed value.
+    answered = {question.symbol for question in questions}
     switches = {}
     target = None
     for symbol in tree.symbols(points, vetoes, *lines.values()):
-        if symbol.name in asked:
+        if symbol.name in answered:
             continue
         role, _ = split_variable_name(symbol.name)
         if role is Role.TARGET and symbol.quantity.unit is not Unit.DATE:
@@ -165,7 +172,7 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
             switches[symbol.name] = target
         elif role in _USUAL_SWITCHES:
             switches[symbol.name] = _USUAL_SWITCHES[role]
-        else:
+        else:  # such as the mean of the bloc, or a registered date
             return None
     by_line = {name: Calculation.of([root]) for name, root in lines.items()}
     return Scorer(criterion, questions, target, Calculation.of([points, vetoes]), by_line, switches)
@@ -174,24 +181,28 @@ def scorer_of(criterion: Criterion, covenant: Covenant) -> Scorer | None:
 def _questions(
     criterion: Criterion, covenant: Covenant
 ) -> tuple[dict[Node, Node], tuple[Question, ...]]:
-    """Return a symbol for each computed figure, such as a ratio, and a question for each figure."""
+    """Return the stand-in for each computed figure, and a question for each figure that the lines take."""
     stand_ins: dict[Node, Node] = {}
     questions: dict[Node, Question] = {}
     for line in criterion.lines:
         for source in line.sources.values():
-            node = source.clamped
-            if node in questions:
+            node = source.clamped  # the figure's formula, held within its limits
+            if node in questions:  # an earlier line takes it too
                 questions[node] = evolve(questions[node], lines=(*questions[node].lines, line))
             elif isinstance(node, Symbol):
-                if split_variable_name(node.name)[0] is None:
+                role, _ = split_variable_name(node.name)
+                if role is None:  # a unit reports it, and the engine does not set it
                     measure = covenant.measures.get(node.name)
                     title = line.title if measure is None else measure.title
                     questions[node] = Question(node.name, title, source.quantity, (line,))
-            else:
+            else:  # it is computed
                 name = f"figure {len(questions)}"
                 stand_ins[node] = Symbol(name, source.quantity)
                 title = figure_label_of(source.node) or line.title
-                reported = [one.name for one in tree.symbols(node) if one.name in covenant.measures]
-                titles = {measure: covenant.measures[measure].title for measure in reported}
+                titles = {
+                    symbol.name: covenant.measures[symbol.name].title
+                    for symbol in tree.symbols(node)
+                    if symbol.name in covenant.measures
+                }
                 questions[node] = Question(name, title, source.quantity, (line,), node, titles)
     return stand_ins, tuple(questions.values())

@@ -1,9 +1,15 @@
-"""The answers at which the points of a criterion change course: thresholds, first steps and caps."""
+"""The answers at which the points of a criterion change course: thresholds, first steps and caps.
+
+A `Scorer` computes one criterion from its *answers*, one for each *question*, which is a figure that it depends on.
+A question *is entered* if its answer is the points themselves. A figure's *grain* is the smallest difference that can
+be reported, such as 1 for a count.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from fractions import Fraction
+from functools import partial
 
 from covenant_rules.compiled.covenant import Effect
 from covenant_rules.formula.quantity import Quantity, Unit
@@ -24,51 +30,58 @@ def thresholds_of(scorer: Scorer, question: Question) -> list[Fraction]:
     for line in question.lines:
         for setting in line.rule.settings:
             value = line.bound.get(setting.name)
-            if isinstance(value, Table):
+            if isinstance(value, Table):  # each limit of its bands
                 bands = (band for row in value.rows for band in row.bands)
                 thresholds.update(limit for band in bands for limit in band.limits)
             elif setting.like:
+                # A setting in the figure's own unit, such as a target. A registered one has a sample.
                 thresholds.add(line.settings.get(setting.name, scorer.target))
     return sorted((value for value in thresholds if value is not None), reverse=True)
 
 
 def telling_answers(scorer: Scorer, question: Question) -> list[Fraction]:
-    """Return possible answers to *question*, the most telling first."""
+    """Return possible answers to *question*, first those that show most about its rule."""
     low, high = ends_of(question.quantity)
-    if question.is_choice:
+    if question.is_choice:  # every level by its number, the highest first
         return [Fraction(level) for level in range(int(high), int(low) - 1, -1)]
-    if question.is_entered:
+    if question.is_entered:  # all points, none, and half
         most = min(high, *(line.points for line in question.lines))
         if most == NO_MAXIMUM:
-            return allowed(map(Fraction, _USUAL_COUNTS[:2]), question.quantity)
-        return allowed([most, Fraction(0), most / 2], question.quantity)
-    answers = allowed(_candidates(scorer, question), question.quantity)
-    return answers if len(answers) > 1 else allowed([*answers, low, high], question.quantity)
+            return reportable([Fraction(0), Fraction(1)], question.quantity)
+        return reportable([most, Fraction(0), most / 2], question.quantity)
+    answers = reportable(_candidates(scorer, question), question.quantity)
+    return answers if len(answers) > 1 else reportable([*answers, low, high], question.quantity)
 
 
 def _candidates(scorer: Scorer, question: Question) -> Iterator[Fraction]:
+    """Yield each threshold and the figures around it, and then some usual ones; not all can be reported.
+
+    A target of 90 with steps of 5 and a grain of 1 begins with 90, 85, 95, 100, 89 and 91.
+    """
     grain = _grain(question.quantity)
-    thresholds = thresholds_of(scorer, question)
     steps = [
         line.settings[name]
         for line in question.lines
         for name in _STEP_SETTINGS
         if name in line.settings
     ]
-    has_table = any(isinstance(v, Table) for line in question.lines for v in line.bound.values())
-    for threshold in thresholds:
+    has_table = any(
+        isinstance(value, Table) for line in question.lines for value in line.bound.values()
+    )
+    for threshold in thresholds_of(scorer, question):
         yield threshold
         for step in steps:
             yield from (threshold - step, threshold + step, threshold + 2 * step)
         if not (has_table or steps) and question.quantity.unit is not Unit.DATE:
+            # The points may be in proportion, which shows at a tenth less and a tenth more.
             yield from (threshold * Fraction(9, 10), threshold * Fraction(11, 10))
         yield from (threshold - grain, threshold + grain)
     is_rate = question.quantity.unit is Unit.PERCENT
     yield from map(Fraction, _USUAL_RATES if is_rate else _USUAL_COUNTS)
 
 
-def allowed(answers: Iterable[Fraction], quantity: Quantity) -> list[Fraction]:
-    """Return those of *answers* that can be reported, each once."""
+def reportable(answers: Iterable[Fraction], quantity: Quantity) -> list[Fraction]:
+    """Return those of *answers* that lie within the limits of *quantity* and are multiples of its grain, each once."""
     low, high = ends_of(quantity)
     grain = quantity.grain
     return [
@@ -79,7 +92,7 @@ def allowed(answers: Iterable[Fraction], quantity: Quantity) -> list[Fraction]:
 
 
 def ends_of(quantity: Quantity) -> tuple[Fraction, Fraction]:
-    """Return the least and the greatest answer."""
+    """Return the least and the greatest answer; a figure without limits is taken to go from 0 to a billion."""
     values = quantity.range
     low = min(Fraction(0), values.high or Fraction(0)) if values.low is None else values.low
     high = max(_WIDEST, low) if values.high is None else values.high
@@ -90,33 +103,32 @@ def _grain(quantity: Quantity) -> Fraction:
     return max(quantity.grain or _FINEST, _FINEST)
 
 
-def changed(answers: Answers, position: int, answer: Fraction) -> Answers:
+def with_answer(answers: Answers, position: int, answer: Fraction) -> Answers:
     """Return *answers* with another one at *position*."""
     return (*answers[:position], answer, *answers[position + 1 :])
 
 
 def flawless_answers(scorer: Scorer) -> Answers:
     """Return the answers of a unit that earns the standard points, with no penalty and no bonus."""
-    questions = scorer.questions
-    choices = [
-        [*telling_answers(scorer, question), *ends_of(question.quantity)] for question in questions
+    candidates = [
+        [*telling_answers(scorer, question), *ends_of(question.quantity)]
+        for question in scorer.questions
     ]
-    answers = tuple(min(choice) for choice in choices)
+    answers = tuple(min(possible) for possible in candidates)
     # A floor or a cap hides what one answer does, so each question is judged by its own lines.
-    for position, choice in enumerate(choices):
-        rated = [(_merit(scorer, position, answers, answer), answer) for answer in choice]
-        best = max(merit for merit, _ in rated)
-        answer = next(answer for merit, answer in rated if merit == best)
-        answers = changed(answers, position, answer)
+    for position, possible in enumerate(candidates):
+        best = max(possible, key=partial(_merit, scorer, position, answers))
+        answers = with_answer(answers, position, best)
     return answers
 
 
 def _merit(
     scorer: Scorer, position: int, answers: Answers, answer: Fraction
 ) -> tuple[Fraction, Fraction]:
+    """Return how near one *answer* comes to flawless, as a key to sort by: most standard points, then least bonus."""
     standard = bonus = Fraction(0)
     for line in scorer.questions[position].lines:
-        points = scorer.line_points(line, changed(answers, position, answer))
+        points = scorer.line_points(line, with_answer(answers, position, answer))
         if line.effect is Effect.AWARD:
             standard += min(points, scorer.criterion.points)
         elif line.effect is Effect.BONUS:
@@ -127,27 +139,38 @@ def _merit(
 
 
 def capped_answers(scorer: Scorer, position: int, others: Answers) -> list[Fraction]:
-    """Return, towards each end of a figure, the answer beyond which the points change no more."""
+    """Return, towards each end of a figure, the answer beyond which the points change no more.
+
+    Where each case takes 2 of 10 points, that is 5 cases. The questions but that at *position* keep the *others*.
+    """
     question = scorer.questions[position]
     if question.is_choice or question.is_entered:
         return []
     grain = _grain(question.quantity)
     low, high = ends_of(question.quantity)
-    count = int((high - low) / grain)
+    top = int((high - low) / grain)  # answers are counted in grains above the lowest
 
-    def result(steps: int) -> Result:
-        return scorer.result(changed(others, position, low + steps * grain))
+    def result_at(grains: int) -> Result:
+        return scorer.result(with_answer(others, position, low + grains * grain))
 
     caps = []
-    for near, far, nearly in ((0, count, count - count // 10), (count, 0, 1)):
-        last = result(far)
-        if last == result(near) or last != result(nearly):
+    # Upwards, then downwards, each with a probe shortly before its end.
+    for start, end, before_end in ((0, top, top - top // 10), (top, 0, 1)):
+        final = result_at(end)
+        if final == result_at(start) or final != result_at(before_end):
             continue  # the points never change, or they do so up to the end
-        while abs(far - near) > 1:
-            middle = (near + far) // 2
-            if result(middle) == last:
-                far = middle  # noqa: PLW2901
-            else:
-                near = middle  # noqa: PLW2901
-        caps.append(low + far * grain)
+        caps.append(low + _first_with_result(final, result_at, start, end) * grain)
     return caps
+
+
+def _first_with_result(
+    result: Result, result_at: Callable[[int], Result], start: int, end: int
+) -> int:
+    """Return, by bisection, the first number on the way from *start* to *end* that gives *result*, as *end* does."""
+    while abs(end - start) > 1:
+        middle = (start + end) // 2
+        if result_at(middle) == result:
+            end = middle
+        else:
+            start = middle
+    return end

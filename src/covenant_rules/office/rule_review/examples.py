@@ -1,4 +1,9 @@
-"""Two to four examples of a rule, computed by the engine at the answers where its points change."""
+"""Two to four examples of a rule, computed by the engine at the answers where its points change.
+
+A `Scorer` computes one criterion from its *answers*, one for each *question*, which is a figure that it depends on.
+The *flawless* answers earn the standard points, with no penalty and no bonus. A *variant* differs from them in one
+answer. Results are ordered from worst to best.
+"""
 
 from __future__ import annotations
 
@@ -14,11 +19,11 @@ from covenant_rules.formula.tree import Apply, Op, Symbol, arrange, evaluate, sy
 from covenant_rules.office.rule_review.alone import Answers, Question, Result, Scorer
 from covenant_rules.office.rule_review.edges import (
     capped_answers,
-    changed,
     ends_of,
     flawless_answers,
     telling_answers,
     thresholds_of,
+    with_answer,
 )
 from covenant_rules.text.language import Language, Text, say, word
 
@@ -29,7 +34,7 @@ _COUNT_CASES = ("core.per_case", "core.if_any", "core.declining", "core.none_all
 
 @frozen
 class Example:
-    """Answers and their result. *label* names the case; a question alone has its *position*."""
+    """Answers and their result. *label* is `flawless`, `worst`, or `alone` for a variant at *position*."""
 
     answers: Answers
     result: Result
@@ -38,32 +43,34 @@ class Example:
 
 
 def examples_of(scorer: Scorer) -> list[Example]:
-    """Return the examples of a criterion."""
+    """Return the examples of a criterion. With several questions: the flawless case, some variants, and the worst."""
     flawless = flawless_answers(scorer)
     if len(flawless) == 1:
         return _of_one_question(scorer, flawless)
     first = Example(flawless, scorer.result(flawless), "flawless")
-    if not flawless:
+    if not flawless:  # it asks nothing
         return [first]
-    singles = []
-    worst = flawless
+    singles = []  # for each question, the first variant that changes the result
+    worst_answers = flawless
     for position in range(len(flawless)):
         variants = _variants(scorer, position, flawless)
-        singles += [one for one in variants if one.result != first.result][:1]
-        worst = changed(worst, position, min(variants, key=_result).answers[position])
-    last = Example(worst, scorer.result(worst), "worst")
-    if last.result in (first.result, *map(_result, singles)) or not _is_worst(scorer, last):
+        singles += [variant for variant in variants if variant.result != first.result][:1]
+        worst_answer = min(variants, key=_result).answers[position]
+        worst_answers = with_answer(worst_answers, position, worst_answer)
+    last = Example(worst_answers, scorer.result(worst_answers), "worst")
+    is_shown_already = last.result in (first.result, *map(_result, singles))
+    if is_shown_already or not _is_worst(scorer, last):
         return [first, *singles[: MAX_EXAMPLES - 1]]
     # A bonus is the one thing that neither the first nor the last example shows.
-    bonuses = [one for one in singles if one.result > first.result]
+    bonuses = [single for single in singles if single.result > first.result]
     chosen = list(dict.fromkeys([*bonuses[:1], *singles]))[: MAX_EXAMPLES - 2]
-    return [first, *sorted(chosen, key=lambda one: one.position), last]
+    return [first, *sorted(chosen, key=lambda example: example.position), last]
 
 
 def _is_worst(scorer: Scorer, example: Example) -> bool:
     """Say whether no answer makes it worse; without a cap, each further case does."""
     return all(
-        scorer.result(changed(example.answers, position, end)) >= example.result
+        scorer.result(with_answer(example.answers, position, end)) >= example.result
         for position, question in enumerate(scorer.questions)
         for end in ends_of(question.quantity)
     )
@@ -74,59 +81,72 @@ def _result(example: Example) -> Result:
 
 
 def _variants(scorer: Scorer, position: int, start: Answers) -> list[Example]:
-    """Return the examples in which one answer is changed, the most telling first."""
-    answers = telling_answers(scorer, scorer.questions[position])
-    answers[2:2] = capped_answers(scorer, position, start)
-    cases = (changed(start, position, answer) for answer in dict.fromkeys(answers))
+    """Return the examples that differ from *start* in one answer: the two most telling, those at a cap, the rest."""
+    telling = telling_answers(scorer, scorer.questions[position])
+    answers = [*telling[:2], *capped_answers(scorer, position, start), *telling[2:]]
+    cases = (with_answer(start, position, answer) for answer in dict.fromkeys(answers))
     return [Example(case, scorer.result(case), "alone", position) for case in cases]
 
 
 def _of_one_question(scorer: Scorer, flawless: Answers) -> list[Example]:
+    """Return examples with different results, in the order of their answers, for a criterion with one question."""
     variants = _variants(scorer, 0, flawless)
     (question,) = scorer.questions
-    distinct: dict[Result, Example] = {}
+    first_by_result: dict[Result, Example] = {}
     for example in variants:
-        distinct.setdefault(example.result, example)
-    chosen = list(distinct.values())
-    if len(chosen) > MAX_EXAMPLES:
-        ends = [max(chosen, key=_result), min(chosen, key=_result)]
-        chosen = list(dict.fromkeys([*ends, *chosen]))
+        first_by_result.setdefault(example.result, example)
+    chosen = list(first_by_result.values())
+    if len(chosen) > MAX_EXAMPLES:  # the best and the worst must be among those that stay
+        extremes = [max(chosen, key=_result), min(chosen, key=_result)]
+        chosen = list(dict.fromkeys([*extremes, *chosen]))
     # With room to spare, show that a threshold belongs to its band, or that a second case takes no more.
-    spare = thresholds_of(scorer, question) if not question.is_choice else []
+    extra_answers = [] if question.is_choice else thresholds_of(scorer, question)
     if question.quantity.unit is Unit.COUNT:
-        spare.append(Fraction(2))
-    chosen += [one for one in variants if one.answers[0] in spare and one not in chosen]
+        extra_answers.append(Fraction(2))
+    chosen += [
+        variant
+        for variant in variants
+        if variant.answers[0] in extra_answers and variant not in chosen
+    ]
     if len(chosen) == 1:
         chosen = variants[:2]
-    chosen = sorted(chosen[:MAX_EXAMPLES], key=lambda one: one.answers)
-    return (
-        chosen[::-1] if chosen[-1].result > chosen[0].result and not question.is_bonus else chosen
-    )
+    chosen = sorted(chosen[:MAX_EXAMPLES], key=lambda example: example.answers)
+    # The best comes first, but a bonus is shown as it grows.
+    more_is_better = chosen[-1].result > chosen[0].result
+    return chosen[::-1] if more_is_better and not question.is_bonus else chosen
 
 
 def example_texts(scorer: Scorer, language: Language) -> list[str]:
-    """Return the examples of a criterion in words, such as `97%: 3 điểm`."""
+    """Return the examples of a criterion in words, such as `97%: 3 điểm` (3 points)."""
     texts = _weighted_share_texts(scorer, language)
     if texts:
         return texts
-    if scorer.target is not None:
+    if scorer.target is not None:  # a sample for the target that each unit registers
         texts.append(say("rule_review.if_target", language, scorer.target))
     for example in examples_of(scorer):
-        if example.label != "alone":
-            case = say(f"rule_review.example_{example.label}", language)
-        else:
-            question = scorer.questions[example.position]
-            is_alone = len(scorer.questions) == 1
-            answer = example.answers[example.position]
-            case = _answer_text(question, answer, language, is_alone=is_alone)
-            if not is_alone:
-                case = say("rule_review.example_alone", language, example.position + 1, case)
+        case = _case_text(scorer, example, language)
         texts.append(f"{case[:1].upper()}{case[1:]}: {result_text(example.result).in_(language)}")
     return texts
 
 
+def _case_text(scorer: Scorer, example: Example, language: Language) -> str:
+    """Return the case of an example in words: “all answers bad”, “97%”, or among several questions “only (2) is 3”."""
+    if example.label != "alone":
+        return say(f"rule_review.example_{example.label}", language)
+    question = scorer.questions[example.position]
+    answer = example.answers[example.position]
+    is_only_question = len(scorer.questions) == 1
+    text = _answer_text(question, answer, language, is_only_question=is_only_question)
+    if is_only_question:
+        return text
+    return say("rule_review.example_alone", language, example.position + 1, text)
+
+
 def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
-    """Return examples of `(b/a) × 1,5 + (c/a) × 1` by its parts, since their sum means nothing to a reader."""
+    """Return examples of `(b/a) × 1,5 + (c/a) × 1` by its parts, since their sum means nothing to a reader.
+
+    They are like `“On time” 9/10: 1.35 points`. Any other criterion gets none.
+    """
     question = scorer.questions[0] if len(scorer.questions) == 1 else None
     if question is None or question.formula is None:
         return []
@@ -134,16 +154,19 @@ def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
     ratios = [
         node for node in arrange([formula]) if isinstance(node, Apply) and node.op is Op.RATIO
     ]
-    if len(ratios) != 1 or len(symbols(formula)) != len(question.measures):
+    has_only_measures = len(symbols(formula)) == len(question.measures)
+    if len(ratios) != 1 or not has_only_measures:
         return []
-    part, whole, _ = ratios[0].args
-    if isinstance(part, Symbol) or not isinstance(whole, Symbol):
+    # Such a share is one ratio: a computed sum of parts, over one reported whole.
+    numerator, whole, _ = ratios[0].args
+    if isinstance(numerator, Symbol) or not isinstance(whole, Symbol):
         return []
-    parts = [symbol.name for symbol in symbols(part)]
+    parts = [symbol.name for symbol in symbols(numerator)]
+    # Of a whole of 10: all in the first part, 9 in the first part, and all in each other part.
     cases = [(parts[0], 10), (parts[0], 9), *((name, 10) for name in parts[1:])]
-    nothing = dict.fromkeys(question.measures, Fraction(0))
+    all_zero = dict.fromkeys(question.measures, Fraction(0))
 
-    def told(case: str, figures: dict[str, Fraction]) -> str:
+    def example_text(case: str, figures: dict[str, Fraction]) -> str:
         result = scorer.result(evaluate([formula], figures))
         return f"{case}: {result_text(result).in_(language)}"
 
@@ -151,18 +174,19 @@ def _weighted_share_texts(scorer: Scorer, language: Language) -> list[str]:
     texts = []
     for name, count in cases[: MAX_EXAMPLES - 1]:
         title = _shortened(question.measures[name].in_(language), titles)
-        figures = {**nothing, whole.name: Fraction(10), name: Fraction(count)}
-        texts.append(told(f"“{title}” {count}/10", figures))
-    return [*texts, told(say("rule_review.example_no_whole", language), nothing)]
+        figures = {**all_zero, whole.name: Fraction(10), name: Fraction(count)}
+        texts.append(example_text(f"“{title}” {count}/10", figures))
+    return [*texts, example_text(say("rule_review.example_no_whole", language), all_zero)]
 
 
 def _answer_text(
-    question: Question, answer: Fraction, language: Language, *, is_alone: bool
+    question: Question, answer: Fraction, language: Language, *, is_only_question: bool
 ) -> str:
+    """Return an answer in words: a level in quotes, or a figure, which for the only question may be “2 cases”."""
     figure = format_figure(answer, question.quantity, language)
     if question.quantity.unit is Unit.LEVEL:
         return f"“{_shortened(figure, question.quantity.names)}”"
-    if not is_alone:
+    if not is_only_question:
         return figure
     if question.is_entered:
         return say("rule_review.example_entered", language, format_points(answer, language))
@@ -172,16 +196,20 @@ def _answer_text(
 
 
 def _shortened(name: str, names: Sequence[str]) -> str:
-    """Return the name of a level, without the first words that it shares with another if it is long."""
+    """Return a name as it is or, if it is long, without the first words that it shares with another of *names*.
+
+    >>> _shortened("Reports that were sent on time", ["Reports that were sent late"])
+    '… on time'
+    """
     if len(name) <= MAX_ANSWER:
         return name
     words = name.split()
     others = [other.split() for other in names if other != name]
     shared = 0
-    while shared < len(words) - 1 and any(
-        one[: shared + 1] == words[: shared + 1] for one in others
-    ):
-        shared += 1
+    for count in range(1, len(words)):  # the last word always stays
+        if not any(other[:count] == words[:count] for other in others):
+            break
+        shared = count
     rest = shorten(" ".join(words[shared:]), MAX_ANSWER, placeholder="…")
     return f"… {rest}" if shared else rest
 

@@ -1,4 +1,9 @@
-"""The comparison of a criterion's words with its rule by their figures alone, for words that are not read."""
+"""Compare a criterion's Vietnamese words with its rule by their numbers alone, for words that the grammar cannot read.
+
+Here a *figure* is any number in the words or in the rule. It is an *amount* of points, or a *threshold*: a limit,
+target or step. A line's `bound` holds its settings as constants and tables. The setting `below` says what a *miss* of
+the target earns. Each check returns the difference in words, or None.
+"""
 
 from __future__ import annotations
 
@@ -17,35 +22,47 @@ from covenant_rules.office.rule_text.vocabulary import read_number
 from covenant_rules.rules.indicators import EACH, RULE_BY_BELOW, with_default_settings
 from covenant_rules.text.language import Text, number_text, word
 
+# `5`, `0,5` or `1.000`, but no part of `1/2`.
 _NUMBER = r"(?<![\w.,/])\d{1,12}(?:[.,]\d{1,6}){0,4}(?![\d/])"
+# `5 điểm` (5 points), `trừ 1` (less 1)
 _AMOUNT = rf"({_NUMBER}) ?(?:điểm|đ)\b|\b(?:trừ|cộng|thưởng):? ({_NUMBER})"
-# A scoring table prints amounts in cells of their own, which `import` keeps in square brackets.
+# A scoring table prints amounts in cells of their own, which `import` keeps in square brackets: `[-2]`.
 _CELL = rf"\[[-+ ]*({_NUMBER})"
-_STATED = rf"{_AMOUNT}|({_NUMBER}) ?%|{_CELL}"
+_STATED = rf"{_AMOUNT}|({_NUMBER}) ?%|{_CELL}"  # an amount, a per cent or a cell
+# `cộng 2 điểm` (add 2 points)
 _SIGNED_AMOUNT = rf"\b(?:trừ|cộng|thưởng):? ({_NUMBER}) ?(?:điểm|đ)\b"
+# `50% số điểm` (50 % of the points)
 _SHARE_OF_POINTS = rf"({_NUMBER}) ?%[ *×x]*(?:của |tổng |số |mức )*điểm"
+# Also a number that may be points without saying so: `khá: 3` (fair: 3), `được 3` (gets 3).
 _ANY_AMOUNT = rf"{_AMOUNT}|{_CELL}|(?:[:=*×(]|\bx|\bđược)[-+ ]*({_NUMBER})(?! ?%)"
+# `trừ 2 điểm [-2]`: the cell repeats the amount in the words, which are the first group.
 _REPEATED_CELL = re.compile(rf"(({_NUMBER}) ?(?:điểm|đ)\b[^\n\[]{{0,200}})\[[-+ ]*\2(?: điểm)?\]")
 _AMOUNT_SETTINGS = ("each", "lose", "yes", "no", "first", "base", "most")
 # Settings that words leave out when they have their usual value: each 1 %, of 100 % of a plan.
 _IMPLIED = {"per": 1, "step": 1, "target": 100}
 # The words of a slot, by the setting of its rule that they state.
 _OF_A_SLOT = {
+    # `cộng thêm 0,5 điểm` (add 0.5 points)
     EACH: rf"\b(?:cộng|thưởng)(?: thêm)?:? ({_NUMBER}) ?(?:điểm|đ)\b",
+    # `vượt 5%` (5 % above)
     "per": rf"\b(?:vượt|mỗi|cứ)(?: thêm| chỉ tiêu)? ({_NUMBER}) ?%",
+    # `tối đa 2 điểm` (at most 2 points)
     "most": rf"\b(?:tối đa|không quá) ({_NUMBER}) ?(?:điểm|đ)\b",
 }
 # The next two patterns allow no other subject, since a paragraph may speak of many targets.
+# `không đạt chỉ tiêu thì tính theo tỷ lệ` (a miss is scored in proportion), `không đạt: 0 điểm` (a miss: 0 points)
 _PLAIN_MISS = (
     r"\b(?:không|chưa) (?:đạt|hoàn thành)"
     r"(?:[,:]? (?:chỉ tiêu|kế hoạch|được|giao|đăng ký|thì|tính|chấm|trừ|điểm|bằng|lấy|kết quả|thực hiện))*"
     r"[,:]? (?:theo t[ỷỉ] lệ|chia |(?:không (?:được |tính |có |chấm )+|0 )điểm(?! \w))"
 )
+# `vượt chỉ tiêu 5% thì cộng 1` (5 % above the target adds 1)
 _BONUS_FOR_EXCESS = (
     rf"(?:\bvượt(?: thêm| mức| chỉ tiêu| kế hoạch| mỗi)* {_NUMBER}|% vượt)"
     rf"[^.;\n]{{0,60}}?\b(?:cộng|thưởng)(?: thêm)? ({_NUMBER})"
 )
 # An exception may be worded in a way that no pattern knows. The formula for ceilings is none.
+# `riêng …` (as for), `trừ trường hợp …` (except where), `không cộng điểm` (no points are added)
 _EXCEPTION = (
     r"(?:\briêng\b|ngoại (?:lệ|trừ)|\btrừ (?:các|chỉ tiêu|trường hợp|mục)|[.;\n]\W{0,4}(?:đối )?với)"
     r"(?![^.;\n]{0,120}\bchia\b)|không (?:được |có |tính |điểm ){0,3}(?:cộng|thưởng)"
@@ -63,49 +80,69 @@ def has_printed_cells(wording: str) -> bool:
 
 
 def changed_figure(criterion: Criterion) -> Text | None:
-    """Return which figure of the printed words the rule has replaced with another, or None."""
+    """Return which figure of the words the rule has replaced with another, or None.
+
+    Each side must have a figure that the other lacks, as where the words take 2 points and the rule takes 1.
+    """
     words = f"{criterion.title.vi}\n{criterion.wording or ''}"
-    if criterion.slot is not None and criterion.slot.with_ is not None:
+    if criterion.slot is not None and criterion.slot.with_ is not None:  # a slot with its own rule
         return _changed_in_slot(words, with_default_settings(criterion.slot.with_), criterion)
-    amounts = Counter(amount for line in criterion.lines for amount in _amounts(line, criterion))
-    amounts.update(abs(cap) for _, cap in criterion.limits)
-    amounts.update(group.at_most for group in groups_of(criterion.items) if group.at_most)
-    thresholds = {figure for line in criterion.lines for figure in _thresholds(line)}
-    settings = {*amounts, *thresholds}
-    named = set(_figures(f"({_NUMBER})", words))
-    derived = {
+    rule_amounts = _all_amounts(criterion)
+    rule_thresholds = {figure for line in criterion.lines for figure in _thresholds(line)}
+    in_rule = {*rule_amounts, *rule_thresholds}
+    in_words = set(_figures(f"({_NUMBER})", words))
+    # `50% số điểm` (50 % of the points) may mean half of the standard points, or of any number in the words.
+    shares_by_amount = {
         share * points / 100: share
         for share in _figures(_SHARE_OF_POINTS, words)
-        for points in (*named, criterion.points)
+        for points in (*in_words, criterion.points)
     }
-    # Amounts are counted: the 1 of `lần 1` is none, and a 2 that one clause states does not cover another.
-    surplus = amounts - Counter(_figures(_ANY_AMOUNT, _REPEATED_CELL.sub(r"\1", words)))
-    unworded = {*surplus, *(thresholds - named)} - derived.keys() - {0}
-    unapplied = set(_figures(_STATED, words)) - settings - _constants(criterion.lines)
-    unapplied -= {share for points, share in derived.items() if points in settings}
-    unapplied -= {criterion.points, Fraction(0), Fraction(100)}
-    if unworded and unapplied:
-        return word("rule_review.figures_differ").filled(_listed(unapplied), _listed(unworded))
+
+    # Amounts are counted: the 1 of `lần 1` (first time) is none, and a 2 in one clause does not cover another.
+    word_amounts = Counter(_figures(_ANY_AMOUNT, _REPEATED_CELL.sub(r"\1", words)))
+    only_in_rule = {*(rule_amounts - word_amounts), *(rule_thresholds - in_words)}
+    only_in_rule -= {*shares_by_amount, 0}
+
+    only_in_words = set(_figures(_STATED, words)) - in_rule - _constants(criterion.lines)
+    only_in_words -= {share for amount, share in shares_by_amount.items() if amount in in_rule}
+    only_in_words -= {criterion.points, Fraction(0), Fraction(100)}
+    if only_in_rule and only_in_words:
+        return word("rule_review.figures_differ").filled(
+            _listed(only_in_words), _listed(only_in_rule)
+        )
     return None
 
 
+def _all_amounts(criterion: Criterion) -> Counter[Fraction]:
+    """Count the amounts of points in a criterion's lines, in its limits, and in the caps of its groups of lines."""
+    amounts = Counter(amount for line in criterion.lines for amount in _amounts(line, criterion))
+    amounts.update(abs(cap) for _, cap in criterion.limits)
+    amounts.update(group.at_most for group in groups_of(criterion.items) if group.at_most)
+    return amounts
+
+
 def contradicted_target(criterion: Criterion, covenant: Covenant) -> Text | None:
-    """Return what the words of a target plainly state of a miss or of the bonus, and its rule does otherwise."""
+    """Return what the words of a target plainly state of a miss or of the bonus, and its rule does otherwise.
+
+    Only an indicator is judged that is no ready criterion, and whose words make no exception.
+    """
     words = criterion.wording or ""
     lines = [line for line in criterion.lines if line.is_of_indicator]
     if not lines or criterion.ready is not None or re.search(_EXCEPTION, words, re.IGNORECASE):
         return None
-    award = lines[0]
+    award = lines[0]  # an indicator's first line gives its standard points
     if re.search(_PLAIN_MISS, words, re.IGNORECASE):
-        for below, rule in RULE_BY_BELOW.items():
-            if rule.startswith(f"{award.rule.id}@") and (difference := _changed_miss(words, below)):
+        for below, versioned_rule in RULE_BY_BELOW.items():  # such as `core.target_ratio@1`
+            is_applied = versioned_rule.startswith(f"{award.rule.id}@")
+            if is_applied and (difference := _changed_miss(words, below)):
                 return difference
-    stated = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
+    # The words may give a bonus in points, or in per cent of `điểm chuẩn` (the standard points).
+    bonuses = set(_figures(_BONUS_FOR_EXCESS + r" ?(?:điểm|đ)\b", words))
     for percent in _figures(_BONUS_FOR_EXCESS + r" ?% (?:số )?điểm chuẩn", words):
-        stated.add(percent * criterion.points / 100)
-    if not stated or has_bonus(criterion) or has_row_of_bonuses(covenant):
+        bonuses.add(percent * criterion.points / 100)
+    if not bonuses or has_bonus(criterion) or has_row_of_bonuses(covenant):
         return None
-    return word("rule_review.lacks_each").filled(_listed(stated))
+    return word("rule_review.lacks_each").filled(_listed(bonuses))
 
 
 def has_bonus(criterion: Criterion) -> bool:
@@ -122,22 +159,26 @@ def has_row_of_bonuses(covenant: Covenant) -> bool:
 
 
 def _changed_miss(words: str, below: str) -> Text | None:
-    misses = below_choices_in(words)
-    if not misses or below in (*misses, REGISTERED):
+    """Return how the *words* score a miss, if they do and the applied setting *below* is none of their ways."""
+    in_words = below_choices_in(words)
+    if not in_words or below in in_words or below == REGISTERED:
         return None
-    ways = (word(f"choices.slot.below.{way}") for way in (misses[0], below))
-    return word("rule_review.miss_differs").filled(*ways)
+    worded, applied = (word(f"choices.slot.below.{way}") for way in (in_words[0], below))
+    return word("rule_review.miss_differs").filled(worded, applied)
 
 
 def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) -> Text | None:
     """Return what the *words* of a slot state of a miss or of the bonus, and its *rule* does otherwise."""
     if difference := _changed_miss(words, rule["below"]):
         return difference
-    for name, pattern in _OF_A_SLOT.items():
+    for (
+        name,
+        pattern,
+    ) in _OF_A_SLOT.items():  # the bonus for `each` step, the step `per`, the `most`
         stated = set(_figures(pattern, words))
         applied = set(_figures(f"({_NUMBER})", rule.get(name, "")))
         totals = set()
-        if name == "most":
+        if name == "most":  # “at most 12 points” may be the standard points with the bonus
             applied |= {cap for _, cap in criterion.limits}
             totals = {criterion.points + cap for cap in applied}
         if rule.get(name) == REGISTERED or stated & (applied | totals):
@@ -145,6 +186,7 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
         stated -= {criterion.points, Fraction(100)}  # These speak of meeting the target.
         if stated and applied:
             return word("rule_review.figures_differ").filled(_listed(stated), _listed(applied))
+        # The rule lacks this setting. A step or a cap is missed only where there is a bonus.
         if stated and (name == EACH or EACH in rule):
             return word(f"rule_review.lacks_{name}").filled(_listed(stated))
     return None
@@ -153,25 +195,34 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
 def left_out_plan(criterion: Criterion, covenant: Covenant) -> Text | None:
     """Return where the wording compares with a plan or target that neither the rule nor its questions name."""
     lines = list(criterion.lines)
-    for line in lines:
-        is_entered = line.effect is Effect.AWARD and line.rule.id == "core.graded"
-        has_own_target = (
-            "target" in line.bound and line.settings.get("target") != _IMPLIED["target"]
-        )
-        if is_entered or has_own_target or not line.rule.id.startswith("core."):
-            return None
-    rates: list[str] = []
-    others: list[str] = []
+    if not lines or any(map(_may_apply_plan, lines)):
+        return None
+    # The titles and levels of the measures, apart for those in per cent.
+    of_rates: list[str] = []
+    of_others: list[str] = []
     for name in {name for line in lines for name in line.measures} & covenant.measures.keys():
         measure = covenant.measures[name]
-        titles = rates if measure.quantity.unit is Unit.PERCENT else others
-        titles += [measure.title.vi, *measure.quantity.names]
-    phrase = unused_plan_phrase(criterion.wording or "", rates, others) if lines else None
+        texts = [measure.title.vi, *measure.quantity.names]
+        if measure.quantity.unit is Unit.PERCENT:
+            of_rates += texts
+        else:
+            of_others += texts
+    phrase = unused_plan_phrase(criterion.wording or "", of_rates, of_others)
     return None if phrase is None else word("rule_review.plan_left_out").filled(phrase)
 
 
+def _may_apply_plan(line: Line) -> bool:
+    """Say whether a person enters a line's points, it has a target other than 100, or its rule is a sector's."""
+    is_entered = line.effect is Effect.AWARD and line.rule.id == "core.graded"
+    has_own_target = "target" in line.bound and line.settings.get("target") != _IMPLIED["target"]
+    return is_entered or has_own_target or not line.rule.id.startswith("core.")
+
+
 def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
-    """Return a question whose own words, which forms print, state an amount that its line does not have."""
+    """Return a question whose own words, which forms print, state an amount that its line does not have.
+
+    The question is a measure's title or level, such as `Nộp chậm trừ 2 điểm` (late: less 2) for a line that takes 1.
+    """
     for line in criterion.lines:
         settings = {*_amounts(line, criterion), *_thresholds(line)}
         for name in line.measures:
@@ -187,14 +238,14 @@ def outdated_question(criterion: Criterion, covenant: Covenant) -> Text | None:
 
 
 def _amounts(line: Line, criterion: Criterion) -> Iterator[Fraction]:
-    """Yield the points of a line that its words would name."""
+    """Yield the points of a line that its words would name: its cap, its own points, and those in its settings."""
     if line.at_most is not None:
         yield line.at_most
     if line.points not in (criterion.points, NO_MAXIMUM):
         yield line.points
+    if line.effect is Effect.VETO:  # its settings are no points
+        return
     for name, value in line.bound.items():
-        if line.effect is Effect.VETO:
-            return
         if isinstance(value, Table):
             yield from (abs(row.points) for row in value.rows)
             yield abs(value.otherwise or Fraction(0))
@@ -204,9 +255,10 @@ def _amounts(line: Line, criterion: Criterion) -> Iterator[Fraction]:
 
 def _thresholds(line: Line) -> Iterator[Fraction]:
     """Yield the other figures of a line that its words would name: limits, targets and steps."""
-    if line.rule.id == "core.graded":
+    if line.rule.id == "core.graded":  # a person enters the points
         return
     units = {source.quantity.unit for source in line.sources.values()}
+    # In a table of levels, of yes and no, or of dates, the limits are no numbers that words would name.
     has_limits = units.isdisjoint({Unit.LEVEL, Unit.YES_NO, Unit.DATE})
     for name, value in line.bound.items():
         if isinstance(value, Table) and has_limits:
@@ -218,13 +270,13 @@ def _thresholds(line: Line) -> Iterator[Fraction]:
 
 
 def _constants(lines: Iterable[Line]) -> set[Fraction]:
-    """Return the figures that rules hold in their own code."""
+    """Return the figures that the rules of sectors hold in their own code, and not as settings."""
     formulas = [line.formula for line in lines if not line.rule.id.startswith("core.")]
     return {abs(node.value) for node in arrange(formulas) if isinstance(node, Constant)}
 
 
 def _figures(pattern: str, text: str) -> list[Fraction]:
-    """Return the numbers that the groups of *pattern* find; `1.000` gives both of its readings."""
+    """Return the numbers that the groups of *pattern* find; `1.000` gives both of its readings, 1 and 1,000."""
     figures = []
     for match in re.finditer(pattern, text, re.IGNORECASE):
         number = next(group for group in match.groups() if group).replace(",", ".")

@@ -1,4 +1,7 @@
-"""Short hashes of a criterion's words and of its rule, which tell later whether either was changed."""
+"""Short hashes of a criterion's words and of its rule, which tell later whether either was changed.
+
+Its *words* are its title and wording. Stored files hold these hashes, so nothing here may give another result.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,8 @@ _RULE_KEYS = (
     "points", "rule", "with", "from", "round_to", "lines", "combine", "graded", "like", "use", "registered",
     "indicator", "limits", "not_applicable",
 )  # fmt: skip
-_NAMING_KEYS = ("id", "title", "source", "note")
+_NAMING_KEYS = ("id", "title", "source", "note")  # within a rule, they change no points
+# `0.50` in `< 0.50`, but no part of an id such as `1.2.3`.
 _NUMBER = re.compile(r"(?<![\w.])\d{1,20}(?:\.\d{1,20})?(?![\w.])")
 _DIGITS = 6
 
@@ -51,7 +55,13 @@ def has_same_rule(first: str, second: str) -> bool:
 
 
 def _canonical(value: object) -> object:
-    """Return *value* without the differences between YAML, a workbook and Python values."""
+    """Return *value* without the differences between YAML, a workbook and Python values.
+
+    Numbers become fractions in text. Spaces, empty entries and the keys that only name something are dropped.
+
+    >>> _canonical({"title": "Late", "table": {">= 89.50": 5}, "limits": {}})
+    {'table': {'>=179/2': '5'}}
+    """
     if isinstance(value, Mapping):
         return {
             _canonical(key): _canonical(inner)

@@ -1,4 +1,10 @@
-"""The state of each criterion's review, and the warnings that follow from it."""
+"""Decide the state of each criterion's review, and give the warnings that follow from it.
+
+A criterion's *words* are its title and wording, which papers print; its *rule* is its lines, which score. The two
+should agree. A *fingerprint* is a hash of both. As it is *written* in the file, a criterion may have a `review` with
+the fingerprints at which it was `read` by the import and `confirmed` by a person, and a reason why it is still `open`.
+A difference between words and rule is a *guess* if a person's confirmation ends it.
+"""
 
 from __future__ import annotations
 
@@ -50,26 +56,24 @@ class Verdict:
 def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Covenant) -> Verdict:
     """Return the verdict on a compiled criterion, whose values in the file are *written*."""
     review = written.get("review") or {}
-    now = fingerprint(written)
-    is_confirmed = review.get("confirmed") == now
-    earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
+    current = fingerprint(written)
+    is_confirmed = review.get("confirmed") == current
+    is_as_imported = review.get("read") == current
     doubt = _text(review.get("open"))
     difference = None
-    if review.get("read") != now:
+    if not is_as_imported:  # an import made its rule from these very words
         difference, is_proved = _difference(criterion, covenant, is_confirmed=is_confirmed)
+        earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
         if earlier and not (difference or is_proved or is_confirmed):
-            if _has_words(criterion) and any(has_same_words(one, now) for one in earlier):
+            # It was changed since its review, and no comparison tells whether words and rule still agree.
+            if _has_words(criterion) and any(has_same_words(old, current) for old in earlier):
                 difference = word("rule_review.rule_changed")
             else:
                 doubt = doubt or word("rule_review.changed")
-    # Earlier releases imported such rules as read. A confirmation does not make it right to pay for
-    # the size of a bare figure, and a rule that a person wrote is doubted only for that.
-    rules = {line.rule.id for line in criterion.lines}
-    is_unseen = not (is_confirmed or doubt) and (
-        review.get("read") == now or not rules.isdisjoint(PAYING_BY_SIZE)
-    )
-    if is_unseen or "core.percentage" in rules:
+    is_unreviewed = not (is_confirmed or doubt)
+    if _may_leave_out_plan(criterion, is_as_imported=is_as_imported, is_unreviewed=is_unreviewed):
         difference = left_out_plan(criterion, covenant) or difference
+
     if is_confirmed:
         return Verdict(State.CONFIRMED, difference)
     if difference or doubt:
@@ -79,6 +83,18 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
     return Verdict(State.ENTERED if is_entered else State.READ)
 
 
+def _may_leave_out_plan(criterion: Criterion, *, is_as_imported: bool, is_unreviewed: bool) -> bool:
+    """Say whether to check for a plan that the words compare with, and the rule does not.
+
+    Earlier releases imported such rules as read. A rule that a person wrote is doubted only if it pays for the size
+    of a bare figure. A criterion *is_unreviewed* if it is neither confirmed nor open already.
+    """
+    rules = {line.rule.id for line in criterion.lines}
+    if "core.percentage" in rules:  # no confirmation makes it right to pay for a bare figure
+        return True
+    return is_unreviewed and (is_as_imported or not rules.isdisjoint(PAYING_BY_SIZE))
+
+
 def _has_words(criterion: Criterion) -> bool:
     return bool(criterion.wording) or has_rule_in_title(criterion)
 
@@ -86,7 +102,10 @@ def _has_words(criterion: Criterion) -> bool:
 def _difference(
     criterion: Criterion, covenant: Covenant, *, is_confirmed: bool
 ) -> tuple[Text | None, bool]:
-    """Return how the words differ from the rule, if they do, and whether they are proved to agree."""
+    """Return how the words differ from the rule, if they do, and whether they are proved to agree.
+
+    First the points of both are compared. Where that does not decide, only their numbers are.
+    """
     comparison = None
     if criterion.wording:
         from covenant_rules.office.rule_review.agreement import compare_with_words  # noqa: PLC0415  (the grammar is slow to import)
@@ -94,11 +113,15 @@ def _difference(
         comparison = compare_with_words(criterion, covenant)
     if comparison is not None and comparison.difference is None and comparison.is_complete:
         return outdated_question(criterion, covenant), True
-    is_whole = not (has_rule_in_title(criterion) or has_printed_cells(criterion.wording or ""))
-    # Only where the words leave a choice does a person's confirmation outweigh our reading of them.
-    counts = comparison is not None and is_whole and (comparison.is_certain or not is_confirmed)
-    if comparison is not None and comparison.difference is not None and counts:
-        return comparison.difference, False
+    if comparison is not None and comparison.difference is not None:
+        # The comparison has read neither the title nor the cells of a table, which may hold more of the rule.
+        has_unread_parts = has_rule_in_title(criterion) or has_printed_cells(
+            criterion.wording or ""
+        )
+        # Only where the words leave a choice does a person's confirmation outweigh our reading of them.
+        is_outweighed = is_confirmed and not comparison.is_certain
+        if not (has_unread_parts or is_outweighed):
+            return comparison.difference, False
     guess = None
     if not is_confirmed:
         guess = changed_figure(criterion) or contradicted_target(criterion, covenant)
@@ -126,7 +149,7 @@ def words_differ_warning(
         "reason": reason,
         "fingerprint": to_confirm,
     }
-    if is_guess and span.sheet is not None:
+    if is_guess and span.sheet is not None:  # the covenant is a workbook
         values[OWN_HELP] = word("rule_review.confirm_in_cells")
     elif is_guess:
         values[OWN_HELP] = word("rule_review.confirm_in_values").filled(to_confirm)
@@ -143,36 +166,45 @@ def _text(value: str | Mapping[str, str] | None) -> Text | None:
 
 def review_rules(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
     """Warn of words that differ from their rule and of open rows; return *covenant* with a caution on each."""
-    reviewed = {}
+    replacements = {}  # by id; of the three kinds below, the last that applies stays
     open_rows: dict[str, PathKey] = {}
     places = problems.places
     for criterion in covenant.criteria:
         path = places.nodes[criterion.id]
-        is_reviewed = (*path, "review") in places.values
-        if not (is_reviewed or _has_words(criterion)):
+        has_review = (*path, "review") in places.values
+        if not (has_review or _has_words(criterion)):
             continue
         written = _written_at(document, path)
         verdict = verdict_on(criterion, written, covenant)
         if _is_read_whole(criterion, written):
-            reviewed[criterion.id] = evolve(criterion, is_read_whole=True)
-        if verdict.state is State.OPEN and is_reviewed:
+            replacements[criterion.id] = evolve(criterion, is_read_whole=True)
+        if verdict.state is State.OPEN and has_review:
             open_rows[criterion.id] = (*path, "review")
-            reviewed[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
+            replacements[criterion.id] = evolve(criterion, caution=word("rule_review.caution_open"))
         if verdict.difference is not None:
             span = places.of(places.part(path, "wording", "title"))
-            lasting = verdict_on(criterion, _confirmed(written), covenant).difference
-            is_guess = verdict.difference != lasting
+            after_confirmation = verdict_on(criterion, _confirmed(written), covenant).difference
+            is_guess = verdict.difference != after_confirmation
             problems.found.append(
                 words_differ_warning(
                     span, criterion.id, fingerprint(written), verdict.difference, is_guess=is_guess
                 )
             )
-            reviewed[criterion.id] = evolve(criterion, caution=word("rule_review.caution_differs"))
+            replacements[criterion.id] = evolve(
+                criterion, caution=word("rule_review.caution_differs")
+            )
     if open_rows:
-        named = ", ".join([*open_rows][:MAX_NAMED]) + (", …" if len(open_rows) > MAX_NAMED else "")
-        first = next(iter(open_rows.values()))
-        problems.add(TO_BE_CONFIRMED, first, count=len(open_rows), criteria=named)
-    return _with_criteria(covenant, reviewed) if reviewed else covenant
+        _warn_of_open_rows(open_rows, problems)
+    return _with_criteria(covenant, replacements) if replacements else covenant
+
+
+def _warn_of_open_rows(paths_by_id: Mapping[str, PathKey], problems: Problems) -> None:
+    """Add one warning for all criteria that are to be confirmed, at the first of them."""
+    ids = list(paths_by_id)
+    listed = ", ".join(ids[:MAX_NAMED])
+    if len(ids) > MAX_NAMED:
+        listed += ", …"
+    problems.add(TO_BE_CONFIRMED, paths_by_id[ids[0]], count=len(ids), criteria=listed)
 
 
 def _confirmed(written: Mapping[str, Any]) -> dict[str, Any]:
@@ -186,6 +218,7 @@ def _is_read_whole(criterion: Criterion, written: Mapping[str, Any]) -> bool:
     review = written.get("review") or {}
     if review.get("open") or review.get("read") != fingerprint(written):
         return False
+    # `core.full` asks nothing, and with `core.graded` a person enters the points.
     rules = {line.rule.id for line in criterion.lines} - {"core.full"}
     return (
         bool(rules)
@@ -201,9 +234,9 @@ def _written_at(document: Document, path: PathKey) -> dict[str, Any]:
     return dict(python_values(value))
 
 
-def _with_criteria(covenant: Covenant, reviewed: Mapping[str, Criterion]) -> Covenant:
-    contents = tuple(
-        evolve(content, criteria=tuple(reviewed.get(one.id, one) for one in content.criteria))
-        for content in covenant.contents
-    )
-    return evolve(covenant, contents=contents)
+def _with_criteria(covenant: Covenant, replacements: Mapping[str, Criterion]) -> Covenant:
+    contents = []
+    for content in covenant.contents:
+        criteria = (replacements.get(criterion.id, criterion) for criterion in content.criteria)
+        contents.append(evolve(content, criteria=tuple(criteria)))
+    return evolve(covenant, contents=tuple(contents))
