@@ -329,7 +329,7 @@ class _Spreader:
         """Return a shared rule as *criterion* is to store it, or None if it cannot be read.
 
         A shared row may show a bonus as a per cent of the standard points, which `sheet` only inferred from its
-        members' points. That stays in points until a person states or accepts it, and always in an older workbook.
+        members. That stays in points until a person states or accepts it, and always in an older workbook.
         """
         points = standard_points(criterion)
         settings = criterion.get("with")

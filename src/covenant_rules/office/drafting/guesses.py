@@ -107,6 +107,7 @@ def entered_instead(guess: Writer, statements: Sequence[Statement]) -> dict[Stat
 
 
 def _as_entered(clause: Clause, guess: Writer) -> Clause:
+    """Return a bonus or penalty without its rule: a person enters up to the most that its words may mean."""
     return evolve(
         clause,
         is_entered=True,

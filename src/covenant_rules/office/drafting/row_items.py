@@ -203,7 +203,7 @@ def _bears_on_points(text: str, header: str, points: Fraction | None) -> bool:
     """Say whether *text*, under a *header* without accents, may change how a row of these *points* is scored."""
     statements = parse_rule_text(text, points or Fraction())
     is_evidence = re.search(_EVIDENCE, header)
-    if is_evidence:  # a list of documents has many numbers; only `2 điểm` (2 points) is an amount
+    if is_evidence:  # there only an exemption counts, or an amount such as `2 điểm` (2 points)
         statements = [
             statement
             for statement in statements

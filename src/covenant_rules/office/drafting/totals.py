@@ -108,7 +108,7 @@ def _bound_rates(heading: Item) -> None:
 def _is_rate(row: Item) -> bool:
     """Say whether all that a row prints is points for each case, without a plus or minus, as `2 điểm/lần`."""
     figure, slash, unit = row.unread_points.partition("/")
-    printed = match_points(figure + slash + unit[:2])  # the words after the slash may be long
+    printed = match_points(figure + slash + unit[:2])
     is_plain_rate = bool(printed and printed["each"] and not printed["sign"])
     return is_plain_rate and not (row.sign or row.points)
 

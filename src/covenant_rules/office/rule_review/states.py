@@ -61,7 +61,8 @@ def verdict_on(criterion: Criterion, written: Mapping[str, Any], covenant: Coven
     is_as_imported = review.get("read") == current
     doubt = _text(review.get("open"))
     difference = None
-    if not is_as_imported:  # an import made its rule from these very words
+    # A rule that the import made from these very words needs no comparison with them.
+    if not is_as_imported:
         difference, is_proved = _difference(criterion, covenant, is_confirmed=is_confirmed)
         earlier = [review[key] for key in ("read", "confirmed") if review.get(key)]
         if earlier and not (difference or is_proved or is_confirmed):
