@@ -73,7 +73,7 @@ def _award_id(name: str, policy: Mapping[str, Any]) -> str | None:
     titles = names_of([*policy.get("classes", ()), *policy.get("awards", ()), *elections])
     ids = titles.matches(name)
     if not ids:
-        # An office may have any term: `Khối trưởng` (head of the bloc) finds `Khối trưởng năm 2027`.
+        # An office may have any term: `Trưởng khối` (head of the bloc) finds `Trưởng khối năm 2027`.
         offices = {key: without_term(title) for key, title in names_of(elections).titles.items()}
         ids = UnitNames(offices).matches(without_term(Text.same(name)).vi)
     return ids[0] if len(ids) == 1 else None

@@ -37,8 +37,8 @@ def _period_id(name: str, covenant: Mapping[str, Any]) -> str:
 def _spelt_as(name: str, known: Iterable[Any]) -> str:
     """Return *name* as *known* spells it, in another case or as an id; unchanged unless exactly one fits.
 
-    >>> _spelt_as("Khối trưởng", ["khoi-truong", "khoi-pho"])
-    'khoi-truong'
+    >>> _spelt_as("Trưởng khối", ["truong-khoi", "thanh-vien"])
+    'truong-khoi'
     """
     alike = [
         str(other) for other in known if str(other).casefold() in (name.casefold(), id_of(name))
