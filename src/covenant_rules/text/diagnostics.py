@@ -1,31 +1,94 @@
-"""Diagnostics: what is wrong, where it stands and how to mend it; and the errors that carry them."""
+"""Diagnostics: what is wrong, where, and how to fix it; and the exceptions that carry them.
+
+A diagnostic has a `code`, whose message and help stand in the catalogue as templates. Its `values` fill their
+placeholders, and its `span` is its location.
+
+The classes are defined here, because stored pickles name this module. It also exports the functions beside it that
+look up, sort and print diagnostics.
+"""
 
 from __future__ import annotations
 
-import errno
-import unicodedata
-from bisect import bisect
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from enum import StrEnum
 from fractions import Fraction
-from functools import cache
 from pathlib import PurePath
 from typing import Any, Self
 
 from attrs import field, frozen
 
+from covenant_rules.text.diagnostic_order import in_file_order, without_repeats
+from covenant_rules.text.display import LONGEST_LIST, sanitised, truncated, truncated_list
+from covenant_rules.text.excerpts import row_label
 from covenant_rules.text.frozen import FrozenDict
-from covenant_rules.text.language import (
-    CATALOGUE,
-    Language,
-    Text,
-    exact_text,
-    key_for_count,
-    say,
-    word,
+from covenant_rules.text.language import Language, Text, exact_text, word
+from covenant_rules.text.message_templates import Template, catalogue, template_of
+from covenant_rules.text.rendering import (
+    MAX_PROBLEMS,
+    MOST_ALIKE,
+    MOST_LINES,
+    MOST_PLACES,
+    is_remark,
+    render,
+    render_diagnostics,
+    render_remark,
 )
+from covenant_rules.text.suggestions import LONGEST_NAME, MOST_COMPARED, MOST_NEAR, did_you_mean
+from covenant_rules.text.system_errors import system_reason
+
+__all__ = [
+    "AFFECTED",
+    "LONGEST_LIST",
+    "LONGEST_NAME",
+    "MAX_PROBLEMS",
+    "MOST_ALIKE",
+    "MOST_COMPARED",
+    "MOST_LINES",
+    "MOST_NEAR",
+    "MOST_PLACES",
+    "OWN_HELP",
+    "CovenantError",
+    "Diagnostic",
+    "Findings",
+    "FormulaError",
+    "InferenceError",
+    "MissingPackageError",
+    "NumberError",
+    "PluginError",
+    "ReportError",
+    "RuleError",
+    "Severity",
+    "Sheet",
+    "Span",
+    "SpecError",
+    "Template",
+    "TooManyError",
+    "UnknownRuleError",
+    "UnknownUnitError",
+    "catalogue",
+    "column_letters",
+    "diagnostic",
+    "did_you_mean",
+    "errors_among",
+    "importing_extra",
+    "in_file_order",
+    "install_extra_advice",
+    "is_remark",
+    "render",
+    "render_diagnostics",
+    "render_remark",
+    "system_reason",
+    "template_of",
+    "truncated_list",
+    "unknown_name_diagnostic",
+    "without_repeats",
+]
+
+# Two keys among the `values` of a diagnostic that fill no placeholder.
+OWN_HELP = "own_help"  # replaces the help of its code, where that would mislead
+AFFECTED = "affected"  # marks advice on a rule that has cost a unit something
+_TOO_MANY_ERRORS = "E115"
 
 
 class Severity(StrEnum):
@@ -72,7 +135,8 @@ class Span:
     @property
     def noted(self) -> str:
         """The place as a reader looks it up: the file's own name and the line, cell or path."""
-        inner = self.line if self.sheet is None and self.path is None else self.within
+        is_text_file = self.sheet is None and self.path is None
+        inner = self.line if is_text_file else self.within
         return f"{PurePath(self.file).name}:{inner}"
 
     def __str__(self) -> str:
@@ -91,51 +155,6 @@ def column_letters(column: int) -> str:
         column, rest = divmod(column - 1, 26)
         letters = chr(ord("A") + rest) + letters
     return letters
-
-
-@frozen
-class Template:
-    """What the catalogue says of one code: its message and its remedy, as templates.
-
-    For those who write into a workbook the remedy may be another one, *in_cells*; for a program's dicts and
-    objects, *in_values*. Every warning states *affects_results*; an error always does affect them.
-    A *detailed* message is used where a diagnostic has all its values, which one in an old pickle has not.
-    """
-
-    message: Text
-    help: Text
-    in_cells: Text | None = None
-    in_values: Text | None = None
-    affects_results: bool = True
-    detailed: Text | None = None
-
-
-@cache
-def catalogue() -> Mapping[str, Template]:
-    """Return every code of `catalogue/messages` with its templates."""
-    import tomllib  # noqa: PLC0415  (nobody asks for words where nothing is wrong)
-
-    templates = {}
-    for topic in CATALOGUE.joinpath("messages").glob("*.toml"):
-        for code, entry in tomllib.loads(topic.read_text(encoding="utf-8")).items():
-            templates[code] = _template(entry)
-    return FrozenDict(dict(sorted(templates.items())))
-
-
-def _template(entry: Mapping[str, Any]) -> Template:
-    return Template(
-        message=Text(vi=entry["vi"], en=entry["en"]),
-        help=Text(**entry["help"]),
-        in_cells=Text(**entry["in_cells"]) if "in_cells" in entry else None,
-        in_values=Text(**entry["in_values"]) if "in_values" in entry else None,
-        affects_results=entry.get("affects_results", True),
-        detailed=Text(**entry["detailed"]) if "detailed" in entry else None,
-    )
-
-
-def template_of(code: str) -> Template:
-    """Return the templates of *code*."""
-    return catalogue()[code]
 
 
 @frozen
@@ -168,10 +187,12 @@ class Diagnostic:
 
     def __str__(self) -> str:
         """Return the location, the code and the English message on one line."""
-        place = (
-            f"{_shown(str(self.span).removesuffix(':') + _whose(self.span))}: " if self.span else ""
-        )
-        return f"{place}{self.code}: {self.message('en')}"
+        text = f"{self.code}: {self.message('en')}"
+        if self.span is None:
+            return text
+        # With an empty path, the location ends in a colon already.
+        location = str(self.span).removesuffix(":") + row_label(self.span)
+        return f"{sanitised(location)}: {text}"
 
     @property
     def severity(self) -> Severity:
@@ -196,6 +217,7 @@ class Diagnostic:
         """Return what is wrong, in *language*."""
         template = template_of(self.code)
         if template.detailed is not None:
+            # A diagnostic from an old pickle lacks some values of the detailed message.
             with suppress(KeyError):
                 return self._filled(template.detailed, language)
         return self._filled(template.message, language)
@@ -203,44 +225,54 @@ class Diagnostic:
     def help(self, language: Language) -> str:
         """Return how to fix it, in *language*; a similar name is suggested where one was found."""
         template = template_of(self.code)
+        # A code may have another help for a cell of a workbook, and for a value that a program gave.
         in_cells = template.in_cells if self.span and self.span.sheet else None
         in_values = template.in_values if self.span and self.span.path is not None else None
         text = self._filled(in_cells or in_values or template.help, language)
         if OWN_HELP in self.values:
-            text = _shown(self.values[OWN_HELP].in_(language))
+            text = sanitised(self.values[OWN_HELP].in_(language))
         if self.suggestion is None:
             return text
-        near = Text(vi="có phải là `{}`?", en="did you mean `{}`?").in_(language)
-        return f"{near.format(_shown(self.suggestion))} {text}"
+        question = Text(vi="có phải là `{}`?", en="did you mean `{}`?").in_(language)
+        return f"{question.format(sanitised(self.suggestion))} {text}"
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as plain data for programs: in both languages, with its place where it has one."""
-        span = self.span
-        by_path = span is not None and span.path is not None
-        place = {name: getattr(span, name, None) for name in ("file", "line", "column", "length")}
-        return {
+        data: dict[str, Any] = {
             "code": self.code,
             "severity": str(self.severity),
-            **{
-                name: {"vi": told("vi"), "en": told("en")}
-                for name, told in (("message", self.message), ("help", self.help))
-            },
-            **(place | dict.fromkeys(["line", "column", "length"]) if by_path else place),
-            **({} if span is None or span.sheet is None else {"cell": span.within}),
-            **({} if span is None or span.path is None else {"path": span.path}),
+            "message": {"vi": self.message("vi"), "en": self.message("en")},
+            "help": {"vi": self.help("vi"), "en": self.help("en")},
+            "file": None,
+            "line": None,
+            "column": None,
+            "length": None,
         }
+        span = self.span
+        if span is None:
+            return data
+        data["file"] = span.file
+        if span.sheet is not None:
+            data["cell"] = span.within
+        if span.path is None:
+            data.update(line=span.line, column=span.column, length=span.length)
+        else:  # a value that a program gave has no line
+            data["path"] = span.path
+        return data
 
     def _filled(self, template: Text, language: Language) -> str:
-        # what a file, a plugin or a record says may not steer a terminal
-        words = {name: _shown(_short(value.in_(language))) for name, value in self.values.items()}
+        """Return *template* with the diagnostic's values in its placeholders."""
+        # Values come from a file, a plugin or a record, and must not steer a terminal.
+        values = {
+            name: sanitised(truncated(value.in_(language))) for name, value in self.values.items()
+        }
         text = template.in_(language)
-        if (
-            "{install}" in text
-        ):  # it depends on the computer where it is read, so it is never stored
-            words["install"] = _shown(_how_to_install(words["sector"]).in_(language))
+        # These two depend on the computer where the message is read, so they are never stored.
+        if "{install}" in text:
+            values["install"] = sanitised(_how_to_install(values["sector"]).in_(language))
         if "{absent}" in text:
-            words["absent"] = _why_absent(words["sector"]).in_(language)
-        return text.format_map(words)
+            values["absent"] = _why_absent(values["sector"]).in_(language)
+        return text.format_map(values)
 
 
 def _why_absent(sector: str) -> Text:
@@ -255,20 +287,6 @@ def _how_to_install(sector: str) -> Text:
     return install_advice(sector)
 
 
-def _short(text: str) -> str:
-    return text if len(text) <= LONGEST_LIST else text[:LONGEST_LIST] + "…"
-
-
-def truncated_list(items: Sequence[Text], separator: str, more: Text, room: int) -> Text:
-    """Return as many whole *items* as fit into *room* characters, at least one; *more* counts the rest."""
-    text = Text.joined(separator, items)
-    for count in reversed(range(1, min(len(items), max(room, 2)))):
-        if max(len(text.vi), len(text.en)) <= room:
-            break
-        text = Text.joined(separator, [*items[:count], more.filled(len(items) - count)])
-    return text
-
-
 def diagnostic(
     code: str,
     span: Span | None = None,
@@ -278,25 +296,20 @@ def diagnostic(
     **values: object,
 ) -> Diagnostic:
     """Return a diagnostic of *code*; *values* fill its templates, texts in their language, numbers exactly."""
-    worded = {name: _worded(value) for name, value in values.items()}
-    return Diagnostic(code, span, FrozenDict(worded), related, suggestion)
+    texts = {name: _as_text(value) for name, value in values.items()}
+    return Diagnostic(code, span, FrozenDict(texts), related, suggestion)
 
 
-def _worded(value: object) -> Text:
+def _as_text(value: object) -> Text:
     if isinstance(value, Text):
         return value
     return Text.same(exact_text(value) if isinstance(value, Fraction) else str(value))
 
 
-OWN_HELP = "own_help"  # among the values of a diagnostic that the help of its code would mislead
-AFFECTED = "affected"  # among the values of advice on a rule that has cost a unit something
-MAX_PROBLEMS = 100  # errors at once; more are read by nobody, and take long
-
-
 class Findings(list[Diagnostic]):
-    """What was found in the files of a bloc-year: the one list that every reader adds to.
+    """The diagnostics of a bloc-year's files: the one list that every reader adds to.
 
-    It ends the reading: the error after `MAX_PROBLEMS` says so at its place, and is raised with all of them.
+    It stops the reading after `MAX_PROBLEMS` errors, by raising all that it holds.
     """
 
     def __init__(self, found: Iterable[Diagnostic] = ()) -> None:
@@ -308,20 +321,20 @@ class Findings(list[Diagnostic]):
         """Add one diagnostic.
 
         Raises:
-            TooManyError: it is an error too many; whoever adds another one afterwards is told the same.
+            TooManyError: it is an error beyond the limit. The first such is replaced by one that names the limit.
         """
         if found.severity is Severity.ERROR:
             self.errors += 1
             if self.errors == MAX_PROBLEMS + 1:
-                super().append(diagnostic("E115", found.span, limit=MAX_PROBLEMS))
+                super().append(diagnostic(_TOO_MANY_ERRORS, found.span, limit=MAX_PROBLEMS))
             if self.errors > MAX_PROBLEMS:
                 raise TooManyError(self)
         super().append(found)
 
     def extend(self, found: Iterable[Diagnostic]) -> None:
         """Add diagnostics, as `append` does."""
-        for one in found:
-            self.append(one)
+        for problem in found:
+            self.append(problem)
 
     def __iadd__(self, found: Iterable[Diagnostic]) -> Self:  # type: ignore[override,misc]
         """Add diagnostics, as `append` does."""
@@ -329,300 +342,22 @@ class Findings(list[Diagnostic]):
         return self
 
 
-LONGEST_NAME, LONGEST_LIST = 80, 400  # characters of what is shown
-MOST_COMPARED, MOST_NEAR = 200, 25  # names; the latter on each side
-
-
-def did_you_mean(name: str, known: Iterable[str]) -> str | None:
-    """Return the known name that is nearest to *name*, or None when none is near.
-
-    Comparing takes long: of many names only the neighbours in the order of letters are looked at.
-    """
-    import difflib  # noqa: PLC0415  (only where a name is wrong)
-
-    if len(name) > LONGEST_NAME:
-        return None
-    names = sorted(known)
-    if len(names) > MOST_COMPARED:
-        at = bisect(names, name)
-        names = names[max(0, at - MOST_NEAR) : at + MOST_NEAR]
-    near = difflib.get_close_matches(name, names, n=1)
-    return near[0] if near else None
-
-
 def unknown_name_diagnostic(code: str, span: Span | None, **values: Any) -> Diagnostic:
-    """Return the diagnostic of a name that is not on a list, with the nearest one that is.
+    """Return the diagnostic of a name that is not on a list, suggesting the nearest one that is.
 
-    Args:
-        code: whose message speaks of the name and the list.
-        span: where the name stands.
-        values: the name first, then the list; others may follow.
+    The order of *values* matters: first the unknown name, then the known ones, as in `period="t13", periods=ids`.
+    Others may follow.
     """
-    (wrong, name), (listed, known), *_ = values.items()
+    (name_keyword, name), (list_keyword, known), *_ = values.items()
     names = list(map(str, known))
-    values |= {wrong: name[:LONGEST_NAME], listed: ", ".join(names)[:LONGEST_LIST] or "—"}
+    values[name_keyword] = name[:LONGEST_NAME]
+    values[list_keyword] = ", ".join(names)[:LONGEST_LIST] or "—"
     return diagnostic(code, span, suggestion=did_you_mean(name, names), **values)
 
 
 def errors_among(found: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
     """Return the diagnostics that are errors, and not warnings."""
     return tuple(problem for problem in found if problem.severity is Severity.ERROR)
-
-
-def in_file_order(diagnostics: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
-    """Return *diagnostics* without repetitions: by file, sheet, line and column, unplaced ones last."""
-    unique = {(d.code, d.span, tuple(sorted(d.values.items()))): d for d in diagnostics}.values()
-    nowhere = Span("\uffff", 0, 0)
-
-    def place(found: Diagnostic) -> tuple[str, int, int, int, int, str]:
-        span = found.span or nowhere
-        sheet = span.sheet.number if span.sheet else 0
-        return span.file, sheet, span.line, span.column, span.length, found.code
-
-    return tuple(_once_per_missing_sector(sorted(unique, key=place)))
-
-
-def _once_per_missing_sector(diagnostics: list[Diagnostic]) -> Iterator[Diagnostic]:
-    """Keep one use of a missing or unusable sector in each folder: one fix serves all of them."""
-    # Only E205 knows that the plugin is installed, and why it did not load.
-    unusable = {problem.values.get("sector") for problem in diagnostics if problem.code == "E205"}
-    reported: set[tuple[PurePath, Text]] = set()
-    for problem in diagnostics:
-        if problem.code == "E408" and any(_folder(problem) == folder for folder, _ in reported):
-            continue  # a target for a line that was lost with its rule
-        if problem.code in ("E205", "E207", "E208") and "sector" in problem.values:
-            sector = problem.values["sector"]
-            folder = _folder(problem)
-            if (folder, sector) in reported or (sector in unusable and problem.code != "E205"):
-                continue
-            reported.add((folder, sector))
-        yield problem
-
-
-def _folder(problem: Diagnostic) -> PurePath:
-    return PurePath(_file(problem)).parent
-
-
-def _file(problem: Diagnostic) -> str:
-    return problem.span.file if problem.span else ""
-
-
-def render(found: Diagnostic, language: Language) -> str:
-    """Return *found* as text, the faulty place underlined."""
-    severity = {
-        Severity.ERROR: Text(vi="lỗi", en="error"),
-        Severity.WARNING: Text(vi="cảnh báo", en="warning"),
-    }[found.severity].in_(language)
-    lines = [f"{severity}[{found.code}]: {found.message(language)}"]
-    places = [found.span] if found.span else []
-    for number, span in enumerate([*places, *found.related]):
-        lines += _excerpt(span, arrow="-->" if number == 0 else ":::")
-    lines.append(f"   = {Text(vi='cách sửa', en='help').in_(language)}: {found.help(language)}")
-    return "\n".join(lines)
-
-
-# These describe a year that may well be correct, so commands do not count them as warnings.
-_REMARKS = ("W315", "W316", "W420")
-
-
-def is_remark(problem: Diagnostic) -> bool:
-    """Say whether *problem* only describes the year, and asks for no correction."""
-    return problem.code in _REMARKS
-
-
-def render_remark(remark: Diagnostic, language: Language) -> str:
-    """Return a remark as one line, with its file but without a code or help."""
-    return say("commands.remark", language, _shown(_file(remark)), remark.message(language))
-
-
-_MISSING_TARGET = "W410"
-MOST_ALIKE = 3  # of one kind in full; what reads the same as another one never is
-# One inserted row or new heading brings several of these.
-_OF_ONE_EDIT = (_MISSING_TARGET, "W981", "W983")
-MOST_LINES, MOST_PLACES = 20, 5  # of the others
-
-
-def render_diagnostics(found: Iterable[Diagnostic], language: Language) -> Iterator[str]:
-    """Yield *found* as texts, in order: some of each kind in full, and under them the others by their places.
-
-    A kind is a code of error in one file, or a code of warning in one folder, where each unit may have a file.
-    One edit outdates all forms of a folder, so those of a stage are one kind too.
-    """
-    problems = without_repeats(found)
-    kinds: dict[tuple[str, ...], list[int]] = {}
-    for position, problem in enumerate(problems):
-        kinds.setdefault(_kind(problem, language), []).append(position)
-    texts: dict[int, str] = {}
-    for positions in kinds.values():
-        texts |= _texts_of_kind({position: problems[position] for position in positions}, language)
-    for position in sorted(texts):
-        yield texts[position]
-
-
-def without_repeats(found: Iterable[Diagnostic]) -> list[Diagnostic]:
-    """Keep one W410 for a target with a bonus: it is missing on two lines, which read the same."""
-    kept = []
-    seen = set()
-    for problem in found:
-        if problem.code == _MISSING_TARGET:
-            target = (problem.span, problem.message("en"))
-            if target in seen:
-                continue
-            seen.add(target)
-        kept.append(problem)
-    return kept
-
-
-def _kind(problem: Diagnostic, language: Language) -> tuple[str, ...]:
-    if problem.code == "E907":
-        return problem.code, str(_folder(problem)), problem.help(language)
-    if problem.severity is Severity.ERROR:
-        return problem.code, _file(problem)
-    return problem.code, str(_folder(problem))
-
-
-def _texts_of_kind(alike: Mapping[int, Diagnostic], language: Language) -> dict[int, str]:
-    """Return the texts of those that are shown in full, by position; the last one lists the others."""
-    first_positions: dict[str, int] = {}
-    for position, problem in alike.items():
-        first_positions.setdefault(problem.message(language), position)
-    in_full = list(first_positions.values())[:MOST_ALIKE]
-    first = alike[in_full[0]]
-    is_many = len(first_positions) > MOST_ALIKE or first.code in _OF_ONE_EDIT
-    is_in_several_files = len(set(map(_file, alike.values()))) > 1
-    if is_in_several_files or (is_many and first.severity is Severity.WARNING):
-        in_full = in_full[:1]  # or they would bury the one warning of another kind
-    texts = {position: render(alike[position], language) for position in in_full}
-    others = [problem for position, problem in alike.items() if position not in texts]
-    if others:
-        texts[in_full[-1]] += "\n" + _listed(others, language)
-    return texts
-
-
-def _listed(alike: Sequence[Diagnostic], language: Language) -> str:
-    """Return a heading that counts diagnostics of one kind, and under it their list."""
-    file_count = len(set(map(_file, alike)))
-    by_message: dict[str, list[Diagnostic]] = {}
-    for problem in alike:
-        by_message.setdefault(problem.message(language), []).append(problem)
-    first = alike[0]
-    if first.code == _MISSING_TARGET and len(by_message) > MOST_LINES:
-        lines = _missing_target_lines(alike, language)
-    else:
-        lines = _message_lines(by_message, file_count)
-    within = say("commands.alike_files", language, file_count) if file_count > 1 else _file(first)
-    key = key_for_count("commands.alike", len(alike))
-    head = say(key, language, len(alike), first.code, _shown(within))
-    return "\n".join([head, *lines])
-
-
-def _missing_target_lines(warnings: Sequence[Diagnostic], language: Language) -> list[str]:
-    """Return one line for all units that lack the same targets, as in a new year nearly all units do."""
-    numbers_by_unit: dict[Text, list[Text]] = {}
-    for warning in warnings:
-        numbers_by_unit.setdefault(warning.values["unit"], []).append(_criterion_number(warning))
-    units_by_numbers: dict[tuple[Text, ...], list[Text]] = {}
-    for unit, numbers in numbers_by_unit.items():
-        units_by_numbers.setdefault(tuple(dict.fromkeys(numbers)), []).append(unit)
-    lines = []
-    for missing, units in list(units_by_numbers.items())[:MAX_PROBLEMS]:
-        criteria = truncated_list(missing, ", ", word("rule_review.more_criteria"), LONGEST_LIST)
-        names = truncated_list(units, ", ", word("commands.more_units"), LONGEST_LIST)
-        line = word("commands.without_targets").filled(criteria, names)
-        lines.append("    " + _shown(line.in_(language)))
-    if len(lines) < len(units_by_numbers):
-        lines.append("    …")
-    return lines
-
-
-def _criterion_number(missing_target: Diagnostic) -> Text:
-    """Return `2.1` for a warning about criterion `2.1 “New jobs”`; an old pickle names only the line."""
-    criterion = missing_target.values.get("criterion", missing_target.values["line"])
-    return Text.same(criterion.vi.partition(" “")[0])
-
-
-def _message_lines(by_message: Mapping[str, Sequence[Diagnostic]], file_count: int) -> list[str]:
-    """Return a line for each message with its places. Of too many lines, each file keeps its share."""
-    share = MOST_LINES if len(by_message) <= MOST_LINES else max(1, MOST_LINES // file_count)
-    lines = []
-    lines_by_file: Counter[str] = Counter()
-    for message, problems in by_message.items():
-        file = _file(problems[0])
-        lines_by_file[file] += 1
-        if lines_by_file[file] <= share:
-            places = [_place(problem, with_file=file_count > 1) for problem in problems]
-            lines.append(f"    {_few(places)}: {message}")
-    if len(lines) < len(by_message):
-        lines.append("    …")
-    return lines
-
-
-def _place(problem: Diagnostic, *, with_file: bool) -> str:
-    if problem.span is None:
-        return "—"
-    if with_file:
-        return f"{PurePath(problem.span.file).name}:{problem.span.within}{_whose(problem.span)}"
-    return problem.span.within + _whose(problem.span)
-
-
-def _few(places: Sequence[str]) -> str:
-    more = [f"… ({len(places)})"][: len(places) > MOST_PLACES]
-    return _shown(", ".join([*places[:MOST_PLACES], *more]))
-
-
-def _whose(span: Span) -> str:
-    """Return the unit and measure that follow the path of a value in a program's rows."""
-    return f" ({span.text})" if span.path is not None and span.text else ""
-
-
-def _excerpt(span: Span, *, arrow: str) -> list[str]:
-    place = f"  {arrow} {_shown(str(span) + _whose(span))}"
-    if span.path is not None or not span.text.strip():
-        return [place]
-    start, end = span.column - 1, span.column - 1 + span.length
-    shown, offset = _window(span.text, start, end)
-    before = _width(span.text[offset:start])
-    carets = "^" * max(1, _width(span.text[start : min(end, offset + len(shown))]))
-    gutter = " " * len(str(span.line))
-    return [
-        place,
-        f" {gutter} |",
-        f" {span.line} | {_shown(shown)}",
-        f" {gutter} | {' ' * before}{carets}",
-    ]
-
-
-_WIDEST_EXCERPT = 160
-
-
-def _window(text: str, start: int, end: int) -> tuple[str, int]:
-    """Return the part of a long line that holds the marked place, and where it begins."""
-    if len(text) <= _WIDEST_EXCERPT:
-        return text, 0
-    offset = max(0, min(start, end - _WIDEST_EXCERPT // 2) - 20)
-    return text[offset : offset + _WIDEST_EXCERPT], offset
-
-
-def _shown(text: str) -> str:
-    """Return *text* with characters that would deceive a reader made visible, of equal width."""
-    if text.isprintable():  # none of the categories below: hardly any text needs a closer look
-        return text
-    return "".join("\ufffd" if _deceives(c) else c for c in text)
-
-
-def _deceives(character: str) -> bool:
-    return unicodedata.category(character) in {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"}
-
-
-def _width(text: str) -> int:
-    """Return how many terminal cells *text* takes: combining marks none, wide characters two."""
-    if text.isascii():
-        return len(text)
-    cells = {"W": 2, "F": 2}
-    return sum(
-        0 if unicodedata.combining(c) else cells.get(unicodedata.east_asian_width(c), 1)
-        for c in text
-    )
 
 
 class CovenantError(Exception):
@@ -640,8 +375,8 @@ class CovenantError(Exception):
     """
 
     def __init__(self, diagnostics: Sequence[Diagnostic] | Diagnostic) -> None:
-        given = (diagnostics,) if isinstance(diagnostics, Diagnostic) else diagnostics
-        self.diagnostics = in_file_order(given)
+        problems = (diagnostics,) if isinstance(diagnostics, Diagnostic) else diagnostics
+        self.diagnostics = in_file_order(problems)
         super().__init__(self.diagnostics)
 
     def __repr__(self) -> str:
@@ -732,24 +467,3 @@ def importing_extra(extra: str) -> Iterator[None]:
         package = module.replace("_", "-")
         problem = diagnostic("E928", package=package, advice=install_extra_advice(extra))
         raise MissingPackageError(problem) from error
-
-
-_SYSTEM = {
-    errno.ENOENT: "no_folder",
-    errno.ENOTDIR: "no_folder",
-    errno.EACCES: "forbidden",
-    errno.EPERM: "forbidden",
-    errno.EROFS: "read_only",
-    errno.EISDIR: "is_folder",
-    errno.EEXIST: "taken",
-    errno.ENOSPC: "full",
-    errno.EDQUOT: "full",
-    errno.EFBIG: "too_large",
-    errno.ENAMETOOLONG: "long_name",
-}
-
-
-def system_reason(error: OSError) -> Text:
-    """Return in the reader's words why the system refused a file; in its own where it is seldom."""
-    known = _SYSTEM.get(error.errno or 0)
-    return word(f"files.{known}") if known else Text.same(error.strerror or str(error))
