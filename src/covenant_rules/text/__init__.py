@@ -1,4 +1,4 @@
-"""Words and exact numbers as people read them, and what is told when something is wrong."""
+"""Text in two languages, names, numbers as text, and diagnostics; also the small helpers that all layers use."""
 
 
 def __getattr__(name: str) -> object:

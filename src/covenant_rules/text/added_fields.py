@@ -1,4 +1,7 @@
-"""Fields that were added to a value after a release had pickled it, and fields that are worked out on demand."""
+"""Base classes for attrs values with a field that is not set: an old pickle lacks it, or it is computed lazily.
+
+Both rely on `__getattr__`, which Python calls only for an attribute that is not set.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ class AddedFields:
 
 
 class DeferredField(AddedFields):
-    """Base of attrs classes of which one field is dear to work out and seldom read; see `defer_field`."""
+    """Base of attrs classes with one lazy field, which is slow to compute and seldom read; see `defer_field`."""
 
     __slots__ = ("_deferred",)
 
@@ -33,9 +36,10 @@ class DeferredField(AddedFields):
 
         def __getattr__(self, name: str) -> object:
             deferred = None if name == "_deferred" else getattr(self, "_deferred", None)
-            if deferred is None or deferred[0] != name:
+            lazy_name, compute = deferred or (None, None)
+            if name != lazy_name:
                 return super().__getattr__(name)
-            value = deferred[1]()
+            value = compute()
             object.__setattr__(self, name, value)
             return value
 
@@ -43,4 +47,4 @@ class DeferredField(AddedFields):
 def defer_field(value: DeferredField, name: str, compute: Callable[[], object]) -> None:
     """Let *compute* give the field *name* of a new *value* when it is first read, copied or pickled."""
     object.__setattr__(value, "_deferred", (name, compute))
-    object.__delattr__(value, name)
+    object.__delattr__(value, name)  # so that reading it reaches `__getattr__`

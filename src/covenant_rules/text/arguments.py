@@ -1,4 +1,4 @@
-"""Arguments of the public functions: who passes one value for another is told which is wanted."""
+"""Type checks of the public functions' arguments, with messages that say what to pass instead."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from covenant_rules.text.diagnostics import OWN_HELP, Diagnostic
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.language import Text
 
-WHENCE = {
+_HOW_TO_GET = {
     "Bloc": " (`load` returns one)",
     "Standings": " (`score` returns them)",
     "Registry": " (`Registry.of(sector)` returns one)",
@@ -22,17 +22,18 @@ READ_BACK_ADVICE = "`model.read(model.Covenant, bloc)` gives a loaded covenant's
 
 
 def require_type(value: object, kind: type, name: str) -> None:
-    """Refuse an argument that is no *kind*, before it fails somewhere inside.
+    """Refuse the argument *name* unless it is of the type *kind*, before it fails somewhere inside.
 
     Raises:
-        TypeError: with what was given, what is wanted, and whence it comes.
+        TypeError: with the type that was given, the one that is wanted, and how to get one.
     """
     if isinstance(value, kind):
         return
+    # The model and a loaded covenant have classes of the same names, which are easily confused.
     is_loaded = type(value).__module__ == "covenant_rules.compiled.covenant"
     if is_loaded and kind.__module__ == "covenant_rules.model.covenant":
         raise TypeError(f"`{name}` is a loaded {type(value).__name__}; {READ_BACK_ADVICE}")
-    wanted = f"{kind.__name__}{WHENCE.get(kind.__name__, '')}"
+    wanted = f"{kind.__name__}{_HOW_TO_GET.get(kind.__name__, '')}"
     raise TypeError(f"`{name}` is of type {type(value).__name__}; wanted is {wanted}")
 
 

@@ -1,4 +1,4 @@
-"""Dicts of ids in which a program's own keys, such as integers and UUIDs, find their text."""
+"""Dicts keyed by id, which a program can also index with its own keys, such as 7 for "7" or a UUID."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class ById(dict[str, V]):
     __slots__ = ()
 
     def __missing__(self, key: Any) -> V:
-        if key not in self:
+        if key not in self:  # `in` also tries the key as text
             raise KeyError(key)
         return self[unit_id(key)]
 
@@ -42,7 +42,7 @@ class FrozenById(ById[V], FrozenDict[str, V]):
 
 @cache
 def dump_as_dict() -> None:
-    """Let PyYAML write a `ById` as the plain dict that earlier releases returned; it goes by the exact type."""
+    """Let PyYAML write a `ById` as a plain dict; it chooses by the exact type, and so knows no subclass."""
     import yaml  # noqa: PLC0415  (most of the engine needs no YAML)
 
     for dumper in (yaml.SafeDumper, yaml.Dumper):

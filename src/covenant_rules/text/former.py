@@ -1,4 +1,8 @@
-"""Former names and arguments of classes that the engine still has. They may warn, and are never removed."""
+"""Old names and arguments of today's classes, so that programs and pickles of earlier releases keep working.
+
+A *translator*, such as `former_position`, gets the arguments of a constructor's call. It changes the keywords in
+place, and returns the positional arguments that remain. Old names may warn, and are never removed.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +22,7 @@ _SHARED_OF_SCORECARD = 11
 
 
 def warn_of_former_name(former: str, name: str) -> None:
-    """Warn whoever uses a *former* name of *name*, two calls away."""
+    """Warn that *former* is now called *name*; the warning points at the line that used the old name."""
     warn(f"`{former}` is now called `{name}`", DeprecationWarning, stacklevel=3)
 
 
@@ -43,6 +47,7 @@ def accepts_former_arguments(
             translate((), state)
             restore(self, state)
 
+        # The advertised signature must accept old calls too: any further arguments, and no required keyword.
         parameters = [
             parameter.replace(default=None)
             if parameter.kind is Parameter.KEYWORD_ONLY and parameter.default is Parameter.empty
@@ -60,21 +65,26 @@ def accepts_former_arguments(
     return decorate
 
 
-def refuse_written(name: str, args: Arguments, keywords: Keywords, own_keys: set[str]) -> None:
-    """Raise TypeError where a compiled class is called as its namesake in the model, which alone has *own_keys*."""
+def _refuse_model_arguments(
+    name: str, args: Arguments, keywords: Keywords, model_keywords: set[str]
+) -> None:
+    """Raise TypeError if the loaded class *name*, such as `cr.Covenant`, is called as if it were `model.Covenant`.
+
+    That shows in a keyword that only the model takes, or in an argument that is a part of the model.
+    """
     values = [*args, *keywords.values()]
-    values += [value[0] for value in values if isinstance(value, (list, tuple)) and value]
-    modules = {kind.__module__ for kind in set(map(type, values))}
-    has_written_part = "covenant_rules.model.covenant" in modules
-    if has_written_part or own_keys & keywords.keys():
+    first_items = [value[0] for value in values if isinstance(value, (list, tuple)) and value]
+    modules = {kind.__module__ for kind in set(map(type, values + first_items))}
+    has_model_part = "covenant_rules.model.covenant" in modules
+    if has_model_part or model_keywords & keywords.keys():
         raise TypeError(
             f"`covenant_rules.{name}` is what `load` returns; to write one, use `covenant_rules.model.{name}`"
         )
 
 
 def former_covenant(args: Arguments, keywords: Keywords) -> Arguments:
-    """Translate a call with the digest right after the measures."""
-    refuse_written("Covenant", args, keywords, {"covenant", "when_missing"})
+    """Translate an old call of `Covenant`, whose last positional argument was the digest, after the measures."""
+    _refuse_model_arguments("Covenant", args, keywords, {"covenant", "when_missing"})
     if len(args) == _SHARED_OF_COVENANT + 1 and isinstance(args[-1], str):
         keywords["digest"] = args[-1]
         return args[:-1]
@@ -82,15 +92,15 @@ def former_covenant(args: Arguments, keywords: Keywords) -> Arguments:
 
 
 def compiled_registration(args: Arguments, keywords: Keywords) -> Arguments:
-    """Refuse the keys that only a written registration has."""
-    own_keys = {"because", "post", "profile"}
-    if not own_keys.isdisjoint(keywords):
-        refuse_written("Registration", (), dict.fromkeys(keywords), own_keys)
+    """Refuse a call of `cr.Registration` with keywords that only `model.Registration` takes."""
+    model_keywords = {"because", "post", "profile"}
+    if not model_keywords.isdisjoint(keywords):
+        _refuse_model_arguments("Registration", (), dict.fromkeys(keywords), model_keywords)
     return args
 
 
 def former_position(args: Arguments, keywords: Keywords) -> Arguments:
-    """Translate `tied_with`, which left out the unit itself."""
+    """Translate the old keyword `tied_with` of `Position` into `tied`, which also holds the unit itself."""
     if "tied_with" in keywords:
         others = keywords.pop("tied_with")
         unit = args[0] if args else keywords.get("unit")
@@ -99,7 +109,7 @@ def former_position(args: Arguments, keywords: Keywords) -> Arguments:
 
 
 def former_sentence_arguments(args: Arguments, keywords: Keywords) -> Arguments:
-    """Translate the finished sentences that facts and reasons held; a text is a phrase too."""
+    """Translate the old keywords of facts and reasons; their finished sentences serve as today's phrases."""
     if "says" in keywords:
         keywords["phrase"] = keywords.pop("says")
     if "change" in keywords:
@@ -108,20 +118,24 @@ def former_sentence_arguments(args: Arguments, keywords: Keywords) -> Arguments:
 
 
 def former_scorecard(args: Arguments, keywords: Keywords) -> Arguments:
-    """Translate `exact`, and a call with the vetoes right after the lines, where the ties stand today."""
+    """Translate an old call of `Scorecard`: its keyword `exact`, and its order of positional arguments.
+
+    After the shared arguments, today's order is `ties`, `vetoes`, `open_vetoes`, `missing`, `because`, and `filled`
+    is a required keyword. The old order had no `ties`, and ended with `filled`.
+    """
     if "exact" in keywords:
         keywords["unrounded"] = keywords.pop("exact")
-    rest = args[_SHARED_OF_SCORECARD:]
-    former = dict(
-        zip(("vetoes", "open_vetoes", "missing", "because", "filled"), rest, strict=False)
-    )
-    is_former = (
+    old_order = ("vetoes", "open_vetoes", "missing", "because", "filled")
+    as_old_call = dict(zip(old_order, args[_SHARED_OF_SCORECARD:], strict=False))
+    is_old_call = (
         "filled" not in keywords
-        or any(isinstance(veto, str) for veto in former.get("vetoes", ()))
-        or not isinstance(former.get("because", ()), tuple | list)
+        # Today's `ties` stand in this position, and are no strings.
+        or any(isinstance(veto, str) for veto in as_old_call.get("vetoes", ()))
+        # Today's `missing` stands in this one, and is a sequence.
+        or not isinstance(as_old_call.get("because", ()), tuple | list)
     )
-    if not is_former:
+    if not is_old_call:
         return args
-    keywords.update(former)
+    keywords.update(as_old_call)
     keywords.setdefault("filled", None)
     return args[:_SHARED_OF_SCORECARD]

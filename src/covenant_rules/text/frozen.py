@@ -1,4 +1,4 @@
-"""A mapping and a list that stay as they are."""
+"""An immutable dict and an immutable list."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class FrozenDict(dict[K, V]):
     clear = pop = popitem = setdefault = update = _refuse
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """Return how it is made again, since nothing can be put into it."""
+        """Pickle it as a call of its constructor, since pickle could not add the items one by one."""
         return type(self), (dict(self),)
 
 
@@ -35,7 +35,7 @@ _EMPTY: FrozenDict[Any, Any] = FrozenDict()
 
 
 def frozen_dict(values: Mapping[K, V]) -> FrozenDict[K, V]:
-    """Return a frozen copy of *values*; all empty ones are one, since most of a report's are."""
+    """Return a frozen copy of *values*. Empty ones share one object, since most mappings of a report are empty."""
     return FrozenDict(values) if values else _EMPTY
 
 
@@ -57,5 +57,5 @@ class FrozenList(list[V]):
     append = clear = extend = insert = pop = remove = reverse = sort = _refuse
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """Return how it is made again, since nothing can be put into it."""
+        """Pickle it as a call of its constructor, since pickle could not add the items one by one."""
         return type(self), (list(self),)

@@ -1,7 +1,8 @@
 """How to install a sector beside this library.
 
 The packages are on no index, so the command takes them from where the library itself came.
-Installers record that place in `direct_url.json` (PEP 610).
+Installers record that place, the *origin*, in `direct_url.json` (PEP 610). Beside its `url`, the origin has
+`vcs_info` for a repository, `archive_info` for a wheel or a source archive, or `dir_info` for a folder.
 """
 
 from __future__ import annotations
@@ -56,10 +57,10 @@ def install_advice(sector: str) -> Text:
     needed = BUNDLED[sector]
     origin = _origin()
     requirements = [_requirement(name, origin) for name in needed]
-    found = [requirement for requirement in requirements if requirement is not None]
-    if len(found) < len(needed):
+    available = [requirement for requirement in requirements if requirement is not None]
+    if len(available) < len(needed):
         return word("installation.from_source").filled(sector)
-    return word("installation.run").filled(_command(found))
+    return word("installation.run").filled(_command(available))
 
 
 def _origin() -> Mapping[str, Any]:
@@ -73,7 +74,7 @@ def _origin() -> Mapping[str, Any]:
 
 
 def _requirement(sector: str, origin: Mapping[str, Any]) -> str | None:
-    """Return what pip takes for the package of *sector*, or None where it is not at *origin*."""
+    """Return the URL or path from which pip can install *sector*, or None if it is not at the library's *origin*."""
     if "url" not in origin:
         return None
     url: str = origin["url"]
@@ -85,12 +86,14 @@ def _requirement(sector: str, origin: Mapping[str, Any]) -> str | None:
 
     address = urlsplit(url)
     is_wheel = address.path.endswith(".whl")
+    is_source_archive = "archive_info" in origin and not is_wheel
     if is_wheel:
-        place, _, name = url.rpartition("/")
-        url = f"{place}/{name.replace('covenant_rules-', f'covenant_rules_{sector}-')}"
-    elif "archive_info" in origin:
+        # The sector's wheel is expected beside the library's.
+        directory, _, name = url.rpartition("/")
+        url = f"{directory}/{name.replace('covenant_rules-', f'covenant_rules_{sector}-')}"
+    elif is_source_archive:
         url = f"{url}#subdirectory={folder.as_posix()}"
-    if address.scheme != "file":
+    if address.scheme != "file":  # only a local origin can be checked
         return url
 
     path = _local_path(url)
@@ -98,9 +101,7 @@ def _requirement(sector: str, origin: Mapping[str, Any]) -> str | None:
         path /= folder
     if not path.exists():
         return None
-    if "archive_info" in origin and not is_wheel:
-        return url
-    return str(path)
+    return url if is_source_archive else str(path)
 
 
 def _local_path(url: str) -> Path:

@@ -1,4 +1,8 @@
-"""The label of each key of the files, and of each choice of a key, for programs that show them."""
+"""The label of each key of the files, and of each choice of a key, for programs that show them.
+
+Labels are spread over several files of the catalogue, most of them made for the workbook. So a key has a list of
+*candidates*, each a file and an entry's name, and the first that exists is its label.
+"""
 
 from __future__ import annotations
 
@@ -36,24 +40,24 @@ def label(key: str, choice: str | None = None) -> Text | None:
     True
     """
     keys = key.split(".")
-    entries = _entries_of_key(keys)
-    if choice is not None:
-        entries = _entries_of_choice(keys, choice)
-    for subject, name in entries:
+    candidates = _key_candidates(keys) if choice is None else _choice_candidates(keys, choice)
+    for subject, name in candidates:
         if name in words(subject):
             return words(subject)[name]
     return None
 
 
 def _endings(keys: list[str]) -> Iterator[str]:
-    """Yield the path and its ever shorter ends, so that the most exact label is found first."""
+    """Yield `a.b.c`, `b.c` and `c` for those three *keys*, so that the most exact label is found first."""
     for start in range(len(keys)):
         yield ".".join(keys[start:])
 
 
-def _entries_of_key(keys: list[str]) -> Iterator[tuple[str, str]]:
+def _key_candidates(keys: list[str]) -> Iterator[tuple[str, str]]:
+    """Yield the candidates for the label of a key, such as `["quota", "ties"]`, the best first."""
     for ending in _endings(keys):
         yield "labels", ending
+        # The workbook's words for the keys of `links.yaml` and `awards.yaml` have prefixes of their own.
         if keys[0] == "links":
             yield "worksheets", f"link.{ending}"
             yield "choices", f"link.kind.{ending}"
@@ -61,25 +65,26 @@ def _entries_of_key(keys: list[str]) -> Iterator[tuple[str, str]]:
             yield "worksheets", f"settings.awards.{ending}"
             yield "worksheets", f"sort_{ending}"
             yield "choices", f"awards.{ending.replace('.', '/')}"
-        if ending == "elections.ties":
+        if ending == "elections.ties":  # labelled as the ties of a quota are
             yield "worksheets", "quota.ties"
         yield "worksheets", ending
         yield "worksheets", f"settings.{ending}"
-        if ending.startswith(("with.", "from.")):
+        if ending.startswith(("with.", "from.")):  # a rule's setting or measure
             yield "choices", ending
     yield "worksheets", f"kind_{keys[-1]}"
 
 
-def _entries_of_choice(keys: list[str], choice: str) -> Iterator[tuple[str, str]]:
+def _choice_candidates(keys: list[str], choice: str) -> Iterator[tuple[str, str]]:
+    """Yield the candidates for the label of one value of a key, such as `secret` of `ballots.manner`."""
     for ending in _endings(keys):
         yield "labels", f"{ending}={choice}"
         yield "choices", f"{SAME_CHOICES.get(ending, ending)}.{choice}"
-    if keys[-2:] == ["measures", "unit"]:
+    if keys[-2:] == ["measures", "unit"]:  # a unit of measure, as accounts name it
         yield "ledger", f"unit_{choice}"
-    if "with" in keys:
+    if "with" in keys:  # a value of a rule's setting
         yield "choices", f"with.{choice}"
     if keys[0] == "links":
         yield "choices", f"link.{keys[-1]}.{choice}"
     if keys[0] == "awards":
         yield "choices", f"awards.{choice}"
-    yield "labels", f"={choice}"
+    yield "labels", f"={choice}"  # a value that reads the same under any key

@@ -1,4 +1,8 @@
-"""Text in the two languages of the library, the catalogue of words, and exact numbers as text."""
+"""Text in Vietnamese and English, the catalogue, and exact numbers as text.
+
+The *catalogue* holds every text for people, in one TOML file for each subject. A *word* is one of its entries,
+which may be a whole sentence with placeholders.
+"""
 
 from __future__ import annotations
 
@@ -16,9 +20,7 @@ from attrs import field, frozen
 from covenant_rules.text.frozen import FrozenDict
 
 Language = Literal["vi", "en"]
-CATALOGUE = Path(__file__).with_name(
-    "catalogue"
-)  # every text for people, in files of one subject each
+CATALOGUE = Path(__file__).with_name("catalogue")
 
 # What begins a formula in a spreadsheet, also in the wide forms of East Asian keyboards, or a new cell.
 SPREADSHEET_TRIGGERS = "=+-@\t\r\n\uff1d\uff0b\uff0d\uff20"
@@ -33,8 +35,8 @@ def environment_language() -> Language:
     return "vi"
 
 
-# Characters that steer a terminal or turn what stands beside them around, but no line ends and tabs.
-_STEERING = re.compile(
+# Those that steer a terminal or reverse the direction of text, but no line ends and tabs.
+_CONTROL_CHARACTERS = re.compile(
     "[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]|\r(?!\n)"
 )
 
@@ -44,12 +46,12 @@ _USUAL_MARKS = "[\u0300-\u0323]+"
 
 
 def without_control_characters(text: str) -> str:
-    """Return *text* with nothing that steers a screen."""
-    return _STEERING.sub("\ufffd", text)
+    """Return *text* with "�" for each character that could steer a terminal."""
+    return _CONTROL_CHARACTERS.sub("\ufffd", text)
 
 
 def normalise(text: str) -> str:
-    """Return *text* in NFC, the one form in which ids and titles are compared, with nothing that steers a screen."""
+    """Return *text* in NFC, the one form in which ids and titles are compared, and without control characters."""
     if text.isascii() and text.isprintable():
         return text
     return without_control_characters(unicodedata.normalize("NFC", text))
@@ -63,15 +65,15 @@ def fold_for_search(text: str) -> str:
     """
     if text.isascii():
         return text.lower()
-    parted = unicodedata.normalize("NFD", text.casefold().replace("đ", "d"))
-    bare = re.sub(_USUAL_MARKS, "", parted)
-    if bare.isascii():
+    decomposed = unicodedata.normalize("NFD", text.casefold().replace("đ", "d"))
+    bare = re.sub(_USUAL_MARKS, "", decomposed)
+    if bare.isascii():  # as Vietnamese now is; other text may have further marks
         return bare
     return "".join(letter for letter in bare if not unicodedata.combining(letter))
 
 
 def id_of(name: str) -> str:
-    """Return the id that a name gives without doubt: its letters without marks, and its digits.
+    """Return an id made of a name: its letters without marks and its digits, with hyphens between the words.
 
     >>> id_of("Xã Tân Hòa")
     'xa-tan-hoa'
@@ -102,15 +104,15 @@ class Text:
         return self.vi if language == "vi" else self.en
 
     def said(self, language: Language, *values: object, **named: object) -> str:
-        """Return the text in *language* with its gaps filled; so are values that are texts themselves."""
-        told = (one.in_(language) if isinstance(one, Text) else one for one in values)
+        """Return the text in *language* with its placeholders filled; a value that is a `Text` is in that language."""
+        positional = (value.in_(language) if isinstance(value, Text) else value for value in values)
         for name, value in named.items():
             if isinstance(value, Text):
                 named[name] = value.in_(language)
-        return self.in_(language).format(*told, **named)
+        return self.in_(language).format(*positional, **named)
 
     def filled(self, *values: object, **named: object) -> Text:
-        """Return the text with its gaps filled in both languages.
+        """Return the text with its placeholders filled in both languages.
 
         >>> Text(vi="Hạng {}: {}", en="Rank {}: {}").filled(1, Text(vi="Công an", en="Police")).en
         'Rank 1: Police'
@@ -126,7 +128,7 @@ class Text:
     def joined(cls, mark: str, parts: Iterable[Text]) -> Text:
         """Return *parts* as one text, *mark* between them."""
         texts = list(parts)
-        return cls.each(lambda language: mark.join(one.in_(language) for one in texts))
+        return cls.each(lambda language: mark.join(text.in_(language) for text in texts))
 
     @classmethod
     def same(cls, text: str) -> Text:
@@ -140,11 +142,15 @@ def decimal_places(value: Fraction) -> int | None:
     >>> decimal_places(Fraction(5, 4)), decimal_places(Fraction(1, 3))
     (2, None)
     """
+    # A decimal is finite if the denominator has no factors but 2 and 5. Each place absorbs one of either.
     rest = value.denominator
-    twos, fives = (rest & -rest).bit_length() - 1, 0
+    lowest_bit = rest & -rest
+    twos = lowest_bit.bit_length() - 1
     rest >>= twos
+    fives = 0
     while rest % 5 == 0:
-        rest, fives = rest // 5, fives + 1
+        rest //= 5
+        fives += 1
     return max(twos, fives) if rest == 1 else None
 
 
@@ -154,14 +160,16 @@ def exact_text(value: Fraction) -> str:
     >>> exact_text(Fraction("986.25")), exact_text(Fraction(25, 3)), exact_text(Fraction(-1, 8))
     ('986.25', '25/3', '-0.125')
     """
-    above, below = value.as_integer_ratio()
-    if below == 1:  # as most numbers are
-        return str(above)
+    numerator, denominator = value.as_integer_ratio()
+    if denominator == 1:  # as most numbers are
+        return str(numerator)
     places = decimal_places(value)
     if places is None:
-        return f"{above}/{below}"
-    whole, rest = divmod(abs(above) * (10**places // below), 10**places)
-    return f"{'-' if above < 0 else ''}{whole}.{rest:0{places}d}"
+        return f"{numerator}/{denominator}"
+    scale = 10**places
+    whole, decimals = divmod(abs(numerator) * (scale // denominator), scale)
+    sign = "-" if numerator < 0 else ""
+    return f"{sign}{whole}.{decimals:0{places}d}"
 
 
 def number_text(value: Fraction, language: Language, decimals: int | None = None) -> str:
@@ -190,7 +198,7 @@ ABOUT_DECIMALS = 4
 
 
 def spoken_text(value: Fraction, language: Language) -> str:
-    """Return *value* as it is read aloud: a fraction of few parts as such, another one as about.
+    """Return *value* for a reader: exactly if it is a decimal or a simple fraction, and else rounded after "≈".
 
     >>> spoken_text(Fraction(25, 3), "vi"), spoken_text(Fraction(79600, 867), "vi")
     ('8 1/3', '≈ 91,8108')
@@ -229,5 +237,5 @@ def key_for_count(key: str, count: int | Fraction) -> str:
 
 
 def say(key: str, language: Language, *values: object, **named: object) -> str:
-    """Return the word that *key* names in *language*, its gaps filled."""
+    """Return the word that *key* names in *language*, with its placeholders filled."""
     return word(key).said(language, *values, **named)

@@ -1,4 +1,8 @@
-"""Results that are computed once, and freed with whatever needed them."""
+"""Caches that live on a value, such as a covenant, and are freed with it.
+
+Such a value keeps a dict of results in its attribute `_memo`. A result that pointed back at the value would make a
+reference cycle. So cached functions get a *stand-in*: a copy of the value whose `_memo` is only a weak reference.
+"""
 
 from __future__ import annotations
 
@@ -21,8 +25,7 @@ _ABSENT = object()
 class Memo(dict[object, Any]):
     """The `_memo` of a value that its own results refer to, as a unit's evidence refers to its bloc.
 
-    That would be a cycle, which only the garbage collector frees, late and slowly. So those results get a
-    `stand_in` for the value.
+    It also holds the value's stand-in. Without one there would be a cycle, which the garbage collector frees late.
     """
 
     stand_in: Any = None
@@ -31,7 +34,7 @@ class Memo(dict[object, Any]):
 def memo_of(value: Any) -> dict[object, Any]:
     """Return the cache of *value*. A stand-in that has outlived its original begins a new one."""
     memo = value._memo  # noqa: SLF001
-    if type(memo) is ref:
+    if type(memo) is ref:  # *value* is a stand-in
         memo = memo()
         if memo is None:
             memo = Memo()
@@ -40,7 +43,10 @@ def memo_of(value: Any) -> dict[object, Any]:
 
 
 def stand_in(value: Value) -> Value:
-    """Return a copy of *value* that shares its `Memo` without keeping it alive; a value without one is itself."""
+    """Return the copy of *value* that shares its cache without keeping it alive; it is made on the first call.
+
+    A value whose cache is a plain dict and no `Memo`, such as a criterion, is returned itself.
+    """
     memo = memo_of(value)
     if not isinstance(memo, Memo):
         return value
@@ -60,7 +66,7 @@ def once_per_value(function: F) -> F:
     @wraps(function)
     def cached(value: Any, *key: object) -> Any:
         memo = value._memo  # noqa: SLF001
-        if type(memo) is ref:
+        if type(memo) is ref:  # *value* is a stand-in
             memo = memo_of(value)
         results = memo.get(function) or memo.setdefault(function, {})
         result = results.get(key, _ABSENT)
@@ -74,9 +80,9 @@ def once_per_value(function: F) -> F:
 
 
 class MemoizedFunction(dict[Key, Value]):
-    """The results of a function; `__getitem__` finds them without a call in Python.
+    """A function's cache as a dict: `cache[key]` computes a missing result, and finds a known one without a call.
 
-    Unlike `functools.lru_cache` it keeps no order, which costs as much as looking up. When full it begins again.
+    Unlike `functools.lru_cache` it keeps no order, which costs as much as looking up. When full it is emptied.
     """
 
     def __init__(self, function: Callable[[Key], Value], limit: int = MAX_REMEMBERED) -> None:

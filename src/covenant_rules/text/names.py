@@ -73,6 +73,7 @@ def name_key(name: str) -> str:
 
 @lru_cache(maxsize=4096)  # titles are made of few syllables
 def _syllable_key(syllable: str) -> str:
+    """Return a syllable with its tone mark moved to the end, and with the final y of "kỷ" or "lý" as i."""
     decomposed = unicodedata.normalize("NFD", syllable)
     letters = _FINAL_Y.sub(r"\1i", _TONES.sub("", decomposed))
     return letters + "".join(_TONES.findall(decomposed))
@@ -84,15 +85,15 @@ def distinct_ids(names: Collection[str]) -> dict[str, str]:
     >>> len(set(distinct_ids(["Tân Thạnh", "Tân Thành", "TÂN THÀNH"]).values()))
     2
     """
-    keys: dict[str, set[str]] = {}
+    keys_by_id: dict[str, set[str]] = {}
     for name in names:
-        keys.setdefault(id_of(name), set()).add(name_key(name))
-    return {
-        name: id_of(name)
-        if len(keys[id_of(name)]) == 1
-        else f"{id_of(name)}-{checksum(name_key(name))}"
-        for name in names
-    }
+        keys_by_id.setdefault(id_of(name), set()).add(name_key(name))
+    ids = {}
+    for name in names:
+        plain_id = id_of(name)
+        is_unique = len(keys_by_id[plain_id]) == 1
+        ids[name] = plain_id if is_unique else f"{plain_id}-{checksum(name_key(name))}"
+    return ids
 
 
 def checksum(text: str) -> str:
@@ -130,6 +131,10 @@ class NameIndex:
         return ids[0] if len(ids) == 1 else None
 
     def _build_tables(self) -> list[dict[str, dict[str, None]]]:
+        """Return three tables of ids: by exact name, by `name_key`, and by that key without diacritics.
+
+        Each entry is a dict that serves as an ordered set of ids.
+        """
         tables: list[dict[str, dict[str, None]]] = [{}, {}, {}]
         for identifier, titles in self._titles.items():
             names = (titles.vi, titles.en) if isinstance(titles, Text) else titles
@@ -146,7 +151,7 @@ def key_text(key: object) -> str:
 
 
 def unit_id(key: UnitKey) -> str:
-    """Return the id of a unit that a program calls by its key, as a report's cell is read."""
+    """Return the id for a program's key of a unit, such as "7" for 7. Text is cleaned as a report's cell is."""
     if isinstance(key, str):
         return " ".join(clean_text(key).split())
     return str(key)

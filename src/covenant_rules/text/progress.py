@@ -1,4 +1,4 @@
-"""Long loops say how far they are, if somebody watches; the library itself shows nothing."""
+"""The progress of long loops, passed to a *watcher* such as a progress bar. The library itself shows nothing."""
 
 from __future__ import annotations
 

@@ -19,17 +19,17 @@ def brief_repr(value: Any) -> str:
     """
     shown = []
     for field in fields(type(value)):
-        held = getattr(value, field.name)
-        is_empty = isinstance(held, Collection) and not held
-        if field.repr and not is_empty and held != field.default:
-            shown.append(f"{field.name}={_short(held)}")
+        field_value = getattr(value, field.name)
+        is_empty = isinstance(field_value, Collection) and not field_value
+        if field.repr and not is_empty and field_value != field.default:
+            shown.append(f"{field.name}={_short_repr(field_value)}")
     return f"{type(value).__name__}({', '.join(shown)})"
 
 
-def _short(held: object) -> str:
-    text = repr(held)
+def _short_repr(value: object) -> str:
+    text = repr(value)
     if len(text) <= MAX_FIELD:
         return text
-    if isinstance(held, Collection) and not isinstance(held, str):
-        return "<1 item>" if len(held) == 1 else f"<{len(held)} items>"
+    if isinstance(value, Collection) and not isinstance(value, str):
+        return "<1 item>" if len(value) == 1 else f"<{len(value)} items>"
     return f"{text[:MAX_FIELD]}…"

@@ -20,11 +20,14 @@ def has_words(text: str, query: str) -> bool:
     True
     """
     words = _WORD.findall(normalise(text))
-    wanted = _WORD.findall(normalise(query))
-    return bool(wanted) and all(any(_fits(one, word) for word in words) for one in wanted)
+    typed_words = _WORD.findall(normalise(query))
+    if not typed_words:
+        return False
+    return all(any(_matches(typed, word) for word in words) for typed in typed_words)
 
 
-def _fits(typed: str, word: str) -> bool:
+def _matches(typed: str, word: str) -> bool:
+    """Say whether *typed* finds *word*. Without accents it also finds its plural, and a long one any longer word."""
     if not typed.isascii():
         return name_key(typed) == name_key(word)
     typed = typed.lower()

@@ -1,4 +1,8 @@
-"""The stages of a year: their names, their order, and the one that decides."""
+"""The stages of a year: their names, their order, and the one that decides.
+
+A *usual* stage is one that the library knows, such as `self` or `appraised`; a bloc may add its own. A stage's *key*
+is the same for all its names. `corrects` maps each stage that holds only corrections to the stage that it corrects.
+"""
 
 from __future__ import annotations
 
@@ -63,10 +67,12 @@ def corrected_stages(stage: str, corrects: Mapping[str, str]) -> list[str]:
     ['review', 'self']
     """
     earlier = {stage_key(name): stage_key(corrected) for name, corrected in corrects.items()}
-    chain = [stage_key(stage)]
-    while chain[-1] in earlier:
-        chain.append(earlier.pop(chain[-1]))
-    return chain[1:]
+    chain = []
+    current = stage_key(stage)
+    while current in earlier:
+        current = earlier.pop(current)  # each is followed once, so a cycle ends
+        chain.append(current)
+    return chain
 
 
 def corrections_of_final(stages: Iterable[str], corrects: Mapping[str, str]) -> list[str]:
@@ -82,11 +88,12 @@ def stages_in_order(stages: Iterable[str], corrects: Mapping[str, str]) -> list[
     ['half_year', 'self', 'cross', 'final']
     """
 
-    def place(stage: str) -> tuple[int, int]:
+    def sort_key(stage: str) -> tuple[int, int]:
+        # A correction is at least as late as what it corrects, and its longer chain puts it after that.
         chain = [stage_key(stage), *corrected_stages(stage, corrects)]
-        return max(map(_usual_place, chain)), len(chain)
+        return max(map(_position_in_year, chain)), len(chain)
 
-    return sorted(stages, key=place)
+    return sorted(stages, key=sort_key)
 
 
 def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | None:
@@ -101,12 +108,14 @@ def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | 
         return None
     if len(stages) == 1:
         return stages[0]
+    # The mid-year review, the self-score and any corrected stage give way to the others.
     superseded = {HALF_YEAR, SELF}
     for stage in stages:
         superseded.update(corrected_stages(stage, corrects))
 
     final = find_stage(FINAL, stages)
     if final is not None:
+        # The final stage decides, or else its latest correction.
         corrections = corrections_of_final(stages, corrects)
         latest = [stage for stage in corrections if stage_key(stage) not in superseded]
         if len(latest) > 1:
@@ -115,7 +124,7 @@ def deciding_stage(stages: Sequence[str], corrects: Mapping[str, str]) -> str | 
 
     appraisals = [stage for stage in stages if stage_key(stage) not in superseded]
     if len(appraisals) > 1 and not all(map(usual_stage, appraisals)):
-        return None
+        return None  # nothing says whether a bloc's own stage comes before or after another
     return stages_in_order(appraisals or stages, corrects)[-1]
 
 
@@ -126,7 +135,8 @@ def stages_latest_first(stages: Sequence[str], corrects: Mapping[str, str]) -> l
     return sorted(backwards, key=lambda stage: stage != deciding)
 
 
-def _usual_place(key: str) -> int:
+def _position_in_year(key: str) -> int:
+    """Return a stage's position: the usual stages in their order, then all of a bloc's own, then `final`."""
     if key in _ORDER:
         return _ORDER.index(key)
     return len(_ORDER) + 1 if key == FINAL else len(_ORDER)
@@ -138,6 +148,7 @@ def _usual_stages() -> NameIndex:
 
 
 def _usual_titles() -> dict[str, list[str]]:
+    """Return the titles of each usual stage by its id: those of the catalogue, and any that stored files hold."""
     titles = {
         key.removeprefix("stage_"): [title.vi, title.en]
         for key, title in words("standings").items()

@@ -1,4 +1,9 @@
-"""Find units by the names that offices give them."""
+"""Find units by the names that offices give them.
+
+A name such as `UBND xã An Bình` has an *office* (UBND, the people's committee), a *kind of place* (xã, commune)
+and the place's own name. Tables often leave out the first two, or add a list number, a footnote mark, or the unit's
+post in the bloc, such as `(Trưởng khối)` for its head.
+"""
 
 from __future__ import annotations
 
@@ -46,9 +51,11 @@ class UnitNames:
             return ()
         if units := self._index.matches(name):
             return units
+        # pandas may have turned the id `7` into `7.0`.
         if (code := re.match(FLOAT_CODE, name)) and code[1] in self.titles:
             return (code[1],)
-        place = without_office(_POST_IN_BLOC.sub("", without_number_and_footnote(name)))
+        # Else compare the bare place, as it is typed and then with `P.` or `&` written out.
+        place = _bare_place(name)
         index = self._short_index
         units = index.matches(place) or index.matches(_unabbreviated(place).replace("&", " và "))
         # Special zones come last: in a signed year with both, `Cô Tô` has meant the commune.
@@ -65,6 +72,7 @@ class UnitNames:
 
     @cached_property
     def _short_index(self) -> NameIndex:
+        """The units by their shorter names, such as `xã An Bình` and `An Bình`."""
         return NameIndex(
             {
                 unit: (without_office(title.vi), place_name(title.vi))
@@ -89,10 +97,17 @@ def loose_names(name: str) -> list[str]:
     >>> loose_names("UBND xã Tân Hòa, tỉnh Đồng Tháp")
     ['tan hoa tinh dong thap', 'tan hoa']
     """
-    place = _unabbreviated(without_office(_POST_IN_BLOC.sub("", without_number_and_footnote(name))))
+    place = _unabbreviated(_bare_place(name))
     kinds = fold_for_search(f"{_KINDS}|{_SPECIAL_ZONE}")
     bare = re.sub(rf"^({kinds}) (?=\D)", "", id_of(place).replace("-", " "))
-    return [bare, *(bare[: kind.start()] for kind in re.finditer(rf" ({kinds})\b", bare))]
+    # Any further kind of place, such as "tinh" (province), begins a place that it lies in.
+    shorter = [bare[: kind.start()] for kind in re.finditer(rf" ({kinds})\b", bare)]
+    return [bare, *shorter]
+
+
+def _bare_place(name: str) -> str:
+    """Return `xã An Bình` for `1. UBND xã An Bình (Trưởng khối)*`."""
+    return without_office(_POST_IN_BLOC.sub("", without_number_and_footnote(name)))
 
 
 def without_number_and_footnote(name: str) -> str:
