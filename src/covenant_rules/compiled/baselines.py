@@ -1,4 +1,8 @@
-"""The measures that hold a figure of last year, with which this year's is compared."""
+"""Baselines: the measures that hold a figure of last year, with which this year's is compared.
+
+A baseline usually follows the stage, so at mid-year it is last year's first half. One with its *own time span*,
+such as "at the start of the year", means the same at every stage.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +12,7 @@ from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.formula.tree import Symbol
 
 BASELINE_SUFFIX = "_before"
-# A title such as "Số hộ nghèo đầu năm" names its own time, and so means the same at every stage.
+# As in "Số hộ nghèo đầu năm" (poor households at the start of the year).
 _OWN_TIME = re.compile(
     r"(?i)(?<!từ )(đầu|cuối) (năm|kỳ)|cả năm|31/12|at the (start|end)|whole year"
 )
@@ -21,9 +25,11 @@ def has_own_time_span(covenant: Covenant, name: str) -> bool:
 
 
 def same_months_figures(covenant: Covenant) -> set[str]:
-    """Return the ids of last year's measures that follow the stage: at mid-year they hold last year's first half."""
+    """Return the ids of the baselines that follow the stage: at mid-year they hold last year's first half."""
     measures = covenant.measures
+    # A baseline is known by its id, such as `revenue_before` beside `revenue`.
     names = {name + BASELINE_SUFFIX for name in measures} & measures.keys()
+    # Or a rule takes it as its parameter `before`, and its title speaks of last year.
     for line in covenant.lines:
         source = line.sources.get("before")
         if source is None or not isinstance(source.node, Symbol):

@@ -1,4 +1,7 @@
-"""What a bloc-year has taken from the results of other bloc-years, its sources."""
+"""What a bloc-year takes from the results of other bloc-years, as `links.yaml` asks.
+
+Such another year is a *source*: last year, say, or a member bloc whose best units compete in the province.
+"""
 
 from __future__ import annotations
 
@@ -80,6 +83,7 @@ class Extract(AddedFields):
     @property
     def label(self) -> Text:
         """The title, edition and stage of the linked year, as an account cites it."""
+        # A bloc's own stage has no title in the catalogue.
         stage = words("standings").get(f"stage_{stage_key(self.stage)}", self.stage)
         return word("links.source").filled(self.title, self.edition, stage)
 

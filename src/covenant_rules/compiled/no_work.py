@@ -1,4 +1,9 @@
-"""A unit that had nothing to do may meet the target of an indicator, but it never passes it and never leads."""
+"""A unit that had nothing to do may meet the target of an indicator, but it never exceeds it and never leads the bloc.
+
+A court without cases may count as having settled 100 % of them, yet it should earn no bonus for that. The figures
+that show whether there was anything to do, here the cases, are the unit's *work*. `better` is `higher` or `lower`.
+A figure's `making` says how the covenant computes it: the `kind`, such as a ratio, and its `parts`.
+"""
 
 from __future__ import annotations
 
@@ -26,21 +31,35 @@ def workload_figures(figure: Source, better: str) -> tuple[Source, ...]:
     These are the divisor of a ratio, or all amounts from which a rule computes the per cent. The result is empty
     where no workload already gives the worst value.
     """
-    worst = _worst(figure, better)
+    worst = _worst_value(figure, better)
     if figure.quantity.unit is not Unit.PERCENT or worst is None:
         return ()
     if figure.making is not None and figure.making.kind == "ratio":
-        work = figure.making.parts[1:]
-        if figure.making.numbers == (worst,) or not range_of(work[0].node).contains(Fraction(0)):
-            return ()
-        return work
+        return _workload_of_ratio(figure.making, worst)
+    return _workload_of_rule(figure, worst)
+
+
+def _workload_of_ratio(ratio: Making, worst: Fraction) -> tuple[Source, ...]:
+    """Return the divisor of *ratio*, unless it cannot be 0, or the ratio then counts as its *worst* anyway."""
+    divisor = ratio.parts[1]
+    is_worst_at_zero = ratio.numbers == (worst,)  # its one number is its `if_zero`
+    if is_worst_at_zero or not range_of(divisor.node).contains(Fraction(0)):
+        return ()
+    return ratio.parts[1:]
+
+
+def _workload_of_rule(figure: Source, worst: Fraction) -> tuple[Source, ...]:
+    """Return the amounts from which a rule computes *figure* by a ratio, unless all at 0 give its *worst* anyway."""
     measures = symbols(figure.node)
-    if not all(one.quantity.unit in AMOUNTS and one.quantity.low == 0 for one in measures):
+    if not all(
+        measure.quantity.unit in AMOUNTS and measure.quantity.low == 0 for measure in measures
+    ):
         return ()
     nodes = tree.arrange([figure.node])
     if not any(isinstance(node, tree.Apply) and node.op is Op.RATIO for node in nodes):
         return ()  # "100 % less 5 for each fault" is earned by having none.
-    (at_zero,) = tree.evaluate([figure.clamped], {one.name: Fraction(0) for one in measures})
+    zeros = {measure.name: Fraction(0) for measure in measures}
+    (at_zero,) = tree.evaluate([figure.clamped], zeros)
     if at_zero == worst:
         return ()
     return tuple(Source(measure, measure.quantity) for measure in measures)
@@ -49,10 +68,10 @@ def workload_figures(figure: Source, better: str) -> tuple[Source, ...]:
 def worst_if_no_work(figure: Source, better: str) -> Source:
     """Return *figure* with its worst value for a unit without work, so that such a unit never leads the bloc."""
     work = workload_figures(figure, better)
-    worst = _worst(figure, better)
+    worst = _worst_value(figure, better)
     if not work or worst is None:
         return figure
-    node = tree.when(_is_none(work), tree.constant(worst), figure.node)
+    node = tree.when(_all_zero(work), tree.constant(worst), figure.node)
     return evolve(figure, node=node, making=Making(WITH_WORK, (figure, *work)))
 
 
@@ -67,17 +86,19 @@ def line_formula(
     if not work:
         return bind_rule(rule, evidence, settings)
     if rule.id != LEADER_RULE:
-        return tree.when(_is_none(work), tree.ZERO, bind_rule(rule, evidence, settings))
+        # The line pays for exceeding the target, so without work it gives 0.
+        return tree.when(_all_zero(work), tree.ZERO, bind_rule(rule, evidence, settings))
+    # The comparison with the bloc's leader also pays for meeting the target, so the result counts up to that.
     actual = evidence["actual"]
     target = settings[TARGET]
     assert isinstance(target, Node)
-    counted = tree.when(_is_none(work), tree.minimum(actual, target), actual)
+    counted = tree.when(_all_zero(work), tree.minimum(actual, target), actual)
     return bind_rule(rule, {"actual": counted}, settings)
 
 
-def _worst(figure: Source, better: str) -> Fraction | None:
+def _worst_value(figure: Source, better: str) -> Fraction | None:
     return figure.quantity.low if better == "higher" else figure.quantity.high
 
 
-def _is_none(work: Sequence[Source]) -> Node:
+def _all_zero(work: Sequence[Source]) -> Node:
     return tree.all_of(*(tree.apply(Op.EQUAL, amount.node, tree.ZERO) for amount in work))

@@ -1,4 +1,8 @@
-"""The names by which a frame or a scenario sets a target that several lines of one criterion share."""
+"""The names by which a data frame or a scenario sets a target that several lines of one criterion share.
+
+A scoring line and its bonus often have one target. It can then be set once, under the id of their criterion.
+A line's `bound` holds all its settings. Its `settings` hold only the fixed numbers, not those to be registered.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,7 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
     for criterion in covenant.criteria:
         for line in criterion.lines:
             for setting, bound in line.bound.items():
-                if isinstance(bound, Constant | Symbol):
+                if isinstance(bound, Constant | Symbol):  # a number, fixed or to be registered
                     ids = dict.fromkeys([line.id, *_other_ids(criterion, line, setting)])
                     names[line.id, setting] = tuple((name, setting) for name in ids)
     return names
@@ -29,8 +33,10 @@ def setting_names(covenant: Covenant) -> Mapping[Key, tuple[Key, ...]]:
 
 def settings_by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Key, _Value]:
     """Return the *given* settings by (line, setting); that of a criterion goes to each line that shares it."""
+    if not given:
+        return {}
     values = {}
-    for key, names in setting_names(covenant).items() if given else ():
+    for key, names in setting_names(covenant).items():
         name = next((name for name in names if name in given), None)
         if name is not None:
             values[key] = given[name]
@@ -38,19 +44,23 @@ def settings_by_line(covenant: Covenant, given: Mapping[Key, _Value]) -> dict[Ke
 
 
 def _other_ids(criterion: Criterion, line: Line, setting: str) -> list[str]:
-    """Return the other ids under which *setting* may be given: the criterion's, and those of lines sharing it."""
-    having = [other for other in criterion.lines if setting in other.bound]
-    registered = [other for other in having if setting not in other.settings]
-    alike = [
+    """Return the other ids under which *setting* of *line* may be given: the criterion's, and other lines'."""
+    with_setting = [other for other in criterion.lines if setting in other.bound]
+    registering = [other for other in with_setting if setting not in other.settings]
+    # Lines share the setting if they have the same measures, and all register it or all fix it at one number.
+    sharing = [
         other
-        for other in having
+        for other in with_setting
         if set(other.measures) == set(line.measures)
         and other.settings.get(setting) == line.settings.get(setting)
     ]
     ids = []
-    if alike == (registered or having) or (criterion.ready is not None and line in registered):
+    # The criterion's id means the lines that register the setting, or all that have it if none does.
+    is_unambiguous = sharing == (registering or with_setting)
+    is_registered_for_ready_criterion = criterion.ready is not None and line in registering
+    if is_unambiguous or is_registered_for_ready_criterion:
         ids.append(criterion.id)
-    # Lines that a covenant writes itself may hold one figure against two targets.
+    # Only the lines of an indicator surely have one target. Hand-written ones may compare a figure with two.
     if line.is_of_indicator and any(target.setting == setting for target in targets_of(line)):
-        ids += [other.id for other in alike]
+        ids += [other.id for other in sharing]
     return ids

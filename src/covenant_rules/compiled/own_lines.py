@@ -1,4 +1,7 @@
-"""The lines that one unit signed, made of shared lines and its own title and numbers."""
+"""The lines of one unit's slot, made from the lines that all units with its indicator share.
+
+Shared lines have variables for the targets. A unit's *arguments* are its numbers for them, by line and setting.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +36,7 @@ def own_items(
 
 
 def _own_line(line: Line, arguments: Mapping[tuple[str, str], Fraction]) -> Line:
+    """Return a shared *line* with the unit's numbers in place of its variables, in its formula and its settings."""
     bound = dict(line.bound)
     settings = {}
     constants: dict[str, Node] = {}
@@ -41,12 +45,13 @@ def _own_line(line: Line, arguments: Mapping[tuple[str, str], Fraction]) -> Line
             settings[name] = arguments[line.id, name]
             constants[node.name] = Constant(settings[name], node.quantity)
             bound[name] = constants[node.name]
-        elif name in line.settings:
+        elif name in line.settings:  # a number that is the same for all units
             settings[name] = line.settings[name]
     return evolve(
         line,
         formula=substitute(line.formula, constants),
         settings=settings,
         bound=bound,
+        # `Line` refuses fields that differ from these, as out of step with its formula.
         made_of=(line.rule, line.sources, settings, bound, line.points),
     )

@@ -1,4 +1,8 @@
-"""Which criterion or measure of one edition is which of another. Offices change numbers, so titles decide."""
+"""Which criterion or measure of one edition is which of another. Offices renumber their rows, so titles decide.
+
+Each thing has *descriptions*: tuples of its own title and some of the titles above it, such as
+`("Cases", "Late reports")`. A *pair* maps a thing's id in the old edition to its id in the new one.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +21,8 @@ Description = tuple[str, ...]
 _YEAR = re.compile(r"(?<![\w/.,])(?:năm )?20\d\d(?![\w/])")
 _AMOUNT = r"\b\d++(?:[.,]\d+)*+ ?+"
 _SCALE = r"(?:nghìn|ngàn|triệu|tỷ|tỉ)\b"
-# In “đạt 3 sao” the number says what is counted, and not how much is asked for.
-_ASKED_LEVEL = (
+# Such as “tối thiểu 80” (at least 80). But in “đạt 3 sao” (with 3 stars) the number says what is counted.
+_REQUIRED_LEVEL = (
     r"(?:\b(?:đạt(?: từ| trên)?|cho|tối thiểu|ít nhất|tối đa|không quá|at least|at most)|[≥≤]) ?"
     rf"{_AMOUNT}(?!sao|tuổi|tiêu chí|tháng)"
 )
@@ -64,14 +68,14 @@ def pair_by_elimination(
 
 
 def with_further_pairs(pairs: Mapping[Key, Key], further: Mapping[Key, Key]) -> dict[Key, Key]:
-    """Return *pairs*, and those of *further* of which both sides are still free."""
+    """Return *pairs*, and those of *further* whose old and new ids are both still unpaired."""
     taken = set(pairs.values())
     free = {key: partner for key, partner in further.items() if partner not in taken}
     return {**free, **pairs}
 
 
 def place_descriptions(title: str, headings: Sequence[str], content: str) -> list[Description]:
-    """Describe a criterion so that it is still known when some of the titles above it change."""
+    """Return a criterion's descriptions, with several choices of the titles above it, since some may change."""
     path = " / ".join(headings)
     descriptions = [(title, path, content), (title, content), (title,)]
     if headings:
@@ -86,30 +90,37 @@ def pair_measures(old: Covenant, new: Covenant) -> dict[str, str]:
     """
     before = _measure_descriptions(old)
     after = _measure_descriptions(new)
+    # Exact titles come first. The rest are paired by titles without their year and level.
     in_any_year = pair_by_title(_for_any_year(before, old), _for_any_year(after, new))
     return with_further_pairs(pair_by_title(before, after), in_any_year)
 
 
 def _measure_descriptions(covenant: Covenant) -> dict[str, list[Description]]:
-    """Describe each measure with its criteria, since many have a title such as “Số trường hợp”."""
-    places: dict[str, list[Description]] = defaultdict(list)
+    """Return each measure's descriptions: its title, followed by each description of a criterion that uses it.
+
+    The title alone is often as vague as “Số trường hợp” (number of cases).
+    """
+    users_by_measure: dict[str, list[Description]] = defaultdict(list)
     for content in covenant.contents:
         for criterion in content.criteria:
             headings = [heading.title.vi for heading in criterion.headings]
-            place = place_descriptions(criterion.title.vi, headings, content.title.vi)
+            of_criterion = place_descriptions(criterion.title.vi, headings, content.title.vi)
             for name in {name for line in criterion.lines for name in line.measures}:
                 for reported in underlying_measures(name, covenant):
-                    places[reported.partition("@")[0]] += place
+                    measure_id, _, _period = reported.partition("@")
+                    users_by_measure[measure_id] += of_criterion
     descriptions = {}
     for name, measure in covenant.measures.items():
-        question, _unit = split_unit(measure.title.vi)
-        descriptions[name] = [(question, *place) for place in places.get(name, [()])]
+        title, _unit = split_unit(measure.title.vi)
+        users = users_by_measure.get(name, [()])  # an unused measure has only its title
+        descriptions[name] = [(title, *user) for user in users]
     return descriptions
 
 
 def _for_any_year(
     measures: Mapping[str, list[Description]], covenant: Covenant
 ) -> dict[str, list[Description]]:
+    """Return the descriptions of *measures* without the years and levels in their titles, which change yearly."""
     lasting: dict[str, list[Description]] = defaultdict(list)
     for name, descriptions in measures.items():
         unit = last_brackets(covenant.measures[name].title.vi)
@@ -119,30 +130,47 @@ def _for_any_year(
 
 
 def _without_year_and_level(title: str, unit: str) -> str:
-    """Drop “năm 2026” and the amount of “800 ha”. Any other number, as in “loại 2”, tells things apart."""
-    unit = unit.lower()
-    # Where projects or villages are counted, “trên 5 tỷ” or “đạt 80%” says which ones.
+    """Return *title* in lower case, without its year and without the level that it asks for in the measure's *unit*.
+
+    With the unit "ha", “Trồng 800 ha rừng năm 2026” (plant 800 ha of forest in 2026) loses “800” and “năm 2026”.
+    Any other number, as in “loại 2” (type 2), tells things apart and stays.
+    """
+    own_unit = _own_unit_pattern(unit.lower())
+    # After words such as "at least", a number is a level unless it is a per cent or a sum in another unit.
+    title = re.sub(rf"{_REQUIRED_LEVEL}(?:{own_unit}|(?!%|{_SCALE}))", "", title.lower())
+    title = re.sub(rf"{_AMOUNT}(?:{own_unit})", "", title)
+    return _YEAR.sub("", title)
+
+
+def _own_unit_pattern(unit: str) -> str:
+    """Return a pattern for what follows a number that is in a measure's *unit*, which may be empty.
+
+    Where projects or villages are counted, “trên 5 tỷ” (above 5 billion) or “đạt 80%” says which ones count.
+    So such a number is a level only for a measure of money or per cents, or one without a unit.
+    """
     endings = []
-    if not unit or re.match(rf"{_SCALE}|đồng", unit):
+    is_money = re.match(rf"{_SCALE}|đồng", unit)
+    if not unit or is_money:
         endings += [_SCALE, "(?=%)"]
     elif "%" in unit:
         endings.append("(?=%)")
     if unit:
         endings.append(rf"(?:{_SCALE} )?(?={re.escape(unit)}\b)")
-    in_own_unit = "|".join(endings)
-    title = re.sub(rf"{_ASKED_LEVEL}(?:{in_own_unit}|(?!%|{_SCALE}))", "", title.lower())
-    title = re.sub(rf"{_AMOUNT}(?:{in_own_unit})", "", title)
-    return _YEAR.sub("", title)
+    return "|".join(endings)
 
 
 def _pair(
     old: Mapping[Key, set[Description]], new: Mapping[Key, set[Description]], *, only_sure: bool
 ) -> dict[Key, Key]:
-    lengths = {len(one) for descriptions in old.values() for one in descriptions}
+    """Return the new id for each old one that can be paired, trying the longest descriptions first.
+
+    With *only_sure*, a description that different things share pairs none of them, even if only one is left.
+    """
+    lengths = {len(description) for descriptions in old.values() for description in descriptions}
     pairs: dict[Key, Key] = {}
     for length in sorted(lengths, reverse=True):
-        before = _by_description(old, length, pairs)
-        after = _by_description(new, length, set(pairs.values()))
+        before = _by_description(old, length, paired=pairs)
+        after = _by_description(new, length, paired=set(pairs.values()))
         if only_sure:
             before = _without_repeated(before, old, length)
             after = _without_repeated(after, new, length)
@@ -155,8 +183,8 @@ def _descriptions(
 ) -> dict[Key, set[Description]]:
     """Return the descriptions of each thing, in a form that all spellings share."""
     descriptions = {}
-    for key, given in things.items():
-        listed = [given] if isinstance(given, str) else given
+    for key, title_or_list in things.items():
+        listed = [title_or_list] if isinstance(title_or_list, str) else title_or_list
         descriptions[key] = {_comparable(titles) for titles in listed}
     return descriptions
 
@@ -182,16 +210,20 @@ def _by_description(
 def _without_repeated(
     unpaired: Mapping[Description, set[Key]], things: Mapping[Key, set[Description]], length: int
 ) -> dict[Description, set[Key]]:
-    """Drop each description that different *things* share, unless it is all that is known of the *unpaired*."""
-    longer = {
-        key: frozenset(one for one in descriptions if len(one) > length)
+    """Return *unpaired* without the descriptions that are too short to tell some of all *things* apart.
+
+    "Cases" under both "Late reports" and "Absence" is dropped, even if one of the two is paired already.
+    """
+    longer_descriptions = {
+        key: frozenset(description for description in descriptions if len(description) > length)
         for key, descriptions in things.items()
     }
-    sharing = _by_description(things, length, ())
+    sharing = _by_description(things, length, paired=())
     kept = {}
     for description, keys in unpaired.items():
-        are_alike = len({longer[key] for key in sharing[description]}) == 1
-        if are_alike or not any(longer[key] for key in keys):
+        are_all_alike = len({longer_descriptions[key] for key in sharing[description]}) == 1
+        is_all_that_is_known = not any(longer_descriptions[key] for key in keys)
+        if are_all_alike or is_all_that_is_known:
             kept[description] = keys
     return kept
 
@@ -200,14 +232,18 @@ def _sure_pairs(
     old: Mapping[Description, set[Key]], new: Mapping[Description, set[Key]]
 ) -> dict[Key, Key]:
     """Return the pairs that some description gives and no other contradicts."""
-    found: set[tuple[Key, Key]] = set()
+    candidates: set[tuple[Key, Key]] = set()
     for description in old.keys() & new.keys():
-        before = old[description]
-        after = new[description]
-        if before == after:
-            found.update((key, key) for key in before)
-        elif len(before) == len(after) == 1:
-            found.update(zip(before, after, strict=True))
-    as_old = Counter(key for key, _ in found)
-    as_new = Counter(partner for _, partner in found)
-    return {key: partner for key, partner in found if as_old[key] == as_new[partner] == 1}
+        old_ids = old[description]
+        new_ids = new[description]
+        if old_ids == new_ids:  # all things of this description kept their ids
+            candidates.update((key, key) for key in old_ids)
+        elif len(old_ids) == len(new_ids) == 1:  # the only one was renumbered
+            candidates.update(zip(old_ids, new_ids, strict=True))
+    old_counts = Counter(old_id for old_id, _ in candidates)
+    new_counts = Counter(new_id for _, new_id in candidates)
+    return {
+        old_id: new_id
+        for old_id, new_id in candidates
+        if old_counts[old_id] == 1 and new_counts[new_id] == 1
+    }

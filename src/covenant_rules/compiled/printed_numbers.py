@@ -1,4 +1,9 @@
-"""Numbers as they are printed: decimals, never fractions."""
+"""Points, figures and ranges as they are printed, in decimals unless a caller asks for the exact number.
+
+An `Interval` is a range, whose `exact` is the number if both ends are equal. A `Band` is a row of a scoring table,
+such as "from 65 to below 80"; `with_low` and `with_high` say whether it includes its ends. A `Quantity` is a figure's
+unit of measure with its limits, and its `grain` is the distance between two allowed values: 1 for a count.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +42,8 @@ def printed_points(points: Interval, rounding: Rounding) -> Interval:
     decimals = max(rounding.decimals, MIN_DECIMALS)
     value = points.exact
     if value is not None:
-        if 10**decimals % value.denominator == 0:
+        needs_no_rounding = 10**decimals % value.denominator == 0
+        if needs_no_rounding:
             return points
         return Interval.point(round_exact(value, decimals, rounding.mode))
     low = None if points.low is None else round_exact(points.low, decimals, RoundingMode.FLOOR)
@@ -50,7 +56,11 @@ def format_points(
 ) -> str:
     """Return printed points padded to *decimals*, or the two ends of their range."""
     if isinstance(points, Fraction):
-        sign = MINUS if points < 0 else "+" if signed and points else ""
+        sign = ""
+        if points < 0:
+            sign = MINUS
+        elif points > 0 and signed:
+            sign = "+"
         return sign + number_text(to_finite_decimal(abs(points)), language, decimals)
     if points.exact is not None:
         return format_points(points.exact, language, decimals, signed=signed)
@@ -87,13 +97,14 @@ def round_without_crossing(value: Fraction, *limits: Fraction) -> Fraction:
         limits = tuple(limit for limit in limits if limit != value)
     for decimals in range(MIN_DECIMALS, MAX_DECIMALS + 1):
         rounded = round_exact(value, decimals, RoundingMode.HALF_UP)
+        # The product is positive where both lie on the same side of the limit.
         if rounded == value or all((rounded - limit) * (value - limit) > 0 for limit in limits):
             break
     return rounded
 
 
 def format_number(value: Fraction, language: Language, *, exactly: bool = False) -> str:
-    """Return a figure with its thousands grouped; one that no decimal writes is rounded, or *exactly* a fraction.
+    """Return a figure with its thousands grouped. One such as 10/3 is rounded, or with *exactly* stays a fraction.
 
     >>> format_number(Fraction("20802.5"), "vi"), format_number(Fraction(10, 3), "vi", exactly=True)
     ('20.802,5', '10/3')
@@ -106,6 +117,7 @@ def format_number(value: Fraction, language: Language, *, exactly: bool = False)
         )
     whole, point, decimals = number_text(to_finite_decimal(abs(value)), "en").partition(".")
     text = f"{MINUS if value < 0 else ''}{int(whole):,}{point}{decimals}"
+    # Vietnamese swaps the decimal point and the separator of thousands.
     return text.translate(str.maketrans(",.", ".,")) if language == "vi" else text
 
 
@@ -114,7 +126,7 @@ def format_figure(
 ) -> str:
     """Return a figure as text with its unit of measure, such as `14 days`; a count is a bare number."""
     if quantity.unit in UNITS_IN_WORDS and value.denominator == 1:
-        return quantity.format(value, language)
+        return quantity.format(value, language)  # a date, a level, or yes or no
     number = format_number(value, language, exactly=exactly)
     if quantity.unit in (*UNPRINTED_UNITS, Unit.COUNT):
         return number
@@ -130,17 +142,19 @@ def format_band(band: Band, quantity: Quantity, language: Language) -> str:
     if not band.limits:
         return ""
     if has_named_values(quantity):
+        # Levels are numbered from 0. Without names, the answers are no (0) and yes (1).
         answers = map(Fraction, range(len(quantity.names) or 2))
         names = [quantity.format(answer, language) for answer in answers if band.holds(answer)]
         return say("amounts.or", language).join(names)
     band = _as_offices_write(band, quantity)
     ends = [format_figure(end, quantity, language, exactly=True) for end in band.limits]
-    day = "_day" if quantity.unit is Unit.DATE else ""
+    day = "_day" if quantity.unit is Unit.DATE else ""  # dates have phrases of their own
     if band.low is None or band.high is None:
         return say(f"amounts.{_open_band_key(band)}{day}", language, *ends)
     if band.low == band.high:
         return ends[0]
     if quantity.unit not in (Unit.PERCENT, *UNITS_IN_WORDS):
+        # The unit of measure stands only after the second end: "from 65 to 80 points".
         ends[0] = format_number(band.low, language, exactly=True)
     start = "from" if band.with_low else "above"
     end = "to" if band.with_high else "below"
@@ -154,23 +168,25 @@ def has_named_values(quantity: Quantity) -> bool:
 
 
 def _as_offices_write(band: Band, quantity: Quantity) -> Band:
-    """Return "100 %" for "100 % or more" where there is no more, and "1 or more" for "more than 0" of a count."""
+    """Return a band with the same allowed values, in the simpler form that an office would write."""
     if quantity.unit in (Unit.POINTS, *UNITS_IN_WORDS):
         return band
+    # "100 % or more" is "100 %" where there is no more, and likewise at the lowest value.
     if band == Band(low=quantity.high) or band == Band(high=quantity.low):
-        return Band(band.limits[0], band.limits[0])
-    if quantity.grain == 1 and band == Band(Fraction(0), with_low=False):
+        only_value = band.limits[0]
+        return Band(only_value, only_value)
+    is_whole_number = quantity.grain == 1
+    # "More than 0" is "1 or more".
+    if is_whole_number and band == Band(Fraction(0), with_low=False):
         return Band(Fraction(1))
-    if (
-        quantity.grain == 1
-        and quantity.low == 0
-        and band == Band(high=Fraction(1), with_high=False)
-    ):
+    # "Below 1" is "0".
+    if is_whole_number and quantity.low == 0 and band == Band(high=Fraction(1), with_high=False):
         return Band(quantity.low, quantity.low)
     return band
 
 
 def _open_band_key(band: Band) -> str:
+    """Return the catalogue's key for a band with only one end."""
     if band.low is not None:
         return "from" if band.with_low else "above"
     return "to" if band.with_high else "below"
@@ -188,12 +204,15 @@ def rounded_percentages(shares: Sequence[Fraction]) -> list[Fraction]:
     >>> [float(percent) for percent in rounded_percentages([Fraction(1, 3)] * 3)]
     [33.4, 33.3, 33.3]
     """
+    # The method of largest remainders, in tenths of a per cent, or finer if a share is smaller than that.
     scale = 1000
     while any(0 < share * scale < 1 for share in shares):
         scale *= 10
     counts = [int(share * scale) for share in shares]
-    by_remainder = sorted(range(len(shares)), key=lambda at: counts[at] - shares[at] * scale)
-    for position in by_remainder[: round(sum(shares) * scale) - sum(counts)]:
+    remainders = [share * scale - count for share, count in zip(shares, counts, strict=True)]
+    largest_first = sorted(range(len(shares)), key=remainders.__getitem__, reverse=True)
+    left_over = round(sum(shares) * scale) - sum(counts)
+    for position in largest_first[:left_over]:
         counts[position] += 1
     return [Fraction(100 * count, scale) for count in counts]
 
@@ -212,5 +231,6 @@ def points_text(points: Interval, language: Language, *, signed: bool = False) -
         return points_number(points.exact, language)
     sign = MINUS if points.exact < 0 else "+"
     shown = spoken_text(abs(points.exact), language)
+    # The sign goes after the "≈" of a rounded number.
     about = "≈ " if shown.startswith("≈") else ""
     return f"{about}{sign} {shown.removeprefix('≈ ')}"

@@ -31,7 +31,7 @@ class Roster:
 
     @cached_property
     def successors(self) -> Mapping[str, tuple[str, ...]]:
-        """For each former unit, the units that it was merged into."""
+        """For each former unit, the units that it was merged into; several if it was divided."""
         successors: dict[str, tuple[str, ...]] = {}
         for registration in self.units:
             for former in registration.merged_from:
@@ -40,7 +40,7 @@ class Roster:
 
     @cached_property
     def absorbed(self) -> tuple[str, ...]:
-        """The former units that their successors took over in full."""
+        """The former units that other units took over in full: their shares add up to 100 per cent."""
         taken = defaultdict[str, Fraction](Fraction)
         for registration in self.units:
             for former in registration.merged_from:
@@ -52,6 +52,7 @@ class Roster:
     def bloc_names(self) -> Mapping[str, str]:
         """One spelling of each bloc that a registration names, by its `name_key`."""
         names = {registration.bloc for registration in self.units if registration.bloc}
+        # In reverse, so that of several spellings the first in sorted order is kept.
         return {name_key(name): name for name in sorted(names, reverse=True)}
 
     @cached_property
@@ -68,6 +69,7 @@ class Roster:
 @once_per_value
 def roster_of(bloc: Bloc) -> Roster:
     """Return the roster of *bloc*; copies of it with other reports share one."""
+    # Such copies have the same covenant and the same tuple of registrations, so the covenant keeps the roster.
     latest = _latest_roster(bloc.covenant)
     roster = latest[0]
     if roster.units is not bloc.registrations:

@@ -1,4 +1,10 @@
-"""The unit of measure and the scale in which a setting is typed: those of the figure that it is compared with."""
+"""The unit of measure and the scale in which a setting is typed: those of the figure that it is compared with.
+
+If a figure's title ends in "(triệu đồng)" (million đồng), a target typed as "4,5 tỷ" (4.5 billion) is 4,500.
+So a *scale* is passed around as the title that states it. A *step* is a setting such as `per`, by which the excess
+over a target is counted. A *computed* number is one that a program or a spreadsheet worked out, such as 1/3.
+A line's `sources` are its figures, by the name of the rule's parameter.
+"""
 
 from __future__ import annotations
 
@@ -66,12 +72,14 @@ class SettingUnit:
         return decimals if decimals >= RELIABLE_FLOAT_DIGITS else None
 
     def read(self, text: str, decimal_mark: str | None = None) -> Fraction:
-        """Return the number that *text* writes, allowed or not, or raise NumberError."""
+        """Return the number that *text* writes, without checking its limits, or raise NumberError."""
         quantity = self.quantity
+        # A step such as `per: 1%` makes sense only where the figure is a rate.
         if self.is_step and has_percent_sign(text):
             if quantity.unit not in RATE_UNITS:
                 raise NumberError(diagnostic(STEP_IN_PER_CENT, value=text, unit=quantity.name))
             quantity = evolve(quantity, unit=Unit.PERCENT)
+        # An amount such as "4,5 tỷ" cannot be converted while the figure's scale is unknown.
         number, unit = compound_amount(text) or split_amount(text)
         if unit and self.title is None and quantity.unit in AMOUNT_UNITS:
             raise NumberError(
@@ -102,34 +110,39 @@ class Setting:
 def setting_unit(
     setting: Setting, quantity: Quantity, sources: Mapping[str, Source], figures: Figures
 ) -> SettingUnit:
-    """Return the unit of measure and the scale in which a *setting* is typed, such as millions of đồng for a target."""
+    """Return the unit of measure and the scale in which a *setting* is typed, such as millions of đồng for a target.
+
+    *quantity* is what the rule declares for the setting.
+    """
     parameters = {parameter.name: parameter for parameter in setting.rule.settings}
     like = parameters[setting.name].like
-    if like is not None:
-        return SettingUnit(quantity, _title(sources[like], figures))
-    title = _title_of_alike(quantity, sources, figures)
-    own = SettingUnit(quantity, title, figure=_figure_against(setting, sources))
+    if like is not None:  # the rule names the figure whose unit the setting has
+        return SettingUnit(quantity, _scale_title(sources[like], figures))
+    title = _scale_title_of_unit(quantity, sources, figures)
+    as_declared = SettingUnit(quantity, title, figure=_compared_quantity(setting, sources))
     if quantity.unit not in (Unit.ANY, Unit.NUMBER):
-        return own
+        return as_declared
+    # A bare number may be the step of a target, and then takes its unit from that comparison.
     for target, use in target_uses(setting.rule, setting.bound, frozenset(sources)):
-        if setting.name == use.relative_step:
+        if setting.name == use.relative_step:  # counted in per cent of the target
             return SettingUnit(evolve(quantity, unit=Unit.PERCENT), "")
         if setting.name != use.step:
             continue
         result = use.plain_result
-        if isinstance(result, Symbol):
+        if isinstance(result, Symbol):  # one of the line's figures is compared with the target
             counted = sources[result.name].quantity
-            title = _title(sources[result.name], figures)
+            title = _scale_title(sources[result.name], figures)
         else:  # the rule computes the figure, in the unit of its target
             counted = parameters[target].quantity
-            title = _title_of_alike(counted, sources, figures)
+            title = _scale_title_of_unit(counted, sources, figures)
+        # A step between dates or levels stays a bare number.
         unit = quantity.unit if counted.unit in UNITS_IN_WORDS else counted.unit
         return SettingUnit(evolve(quantity, unit=unit), title, is_step=True)
-    return own
+    return as_declared
 
 
-def _figure_against(setting: Setting, sources: Mapping[str, Source]) -> Quantity | None:
-    """Return the quantity of the evidence that *setting* is held against; None if the rule computes its figure."""
+def _compared_quantity(setting: Setting, sources: Mapping[str, Source]) -> Quantity | None:
+    """Return the quantity of the figure that the target *setting* is compared with; None if the rule computes that."""
     if undone("result-meets-equal-target") or undone("computed-number-is-its-fraction"):
         return None
     quantities = []
@@ -145,27 +158,32 @@ def _fineness(quantity: Quantity) -> float:
     return inf if quantity.decimals is None else quantity.decimals
 
 
-def _title_of_alike(
+def _scale_title_of_unit(
     quantity: Quantity, sources: Mapping[str, Source], figures: Figures
 ) -> str | None:
-    alike = [source for source in sources.values() if source.quantity.unit is quantity.unit]
-    return _common_title(alike, figures)
+    """Return the title that states the scale of all *sources* with the unit of *quantity*, or None."""
+    same_unit = [source for source in sources.values() if source.quantity.unit is quantity.unit]
+    return _common_scale_title(same_unit, figures)
 
 
-def _title(figure: Source, figures: Figures) -> str | None:
+def _scale_title(figure: Source, figures: Figures) -> str | None:
+    """Return the title that states the scale of *figure*, or None if its scale is unknown."""
+    # A reported figure has its measure's title.
     if isinstance(figure.node, Symbol) and figure.node.name in figures.measures:
         return figures.measures[figure.node.name].title.vi
+    # A computed figure may state a scale in its own title.
     for computed in figures.computed.values():
         if computed.source == figure and states_denomination(computed.title.vi):
             return computed.title.vi
+    # Else it has the scale of its parts, but a rule or a weighted sum may turn đồng into millions.
     making = figure.making
-    # A rule or a weight may turn đồng into millions.
     if making is None or (making.kind == "sum" and set(making.numbers) - {1, -1}):
         return None
-    return _common_title(list(making.parts), figures)
+    return _common_scale_title(list(making.parts), figures)
 
 
-def _common_title(sources: list[Source], figures: Figures) -> str | None:
-    titles = [_title(source, figures) for source in sources]
+def _common_scale_title(sources: list[Source], figures: Figures) -> str | None:
+    """Return the first source's title if all *sources* have one scale, and else None."""
+    titles = [_scale_title(source, figures) for source in sources]
     scales = {None if title is None else title_scale(title) for title in titles}
     return titles[0] if len(scales) == 1 else None

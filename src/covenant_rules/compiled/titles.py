@@ -1,4 +1,7 @@
-"""What people call the things that files and results name by id."""
+"""The titles and printed numbers of contents, criteria, lines and measures, which files and results name by id.
+
+`import` is the command that makes a covenant from an office's table. A name such as `late@q1` is an id with a period.
+"""
 
 from __future__ import annotations
 
@@ -33,20 +36,25 @@ def is_made_up(node: str) -> bool:
 
 
 def content_number(covenant: Covenant, content: str) -> str:
-    """Return the number of a content: its own, or else its position, unless another content has that."""
+    """Return the number to print for a content: its id if that is a number, and else its position.
+
+    The id stays if another content has that position as its id.
+    """
     ids: list[str] = [other.id for other in covenant.contents]
     criteria = covenant.contents[ids.index(content)].criteria
-    # `import` wraps a section without rows in a content, and its one criterion keeps the number.
-    if len(criteria) == 1 and content == f"muc-{criteria[0].id}":
-        return printed_number(criteria[0].id) or str(ids.index(content) + 1)
     position = str(ids.index(content) + 1)
+    # `import` wraps a section without rows in a content `muc-ID`, and its one criterion keeps the number.
+    if len(criteria) == 1 and content == f"muc-{criteria[0].id}":
+        return printed_number(criteria[0].id) or position
     return content if printed_number(content) or position in ids else position
 
 
 def bare_title(title: str) -> str:
     """Return a title without the punctuation around it in the cell of an office's table."""
     title = title.removeprefix("- ").removeprefix("+ ")
-    return title if title.endswith("...") else title.rstrip(" .:;,") or title
+    if title.endswith("..."):
+        return title
+    return title.rstrip(" .:;,") or title
 
 
 def upper_first(text: str) -> str:
@@ -73,7 +81,7 @@ def bracketed_addition(longer: str, title: str) -> str:
 
 
 def states_points(title: str) -> bool:
-    """Say whether a title is a scoring rule, such as "mỗi báo cáo chậm trừ 2 điểm"."""
+    """Say whether a title is a scoring rule, such as "mỗi báo cáo chậm trừ 2 điểm" (2 points off per late report)."""
     return bool(_POINTS.search(title))
 
 
@@ -110,9 +118,11 @@ def item_title(covenants: Iterable[Covenant], name: str) -> Text:
 
 
 def _title_in(covenant: Covenant, key: str) -> Text | None:
+    """Return the title of the content, criterion, line, measure or period with the id *key*, or None."""
     if key in covenant.nodes:
         return numbered_title(key, covenant.nodes[key].title)
     for criterion in covenant.criteria:
+        # A line or a group of lines is named after its criterion, with its own title in brackets.
         if any(item.id == key for item in (*criterion.items, *criterion.lines)):
             title = numbered_title(criterion.id, criterion.title)
             return Text.same("{} ({})").filled(title, line_title(covenant, key))
@@ -124,6 +134,7 @@ def _title_in(covenant: Covenant, key: str) -> Text | None:
 def line_title(covenant: Covenant, name: str) -> Text:
     """Return what sets a line apart within its criterion: its own title, or its position and effect."""
     for criterion in covenant.criteria:
+        # A line is counted among all lines. A group is not one of them, and is counted among the top items.
         for items in (criterion.lines, criterion.items):
             for position, item in enumerate(items, 1):
                 if item.id != name:
@@ -140,7 +151,7 @@ def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
     titles |= {line.id: line.title for line in covenant.lines}
     for criterion in covenant.criteria:
         for line in criterion.lines:
-            # The title of the criterion would blame figures that the veto does not look at.
+            # A veto without its own title is named by its figures: the criterion's would blame others too.
             if line.effect == "veto" and line.title == criterion.title and line.measures:
                 figures = (measure_title(covenant, measure) for measure in line.measures)
                 titles[line.id] = Text.joined("”, “", figures)
@@ -151,12 +162,14 @@ def line_titles(covenant: Covenant, ids: Iterable[str]) -> Text:
 def names_a_parameter(covenant: Covenant, name: str) -> bool:
     """Say whether the brackets that end a measure's title hold a rule's parameter, and no unit of measure.
 
-    `covenant_of` titles the figures of a criterion so, if it has several.
+    Where a criterion has several figures, `covenant_of` gives each the id `CRITERION_PARAMETER`, and the
+    criterion's title with `(PARAMETER)` after it.
     """
     title = measure_title(covenant, name).vi
     if not title.endswith(")"):
         return False
     for criterion in covenant.criteria:
-        if title == f"{criterion.title.vi} ({name.removeprefix(f'{criterion.id}_')})":
+        parameter = name.removeprefix(f"{criterion.id}_")
+        if title == f"{criterion.title.vi} ({parameter})":
             return len({measure for line in criterion.lines for measure in line.measures}) > 1
     return False
