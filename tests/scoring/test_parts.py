@@ -12,7 +12,7 @@ from covenant_rules.model.terms import Combine, NotApplicable
 from covenant_rules.scoring.parts import (
     NOTHING,
     Child,
-    Gone,
+    Removal,
     chosen,
     combine_lines,
     combined,
@@ -174,11 +174,11 @@ def test_no_lines_are_worth_nothing(combine):
 
 def test_what_a_parent_sees_of_a_child():
     """A child is gone where it does not apply; one that leaves the sheet then counts in no mean."""
-    assert (child(1).gone, child(1, applies=0).gone) == (ZERO, ONE)
+    assert (child(1).exempt, child(1, applies=0).exempt) == (ZERO, ONE)
     leaving = {NotApplicable.DROP, NotApplicable.RESCALE, NotApplicable.RESCALE_SHEET}
     for treatment in (None, *NotApplicable):
         absent = child(1, applies=0, treatment=treatment)
-        assert absent.leaves == (treatment in leaving)
+        assert absent.is_removable == (treatment in leaving)
         assert absent.counts == (ZERO if treatment in leaving else ONE)
 
 
@@ -221,7 +221,7 @@ def test_a_child_that_left_has_no_say(combine):
 
 def gone(standard, absent, *, scales=True):
     """Return standard points that leave the sheet where *absent* is 1."""
-    return Gone(Fraction(standard), tree.constant(absent), scales)
+    return Removal(Fraction(standard), tree.constant(absent), scales)
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,8 @@
 """A unit's points in a content, a criterion or the total, beside the standard points left after its exemptions.
 
 Whatever judges or compares a unit by one part reads it here, so that an exemption counts alike everywhere.
+A *part* is a content or a criterion, by id, or `TOTAL`. A unit's *participation* says which periods count for it
+(`counting`) and which criteria apply. `evidence.shared` is the covenant that the unit signed.
 """
 
 from __future__ import annotations
@@ -26,7 +28,7 @@ if TYPE_CHECKING:
     from covenant_rules.scoring.participation import Participation
     from covenant_rules.scoring.scorecard import Scorecard
 
-MAX_KINDS = 512  # of participation whose standards a covenant keeps
+MAX_KINDS = 512  # participations whose standards a covenant keeps
 
 
 @frozen
@@ -94,13 +96,13 @@ def assess_nearest(card: Scorecard, evidence: UnitEvidence, part: str) -> Assess
 
 def standards_of(evidence: UnitEvidence) -> Mapping[str, Standard]:
     """Return a unit's standard points after exemptions, for the total and each content and criterion, by id."""
-    known = _standards_by_participation(evidence.shared)
-    standards = known.get(evidence.participation)
+    cache = _standards_by_participation(evidence.shared)
+    standards = cache.get(evidence.participation)
     if standards is None:
-        if len(known) >= MAX_KINDS:
-            known.clear()
-        standards = _evaluate(evidence)
-        known[evidence.participation] = standards
+        if len(cache) >= MAX_KINDS:
+            cache.clear()
+        standards = _compute_standards(evidence)
+        cache[evidence.participation] = standards
     return standards
 
 
@@ -120,9 +122,10 @@ def _formulas(covenant: Covenant, stated: frozenset[str]) -> tuple[Standards, li
     return standards, parts, Formulas(roots)
 
 
-def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
+def _compute_standards(evidence: UnitEvidence) -> dict[str, Standard]:
+    """Return the `Standard` of each part for one unit, from the three numbers that `_formulas` has for a part."""
     participation = evidence.participation
-    formula, parts, formulas = _formulas(evidence.shared, participation.stated)
+    of_covenant, parts, formulas = _formulas(evidence.shared, participation.stated)
     # Exemptions and dates are never open, so each of these is one number.
     numbers = [
         value.exact or Fraction(0)
@@ -132,7 +135,7 @@ def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
     for part, declared, portion, applies in zip(
         parts, numbers[::3], numbers[1::3], numbers[2::3], strict=True
     ):
-        parent = formula.parents.get(part)
+        parent = of_covenant.parents.get(part)
         if undone("standard-that-applies"):
             standards[part] = _former_standard(participation, part, declared)
         elif participation.counting:
@@ -144,23 +147,26 @@ def _evaluate(evidence: UnitEvidence) -> dict[str, Standard]:
 
 
 def _former_standard(participation: Participation, part: str, declared: Fraction) -> Standard:
-    """Return a standard as earlier releases had it: less only for periods in which the part itself was exempt."""
+    """Return a standard for the replay of an old record: it shrinks only for periods in which the part was exempt."""
     covenant = participation.covenant
     if part == TOTAL:
         return Standard(declared, Fraction(1), applies=True, parent=None)
     node = covenant.nodes[part]
+    # The criteria of a content, or the criterion itself.
     inside = {criterion.id for criterion in getattr(node, "criteria", [node])}
     applies = part not in participation.exempt_throughout
     if not undone("conditions-skip-exemptions"):
+        # Some criterion of the part must also apply in a period that counts.
         applying = (participation.applying[period] for period in participation.counting)
         applies &= any(criterion.id in inside for criteria in applying for criterion in criteria)
     counting = [period for period in covenant.periods if period.id in participation.counting]
+    # The portion is the weight of the periods in which neither an exemption nor its content replaced the part.
     kept = Fraction(0)
     for period in counting:
-        has_left = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
+        is_removed = node.not_applicable not in KEEPS_STANDARD_POINTS and participation.is_exempt(
             part, period.id
         )
-        if not has_left and period.id not in participation.overridden.get(part, ()):
+        if not is_removed and period.id not in participation.overridden.get(part, ()):
             kept += period.weight
     portion = kept / sum(period.weight for period in counting) if kept else Fraction(1)
     return Standard(declared, portion, applies, parent=None)

@@ -47,7 +47,7 @@ def score_units(bloc: Bloc, stage: str, /) -> tuple[Scorecard, ...]:
     """Return the scorecard of every registered unit at *stage*, in the order of registration."""
     units = evidence_of(bloc, stage).registrations
     cards = _cards_so_far(bloc, stage)
-    plain_card = _plain_card_maker(bloc, stage)
+    plain_card = _plain_card_maker(bloc, stage)  # a shortcut for large blocs
     for unit in track_progress(units, "scores"):
         if unit not in cards:
             cards[unit] = plain_card(unit) or scorecard_of(bloc, unit, stage)
@@ -102,11 +102,15 @@ def _card(evidence: UnitEvidence) -> Scorecard:
 
 
 def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | None]:
-    """Return a shortcut to `_card` for units that differ only in their numbers; it gives None for any other."""
+    """Return a function that gives a plain unit's card quickly, and None for any other unit.
+
+    Plain units are those of a large bloc that differ only in their figures and targets. One `example` stands for
+    all of them, and generated code computes their totals.
+    """
     plain = plain_units(bloc, stage)
     if plain is None or unclassified_reason(plain.example) or _open_slots(plain.example):
         return lambda _unit: None
-    every = plain.example.every
+    all_units = plain.example.every
     compiled = compile_covenant(plain.example.shared, frozenset())
     code = code_up_to(plain.example.shared, compiled, "totals")
 
@@ -114,15 +118,16 @@ def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | Non
         numbers = plain.numbers(code, unit) if unit in plain.ids else None
         if numbers is None:
             return None
-        registration = every.registrations[unit]
+        registration = all_units.registrations[unit]
         totals = compiled.totals(map(point_interval, numbers))
         vetoes, open_vetoes = _split_vetoes(totals.vetoes)
         return lazy_card(
-            CardDetails((every, unit), totals),
+            # The unit's own evidence is built only if somebody reads a detail.
+            CardDetails((all_units, unit), totals),
             unit=unit,
             title=registration.title,
             stage=stage,
-            bloc=every.bloc_of(registration),
+            bloc=all_units.bloc_of(registration),
             status=Status.FINAL,
             because=None,
             total=totals.total,

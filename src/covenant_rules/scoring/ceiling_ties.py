@@ -1,7 +1,8 @@
-"""Ties by the bonus under a ceiling.
+"""Finds ties that a tie-breaker on the bonus decides the wrong way round, because of a ceiling on the points.
 
 A ceiling comes off the bonus first. Of two units at the ceiling, the one with more other points keeps less of its
-bonus, so a tie-breaker on the bonus prefers the other one. An upper limit on bonus less penalty does the same.
+bonus, so a tie-breaker on the bonus prefers the other one. An upper limit on bonus less penalty, `net_high`, does the
+same. A card's `ties` are its values for the covenant's tie-breakers, and `number` is an index into them.
 """
 
 from __future__ import annotations
@@ -28,7 +29,8 @@ def ceilings_over(
     """Yield the covenant or the contents whose caps act on the bonus of *breaker*, each with the cap's name."""
     if breaker.what != "bonus":
         return
-    # The ceiling of a content that has only bonuses is a plain cap on them.
+    # A tie-breaker names one content, or with None the whole covenant.
+    # A content without standard points has only bonuses, so its ceiling is a plain cap on them.
     nodes: list[Covenant | Content] = [
         content
         for content in covenant.contents
@@ -54,6 +56,7 @@ def reversed_ranks(standings: Standings) -> Iterator[tuple[Result, Result]]:
     for number, breaker in enumerate(covenant.ranking.tie_breakers):
         if not any(ceilings_over(covenant, breaker)):
             continue
+        # Score the tied units again as if there were no ceiling.
         uncapped = evolve(standings.bloc, covenant=_without_ceilings(covenant, breaker))
         for tied in _tied_before(standings, number):
             cards = (scorecard_of(uncapped, result.unit, standings.stage) for result in tied)
@@ -67,6 +70,7 @@ def reversed_ranks(standings: Standings) -> Iterator[tuple[Result, Result]]:
 
 
 def _without_ceilings(covenant: Covenant, breaker: TieBreaker) -> Covenant:
+    """Return *covenant* without the caps that act on the bonus of *breaker*."""
     caps = list(ceilings_over(covenant, breaker))
 
     def other_limits(node: Covenant | Content) -> Limits:
@@ -83,6 +87,7 @@ def _tied_before(standings: Standings, number: int) -> list[list[Result]]:
         if result.rank is not None:
             total = compared_total(result.card, standings.covenant)
             groups[result.card.bloc, total, result.card.ties[:number]].append(result)
+    # Each group is in the order of ranks, so its first and last differ if any two do.
     return [
         tied for tied in groups.values() if tied[0].card.ties[number] != tied[-1].card.ties[number]
     ]
@@ -91,13 +96,16 @@ def _tied_before(standings: Standings, number: int) -> list[list[Result]]:
 def _first_reversal(
     earned: Sequence[tuple[Result, Fraction]], number: int
 ) -> tuple[Result, Result] | None:
-    """Return the first unit that has *earned* less than one with a lower tie-breaker *number*, and that one."""
+    """Return a unit that won by the tie-breaker *number*, and one that lost to it with more points; or None.
+
+    *earned* holds the tied units, best rank first, each with its points before the ceiling.
+    """
     ahead: list[tuple[Result, Fraction]] = []
     for _, same_bonus in groupby(earned, key=lambda entry: entry[0].card.ties[number]):
         behind = list(same_bonus)
-        loser, most = max(behind, key=lambda entry: entry[1])
-        for winner, points in ahead:
-            if points < most:
+        loser, loser_points = max(behind, key=lambda entry: entry[1])
+        for winner, winner_points in ahead:
+            if winner_points < loser_points:
                 return winner, loser
         ahead += behind
     return None

@@ -1,7 +1,8 @@
 """In which periods a criterion or a line adds to its own points for the year.
 
-It adds nothing while the node around it is exempt or has stated points. Where that holds all year, it shows what
-its evidence would have given.
+It adds nothing while the content or criterion around it is exempt or has stated points. Where that holds all year, it
+shows what its figures would have earned. `stated` holds the ids that have stated points, as `ID` or `ID@PERIOD`.
+A *condition* is a formula that is 1 or 0 for a unit.
 """
 
 from __future__ import annotations
@@ -24,20 +25,22 @@ def counts_inside(
 
     *periods* holds the condition under which each period counts at all.
     """
-    if any(node.id in stated for node in nodes):
+    if any(node.id in stated for node in nodes):  # stated for the whole year
         return [ONE] * len(periods)
-    derived = [
-        tree.all_of(*(_is_derived(node, stated, period) for node in nodes)) for period in periods
+    conditions = [
+        tree.all_of(*(_is_scored_from_figures(node, stated, period) for node in nodes))
+        for period in periods
     ]
-    ever = tree.any_of(*map(tree.all_of, derived, periods.values()))
-    return [tree.when(ever, condition, ONE) for condition in derived]
+    holds_in_some_period = tree.any_of(*map(tree.all_of, conditions, periods.values()))
+    return [tree.when(holds_in_some_period, condition, ONE) for condition in conditions]
 
 
-def _is_derived(node: Content | Criterion, stated: frozenset[str], period: str | None) -> Node:
+def _is_scored_from_figures(
+    node: Content | Criterion, stated: frozenset[str], period: str | None
+) -> Node:
+    """Return the condition that *node* has neither stated points nor an exemption in *period*."""
     if is_marked(stated, node.id, period):
         return ZERO
-    return (
-        ONE
-        if node.not_applicable is None
-        else switch_symbol(Role.APPLIES, id_at_period(node.id, period))
-    )
+    if node.not_applicable is None:  # the covenant allows no exemption from it
+        return ONE
+    return switch_symbol(Role.APPLIES, id_at_period(node.id, period))

@@ -18,11 +18,11 @@ from covenant_rules.text.semantics import undone
 
 
 def full_points(node: Content | Criterion, rounding: Rounding) -> Node:
-    """Return the standard points of a content or criterion, after the rounding at or below its level."""
+    """Return the formula for the standard points of a content or criterion, rounded as earned points would be."""
     standard = tree.amount(node.points)
     level = Stage.CONTENT if isinstance(node, Content) else Stage.CRITERION
-    is_rounded = rounding.at in (Stage.LINE, Stage.CRITERION, level)
-    if not is_rounded or undone("exempt-points-are-rounded"):
+    is_rounded_here_or_below = rounding.at in (Stage.LINE, Stage.CRITERION, level)
+    if not is_rounded_here_or_below or undone("exempt-points-are-rounded"):
         return standard
 
     def rounded(points: Node) -> Node:
@@ -30,15 +30,17 @@ def full_points(node: Content | Criterion, rounding: Rounding) -> Node:
 
     if rounding.at is level:
         return rounded(standard)
+    # The covenant rounds its criteria or lines, so combine their standards, both exact and rounded.
     if isinstance(node, Content):
-        of_parts = _of_criteria(node, lambda criterion: tree.amount(criterion.points))
-        earned = _of_criteria(node, lambda criterion: full_points(criterion, rounding))
+        of_exact_parts = _of_criteria(node, lambda criterion: tree.amount(criterion.points))
+        of_rounded_parts = _of_criteria(node, lambda criterion: full_points(criterion, rounding))
     else:
-        awards = [item for item in node.items if item.effect is Effect.AWARD]
-        of_parts = _of_lines(awards, node.combine, lambda points: points)
-        earned = _of_lines(awards, node.combine, rounded)
+        scoring_lines = [item for item in node.items if item.effect is Effect.AWARD]
+        of_exact_parts = _of_lines(scoring_lines, node.combine, lambda points: points)
+        of_rounded_parts = _of_lines(scoring_lines, node.combine, rounded)
     # The parts need not make up the standard: a cap may cut them, and a slot may have none yet.
-    return tree.when(tree.apply(Op.EQUAL, of_parts, standard), earned, rounded(standard))
+    parts_make_up_standard = tree.apply(Op.EQUAL, of_exact_parts, standard)
+    return tree.when(parts_make_up_standard, of_rounded_parts, rounded(standard))
 
 
 def _of_criteria(content: Content, points_of: Callable[[Criterion], Node]) -> Node:
@@ -51,7 +53,7 @@ def _of_criteria(content: Content, points_of: Callable[[Criterion], Node]) -> No
 
 
 def _of_lines(items: Sequence[Item], combine: Combine, rounded: Callable[[Node], Node]) -> Node:
-    """Return the points of award lines that are all in force, and each earn their standard."""
+    """Return the points of scoring lines that are all in force, and each earn their standard."""
     values = []
     for item in items:
         if isinstance(item, Group):

@@ -1,4 +1,8 @@
-"""A covenant as it stands before any unit has filled its slots."""
+"""A covenant as it stands before any unit has filled its slots.
+
+A slot's `with_` is the rule by which every unit's indicator is scored, as text: `each` is the bonus for each step
+beyond the target, and `most` the cap on that bonus.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +22,7 @@ from covenant_rules.text.memo import once_per_value
 
 @once_per_value
 def with_slots_kept_open(covenant: Covenant) -> Covenant:
-    """Return *covenant* with no slot forfeited, since whoever signs it may still fill each."""
+    """Return *covenant* with every unfilled slot pending instead of forfeited, since a unit may still fill it."""
 
     def awaited(criterion: Criterion) -> Criterion:
         if criterion.slot is None or criterion.slot.unfilled is Unknown.PENDING:
@@ -29,31 +33,35 @@ def with_slots_kept_open(covenant: Covenant) -> Covenant:
 
 
 def with_slot_bonuses(covenant: Covenant) -> Covenant:
-    """Return *covenant* awaiting its slots, with the bonus that each slot's rule pays as that slot's cap.
+    """Return *covenant* with its slots kept open, and with the highest bonus of each slot's rule as its cap.
 
-    Ranges take an unfilled slot without a cap to have no bonus.
+    Without a cap, the range of possible points would take an unfilled slot to have no bonus.
     """
 
-    def paying(criterion: Criterion) -> Criterion:
+    def with_bonus_cap(criterion: Criterion) -> Criterion:
         rule = criterion.slot and criterion.slot.with_
+        # It is no slot with a rule, or that rule pays no bonus, or it has a cap already.
         if not rule or rule.get(EACH, "0") == "0" or criterion.limits.bonus is not None:
             return criterion
         most = _most_bonus(rule.get("most"), covenant.rounding.decimals)
         return evolve(criterion, limits=evolve(criterion.limits, bonus=most))
 
-    return _with_criteria(with_slots_kept_open(covenant), paying)
+    return _with_criteria(with_slots_kept_open(covenant), with_bonus_cap)
 
 
 def _most_bonus(written: str | None, decimals: int) -> Fraction:
+    """Return the cap on a slot's bonus from the text of its `most`; without one, a number that stands for no limit."""
     if written is None:
         return Fraction(UNBOUNDED_POINTS)
     try:
         return ANY.read(written)
-    except NumberError:  # each unit registers its own cap, which may be as low as this
+    except NumberError:
+        # It is no number, so each unit registers its own cap. That may be the least amount that rounding keeps.
         return Fraction(1, 10**decimals)
 
 
 def _with_criteria(covenant: Covenant, change: Callable[[Criterion], Criterion]) -> Covenant:
+    """Return *covenant* with *change* applied to each criterion; the same object if that changes none."""
     if all(change(criterion) is criterion for criterion in covenant.criteria):
         return covenant
     contents = (

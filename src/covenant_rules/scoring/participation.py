@@ -1,6 +1,8 @@
 """What a unit takes part in: the periods that count for it, and the criteria that apply in each.
 
-A mark such as `not_applicable:2.1` holds for the whole year, `not_applicable:2.1@t3` for one period.
+A *mark* says what a special row of a report is about: `2.1` for the whole year, `2.1@t3` for one period, or `@t3` for
+that period itself. The period is None where the year is scored as one.
+Where people compete, a *post* is a person's job, and the covenant's `posts` lists the contents and criteria of each.
 """
 
 from __future__ import annotations
@@ -33,13 +35,15 @@ def post_exemptions(covenant: Covenant, registration: Registration) -> frozenset
 def _post_exemptions(
     covenant: Covenant, posts: tuple[tuple[str | None, str], ...]
 ) -> frozenset[str]:
-    return frozenset(
-        id_at_period(node, period)
-        for period, post in posts
-        for nodes in covenant.posts.values()
-        for node in nodes
-        if node not in covenant.posts.get(post, nodes)
-    )
+    """Return `post_exemptions` for a person with these *posts*, each given as a period and the post held in it."""
+    marks = set()
+    for period, post in posts:
+        if post not in covenant.posts:
+            continue
+        own_nodes = covenant.posts[post]
+        for nodes in covenant.posts.values():
+            marks |= {id_at_period(node, period) for node in nodes if node not in own_nodes}
+    return frozenset(marks)
 
 
 @frozen(eq=False)
@@ -70,11 +74,12 @@ class Participation:
     @cached_property
     def required_lines(self) -> tuple[str, ...]:
         """The lines without whose evidence a unit is not classified."""
-        strict = Unknown.NOT_CLASSIFIED
-        lines = self.covenant.lines
-        return tuple(
-            [line.id for line in lines if strict in (line.when_missing, line.when_invalid)]
-        )
+        required = [
+            line.id
+            for line in self.covenant.lines
+            if Unknown.NOT_CLASSIFIED in (line.when_missing, line.when_invalid)
+        ]
+        return tuple(required)
 
     @cached_property
     def in_force_by_name(self) -> Mapping[str, bool]:
@@ -93,7 +98,7 @@ class Participation:
                 for content in self.covenant.contents
                 if not self.is_exempt(content.id, period)
                 for criterion in content.criteria
-                if criterion.not_applicable is None
+                if criterion.not_applicable is None  # the covenant allows no exemption from it
                 or is_marked(self.stated, content.id, period)
                 or self._applies(criterion, period)
             )
@@ -105,16 +110,19 @@ class Participation:
         return is_marked(self.exempt, node, period) and not is_marked(self.stated, node, period)
 
     def _applies(self, criterion: Criterion, period: str | None) -> bool:
+        """Say whether a criterion that allows exemptions applies in *period*."""
         if is_marked(self.stated, criterion.id, period):
             return True
-        awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
-        if awards and not any(self.in_force_by_name[line.id] for line in awards):
+        # It lapses if all its scoring lines are dated outside the year or the unit's existence.
+        scoring_lines = [line for line in criterion.lines if line.effect is Effect.AWARD]
+        if scoring_lines and not any(self.in_force_by_name[line.id] for line in scoring_lines):
             return False
         return not is_marked(self.exempt, criterion.id, period)
 
     @cached_property
     def worked(self) -> tuple[str | None, ...]:
         """The periods of the year in which there is something to assess."""
+        # The unit misses a period with dates if it is exempt from that period, or did not exist then.
         away = {
             period.id
             for period in self.covenant.periods
@@ -137,6 +145,7 @@ class Participation:
     @cached_property
     def counting(self) -> tuple[str | None, ...]:
         """The periods that make up the result: those worked, within the part of the year that is scored."""
+        # When one quarter is scored alone, the other periods have no weight.
         unscored = {period.id for period in self.covenant.periods if not period.weight}
         return tuple(period for period in self.worked if period not in unscored)
 
@@ -148,20 +157,20 @@ class Participation:
 
     @cached_property
     def derived(self) -> Mapping[str | None, tuple[Criterion, ...]]:
-        """For each period that counts, the criteria whose points come from evidence."""
-        given = self.exempt | self.stated
+        """For each period that counts, the criteria that are scored from figures: neither exempt nor stated."""
+        marks = self.exempt | self.stated
         periods = self.counting
         if undone("nothing-to-assess"):
             periods = periods or self.covenant.period_ids
-        if not given:
+        if not marks:
             return dict.fromkeys(periods, tuple(self.covenant.criteria))
         return {
             period: tuple(
                 criterion
                 for content in self.covenant.contents
-                if not is_marked(given, content.id, period)
+                if not is_marked(marks, content.id, period)
                 for criterion in content.criteria
-                if not is_marked(given, criterion.id, period)
+                if not is_marked(marks, criterion.id, period)
             )
             for period in periods
         }
@@ -172,7 +181,7 @@ class Participation:
 
     @cached_property
     def open_slots(self) -> tuple[Criterion, ...]:
-        """The slots that count and are not filled."""
+        """The slots that the unit has not filled, among the criteria that are scored from figures."""
         slots = {
             criterion.id: criterion
             for criteria in self.derived.values()
@@ -204,20 +213,21 @@ class Participation:
 
     @cached_property
     def stated_nodes(self) -> frozenset[str]:
-        """The contents and criteria that have stated points, in some period at least."""
+        """The ids of the contents and criteria that have stated points, for the year or a period that counts."""
         marks = (mark for mark in self.stated if not mark.endswith(self.idle))
         return frozenset(mark.partition("@")[0] for mark in marks)
 
     @cached_property
     def lacks_post(self) -> bool:
         """Whether a person's post is unknown in some period, so that criteria of several posts would apply at once."""
-        posts = [set(nodes) for nodes in self.covenant.posts.values()]
-        if not posts:
+        nodes_of_each_post = [set(nodes) for nodes in self.covenant.posts.values()]
+        if not nodes_of_each_post:
             return False
-        of_posts = set[str]().union(*posts)
+        nodes_of_any_post = set[str]().union(*nodes_of_each_post)
         for period in self.counting:
-            left = {node for node in of_posts if not is_marked(self.exempt, node, period)}
-            if left and not any(left <= nodes for nodes in posts):
+            # A known post exempts from the criteria of the others, so that those left fit into one post.
+            left = {node for node in nodes_of_any_post if not is_marked(self.exempt, node, period)}
+            if left and not any(left <= nodes for nodes in nodes_of_each_post):
                 return True
         return False
 
@@ -226,21 +236,25 @@ class Participation:
         """By criterion, the periods in which its content is exempt or has stated points, unless that is all year."""
         if undone("criteria-follow-their-content"):
             return {}
-        given = self.exempt | self.stated
+        marks = self.exempt | self.stated
         overridden: dict[str, list[str | None]] = {}
         for content in self.covenant.contents:
-            periods = [period for period in self.counting if is_marked(given, content.id, period)]
+            periods = [period for period in self.counting if is_marked(marks, content.id, period)]
             if 0 < len(periods) < len(self.counting):
                 overridden |= {criterion.id: periods for criterion in content.criteria}
         return overridden
 
     def lines_using(self, measure: str, period: str | None) -> list[Line] | None:
         """Return the lines that apply in *period* and use *measure*; None where no line ever uses it."""
-        uses = _uses(self.covenant).get(measure)
+        uses = _lines_by_measure(self.covenant).get(measure)
         if uses is None:
             return None
         applying = self._applying_ids.get(period, frozenset())
-        return [line for node, line in uses if node in applying and self.in_force_by_name[line.id]]
+        return [
+            line
+            for criterion, line in uses
+            if criterion in applying and self.in_force_by_name[line.id]
+        ]
 
     @cached_property
     def _applying_ids(self) -> Mapping[str | None, frozenset[str]]:
@@ -251,14 +265,15 @@ class Participation:
 
 
 @once_per_value
-def _uses(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
-    """Return, by measure, the lines that use the unit's figure or the bloc's, each with its criterion."""
+def _lines_by_measure(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
+    """Return, by measure, the lines that use the unit's figure or the bloc's, each after its criterion's id."""
     uses: dict[str, list[tuple[str, Line]]] = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:
+            # The measure comes last, both in its own variable `late` and in the bloc's `bloc:mean:late`.
             for measure in {key[-1] for role, key in line.roles if role in (None, Role.BLOC)}:
                 uses.setdefault(measure, []).append((criterion.id, line))
-    # A computed figure is no symbol of the lines that use it.
+    # A line that takes a unit's own computed figure holds its formula and not its name, so look for that formula.
     for name in uses.keys() & covenant.computed.keys():
         figure = covenant.computed[name].source.node
         for criterion in covenant.criteria:
@@ -269,9 +284,10 @@ def _uses(covenant: Covenant) -> dict[str, list[tuple[str, Line]]]:
 
 
 @once_per_value
-def _shared(
+def _cached_participation(
     covenant: Covenant, active: Dates, exempt: frozenset[str], stated: frozenset[str]
 ) -> Participation:
+    """Return one object for all units with these dates and marks, so that they share what is cached for it."""
     return Participation(covenant, active, exempt, stated)
 
 
@@ -284,7 +300,7 @@ def participation_of(
         exempt |= post_exemptions(covenant, registration)
     # A merged unit answers for its predecessors, so for the whole year.
     active = covenant.year if registration.merged_from else registration.active
-    return _shared(covenant, active, exempt, frozenset(report.stated))
+    return _cached_participation(covenant, active, exempt, frozenset(report.stated))
 
 
 def criteria_under(covenant: Covenant, nodes: Iterable[str]) -> dict[str, Criterion]:

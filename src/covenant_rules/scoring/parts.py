@@ -1,6 +1,8 @@
-"""The arithmetic of the tree: how award, bonus and penalty of nodes are added, capped and scaled.
+"""How the points of lines, criteria and contents are combined, capped, and scaled up after exemptions.
 
-Every function builds formula; nothing here knows lines, reports or rounding.
+Every function builds a formula, a `Node`, and computes nothing. So a choice that depends on the unit is written
+`tree.when(condition, then, otherwise)`, where a condition is a formula that is 1 or 0. `Parts` are the formulas of one
+criterion or content: its award (what its scoring lines earn), bonus, penalty and points, and whether it applies.
 """
 
 from __future__ import annotations
@@ -20,19 +22,20 @@ from covenant_rules.text.semantics import undone
 
 
 def _each(change: Callable[..., Node], *parts: Parts, applies: Node = ONE) -> Parts:
-    """Apply *change* across *parts*: to their awards, then to their bonuses, penalties and points."""
-    columns = zip(*(p.numbers for p in parts), strict=True)
+    """Apply *change* across *parts*: to all their awards, then to their bonuses, penalties and points."""
+    columns = zip(*(part.numbers for part in parts), strict=True)
     award, bonus, penalty, points = (change(*numbers) for numbers in columns)
+    # Rounded parts carry two more numbers for the caps above them: the points with only the bonus or the penalty.
     rounded = None
-    if any(one.rounded is not None for one in parts):
-        with_bonus = change(*(one.sides.with_bonus for one in parts))
-        with_penalty = change(*(one.sides.with_penalty for one in parts))
+    if any(part.rounded is not None for part in parts):
+        with_bonus = change(*(part.sides.with_bonus for part in parts))
+        with_penalty = change(*(part.sides.with_penalty for part in parts))
         rounded = Sides(with_bonus, with_penalty)
     return Parts(award, bonus, penalty, points, applies, rounded)
 
 
 NOTHING = Parts(ZERO)
-# Whose standard points stay in the covenant when a node does not apply.
+# The values of `not_applicable` under which an exempt criterion or content keeps its standard points.
 KEEPS_STANDARD_POINTS = (None, NotApplicable.FULL, NotApplicable.ZERO)
 
 
@@ -51,17 +54,17 @@ class Child:
     treatment: NotApplicable | None
 
     @property
-    def gone(self) -> Node:
+    def exempt(self) -> Node:
         """A formula that is 1 if the unit is exempt from it, and else 0."""
         return tree.subtract(ONE, self.parts.applies)
 
     @property
     def counts(self) -> Node:
         """A formula that is 1 if it takes part in a `mean` or `best_of`, and 0 if an exemption removed it."""
-        return self.parts.applies if self.leaves else ONE
+        return self.parts.applies if self.is_removable else ONE
 
     @property
-    def leaves(self) -> bool:
+    def is_removable(self) -> bool:
         """Whether an exemption removes its standard points, as `drop` does and `full` or `zero` do not."""
         return self.treatment not in KEEPS_STANDARD_POINTS
 
@@ -75,14 +78,17 @@ def mean(values: Sequence[Node], weights: Sequence[Node]) -> Node:
 
 def mean_of(parts: Sequence[Parts], weights: Sequence[Node]) -> Parts:
     """Return the weighted means of the awards, bonuses, penalties and points of *parts*."""
-    applies = tree.any_of(*(p.applies for p in parts))
+    applies = tree.any_of(*(part.applies for part in parts))
     return _each(lambda *numbers: mean(numbers, weights), *parts, applies=applies)
 
 
 def combine_lines(
     values: Sequence[Node], items: Sequence[Item], combine: Combine, on: Callable[[Item], Node]
 ) -> Node:
-    """Combine the points of lines; in a mean, lines that are not in force are left out."""
+    """Return the sum, the best or the weighted mean of *values*, which are the points of the lines *items*.
+
+    *on* gives the condition that a line is in force. One that is not takes no part in the best or the mean.
+    """
     if not values:
         return ZERO
     if combine is Combine.SUM:
@@ -93,18 +99,20 @@ def combine_lines(
     return _weighted_mean(values, weights)
 
 
-def _best(values: Sequence[Node], counts: Sequence[Node]) -> Node:
-    """Return the greatest of the values that count; zero where none does."""
+def _best(values: Sequence[Node], conditions: Sequence[Node]) -> Node:
+    """Return the greatest of the *values* whose condition holds; zero where none does."""
     best: Node = ZERO
-    seen: Node = ZERO
-    for value, counting in zip(values, counts, strict=True):
-        better = tree.when(seen, tree.maximum(best, value), value)
-        best, seen = tree.when(counting, better, best), tree.any_of(seen, counting)
+    any_counted: Node = ZERO
+    for value, counts in zip(values, conditions, strict=True):
+        # The first value that counts replaces the initial 0, even if it is negative.
+        best_with_this = tree.when(any_counted, tree.maximum(best, value), value)
+        best = tree.when(counts, best_with_this, best)
+        any_counted = tree.any_of(any_counted, counts)
     return best
 
 
 def _weighted_mean(values: Iterable[Node], weights: Sequence[Node]) -> Node:
-    terms = [tree.multiply(v, w) for v, w in zip(values, weights, strict=True)]
+    terms = [tree.multiply(value, weight) for value, weight in zip(values, weights, strict=True)]
     return tree.ratio(tree.add(*terms), tree.add(*weights), ZERO)
 
 
@@ -114,20 +122,25 @@ def combined(children: Sequence[Child], combine: Combine) -> Parts:
     if combine is Combine.SUM:
         return _each(tree.add, *parts)
     if combine is Combine.MEAN:
-        weights = [tree.multiply(tree.amount(c.weight), c.counts) for c in children]
+        weights = [tree.multiply(tree.amount(child.weight), child.counts) for child in children]
         return _each(lambda *numbers: _weighted_mean(numbers, weights), *parts)
+    return _best_child(children)
+
+
+def _best_child(children: Sequence[Child]) -> Parts:
+    """Return the parts of the child with the most points among those that count; the first wins a tie."""
     best = NOTHING
-    seen: Node = ZERO
+    any_counted: Node = ZERO
     for child in children:
-        ahead = tree.all_of(seen, tree.at_least(best.points, child.parts.points))
-        stays = tree.any_of(ahead, tree.subtract(ONE, child.counts))
-        best = chosen(stays, best, child.parts)
-        seen = tree.any_of(seen, child.counts)
+        is_ahead = tree.all_of(any_counted, tree.at_least(best.points, child.parts.points))
+        is_removed = tree.subtract(ONE, child.counts)
+        best = chosen(tree.any_of(is_ahead, is_removed), best, child.parts)
+        any_counted = tree.any_of(any_counted, child.counts)
     return best
 
 
 @frozen
-class Gone:
+class Removal:
     """The standard points that an exemption removes.
 
     The formula *absent* is 1 for an exempt unit. With *scales* the remaining points are scaled up to replace them.
@@ -138,21 +151,22 @@ class Gone:
     scales: bool
 
 
-def scaling(standards: Iterable[Fraction], gone: Sequence[Gone]) -> Node:
+def scaling(standards: Iterable[Fraction], removals: Sequence[Removal]) -> Node:
     """Return the factor that scales points up after exemptions: 100 / 80 where 20 of 100 points are rescaled.
 
-    Dropped points leave both numbers.
+    Points that are dropped instead come off both numbers: with 10 more dropped, it is 90 / 70.
     """
-    if not any(part.scales for part in gone):
+    if not any(removal.scales for removal in removals):
         return ONE
     standard = tree.add(*map(tree.amount, standards))
 
-    def left(parts: Iterable[Gone]) -> Node:
-        absent = [tree.multiply(tree.amount(part.standard), part.absent) for part in parts]
-        return tree.subtract(standard, tree.add(*absent))
+    def standard_without(some: Iterable[Removal]) -> Node:
+        removed = [tree.multiply(tree.amount(removal.standard), removal.absent) for removal in some]
+        return tree.subtract(standard, tree.add(*removed))
 
+    dropped = (removal for removal in removals if not removal.scales)
     # Where no standard points are left there is nothing to scale: a bonus stays what it is.
-    return tree.ratio(left(part for part in gone if not part.scales), left(gone), ONE)
+    return tree.ratio(standard_without(dropped), standard_without(removals), if_zero=ONE)
 
 
 def scaled(parts: Parts, factor: Node) -> Parts:
@@ -160,18 +174,22 @@ def scaled(parts: Parts, factor: Node) -> Parts:
     return _each(partial(tree.multiply, factor), parts, applies=parts.applies)
 
 
-def made_up(parts: Parts, factor: Node) -> Parts:
+def with_award_scaled(parts: Parts, factor: Node) -> Parts:
     """Return *parts* with the points of scoring lines multiplied by an exemption's *factor*; bonus and penalty stay."""
     if undone("rescale-keeps-bonus"):
         return scaled(parts, factor)
     award = tree.multiply(factor, parts.award)
-    more = tree.multiply(tree.subtract(factor, ONE), parts.award)
+    # What the award gains is added to each number that includes the award.
+    gain = tree.multiply(tree.subtract(factor, ONE), parts.award)
     rounded = parts.rounded
     if rounded is not None:
-        rounded = Sides(tree.add(rounded.with_bonus, more), tree.add(rounded.with_penalty, more))
-    return evolve(parts, award=award, points=tree.add(parts.points, more), rounded=rounded)
+        rounded = Sides(tree.add(rounded.with_bonus, gain), tree.add(rounded.with_penalty, gain))
+    return evolve(parts, award=award, points=tree.add(parts.points, gain), rounded=rounded)
 
 
 def limited(parts: Parts, limits: Limits) -> Parts:
     """Return *parts* after all caps of *limits*."""
-    return [("", parts), *apply_caps_stepwise(parts, limits)][-1][1]
+    capped = parts
+    for _cap, after_cap in apply_caps_stepwise(parts, limits):
+        capped = after_cap
+    return capped

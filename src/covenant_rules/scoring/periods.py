@@ -1,4 +1,7 @@
-"""Parts of the year that have a result of their own: each period, and quarters and half-years made of them."""
+"""Terms: the parts of the year that have a result of their own, which are its periods, quarters and half-years.
+
+A period's `valid` are its dates. One without `weight` lies outside the part of the year that is scored.
+"""
 
 from __future__ import annotations
 
@@ -34,14 +37,16 @@ def terms_of(covenant: Covenant) -> Mapping[str, Term]:
     periods = [period for period in covenant.periods if period.weight]
     terms = {str(period.id): Term(period.title, (period.id,)) for period in periods}
     for name, months in CALENDAR.items():
-        matches = list(_covering(periods, *months))
+        matches = list(_periods_spanning(periods, *months))
         if len(matches) == 1:  # over several years the name would be ambiguous
             terms.setdefault(name, Term(word(f"standings.term_{name}"), matches[0]))
     return terms
 
 
-def _covering(periods: Sequence[Period], first: int, last: int) -> Iterator[tuple[str, ...]]:
-    """Yield, for each year, the periods that together last from the *first* month to the *last*."""
+def _periods_spanning(
+    periods: Sequence[Period], first: int, last: int
+) -> Iterator[tuple[str, ...]]:
+    """Yield, for each year, the ids of two or more periods that together span just the months *first* to *last*."""
     for year in {period.valid.first.year for period in periods if period.valid.first}:
         days = Dates(date(year, first, 1), date(year, last, monthrange(year, last)[1]))
         inside = [period for period in periods if period.valid.meets(days)]
@@ -61,7 +66,7 @@ def covenant_for_period(covenant: Covenant, name: str) -> Covenant:
     Raises:
         ReportError: the covenant has no such period.
     """
-    term = terms_of(covenant).get(name) or _span(covenant, name)
+    term = terms_of(covenant).get(name) or _term_of_range(covenant, name)
     periods = tuple(
         period if period.id in term.periods else evolve(period, weight=Fraction(0))
         for period in covenant.periods
@@ -69,7 +74,8 @@ def covenant_for_period(covenant: Covenant, name: str) -> Covenant:
     return evolve(covenant, periods=periods, title=Text.joined(" · ", [covenant.title, term.title]))
 
 
-def _span(covenant: Covenant, name: str) -> Term:
+def _term_of_range(covenant: Covenant, name: str) -> Term:
+    """Return the term for a *name* such as `t1..t5`; raise ReportError unless it names two periods in order."""
     terms = terms_of(covenant)
     ids = [str(period.id) for period in covenant.periods if period.weight]
     first, _, last = name.partition("..")

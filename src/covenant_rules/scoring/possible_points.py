@@ -1,4 +1,8 @@
-"""The lowest and highest points that are possible in a covenant, a content or a criterion."""
+"""The lowest and highest points that are possible in a covenant, a content or a criterion.
+
+They come from evaluating its formula with a range for each unknown variable. `known` maps the names of variables to
+their values or ranges, and the `hull` of some ranges is the narrowest range that holds them all.
+"""
 
 from __future__ import annotations
 
@@ -30,18 +34,24 @@ from covenant_rules.text.memo import once_per_value
 
 def possible_total_range(bloc: Bloc) -> Interval:
     """Return the range of totals that the units of a bloc can have, whatever is reported."""
-    every = BlocEvidence(evolve(bloc, reports=()), "final")
+    without_reports = BlocEvidence(evolve(bloc, reports=()), "final")
+    # Units with other indicators have other formulas. Of those that registered alike, one stands for all.
     known_by_formula: dict[Compiled, dict[object, dict[str, Interval]]] = {}
-    for evidence in map(every.of, every.registrations):
+    for evidence in map(without_reports.of, without_reports.registrations):
         compiled = _with_usual_slots(evidence.shared)
-        units = known_by_formula.setdefault(compiled, {})
-        signed = evidence.registration
-        alike = (evidence.participation, signed.signed, signed.bloc, *evidence.targets.items())
-        if alike not in units:
-            units[alike] = _known_before_reports(compiled, evidence)
+        known_by_kind = known_by_formula.setdefault(compiled, {})
+        registration = evidence.registration
+        kind = (
+            evidence.participation,
+            registration.signed,
+            registration.bloc,
+            *evidence.targets.items(),
+        )
+        if kind not in known_by_kind:
+            known_by_kind[kind] = _known_before_reports(compiled, evidence)
     return hull(
-        _range_of_total(compiled.formula.total, list(units.values()))
-        for compiled, units in known_by_formula.items()
+        _range_of_total(compiled.formula.total, list(known_by_kind.values()))
+        for compiled, known_by_kind in known_by_formula.items()
     )
 
 
@@ -49,6 +59,7 @@ def can_exceed(bloc: Bloc, limit: Fraction) -> bool:
     """Say whether a total can be above *limit*, for a unit of *bloc* or for one that has yet to register."""
     anybody = Registration("any", Text.same("any"))
     blocs = [Bloc(with_slot_bonuses(bloc.covenant), (anybody,))]
+    # What units put into their slots may give more than is assumed of an empty one.
     if any(registration.slots for registration in bloc.registrations):
         blocs.append(bloc)
     return any(
@@ -60,13 +71,15 @@ def _known_before_reports(compiled: Compiled, evidence: UnitEvidence) -> dict[st
     """Return the range of every variable for a unit that has yet to report, without applying `when_missing: zero`."""
     known = known_values(compiled.covenant, compiled.symbols, evidence)
     for name, value in known.items():
-        if split_variable_name(name)[0] is Role.ABSENT:
+        role, _key = split_variable_name(name)
+        if role is Role.ABSENT:  # a line that gives 0 for lack of a figure may still get it
             known[name] = hull([OFF, value])
     return known
 
 
 @once_per_value
 def _with_usual_slots(covenant: Covenant) -> Compiled:
+    """Return the covenant's formula, in which each unfilled slot stays within its standard points and its caps."""
     if any(criterion.slot and not criterion.items for criterion in covenant.criteria):
         return Compiled(covenant, build_whole_formula(covenant, usual_slots=True))
     return compile_covenant(covenant, frozenset())
@@ -82,11 +95,12 @@ def _range_of_total(total: Node, units: Sequence[Mapping[str, Interval]]) -> Int
     first, *others = units
     if not others:
         return range_for(first)
-    widest = {name: hull(known[name] for known in units) for name in first}
+    # No unit can go beyond one that has the ranges of all, so the search may stop on reaching that.
+    ranges_of_all = {name: hull(known[name] for known in units) for name in first}
     reached = range_for(first)
-    most = range_for(widest)
+    widest = range_for(ranges_of_all)
     for known in others:
-        if reached == most:  # as wide as if one unit had the best of all
+        if reached == widest:
             break
         reached = hull([reached, range_for(known)])
     return reached
@@ -98,8 +112,8 @@ def compiled_for(
     """Return the formula of one unit's covenant, and the value or range of each variable that its account needs."""
     compiled = compile_covenant(fill(bloc.covenant, registration), stated)
     evidence = UnitEvidence(evidence_of(bloc, report.stage), registration, report)
-    every = dict.fromkeys((*compiled.symbols, *step_symbols(compiled.formula)))
-    return compiled, known_values(compiled.covenant, tuple(every), evidence)
+    variables = dict.fromkeys((*compiled.symbols, *step_symbols(compiled.formula)))
+    return compiled, known_values(compiled.covenant, tuple(variables), evidence)
 
 
 def limits_of_evidence(evidence: UnitEvidence, node_key: str) -> Interval:
@@ -118,9 +132,9 @@ def limits_of_node(evidence: UnitEvidence, node_key: str) -> Interval:
 
 @once_per_value
 def _derived_points(covenant: Covenant, node_key: str) -> Formulas:
-    """Return the points that evidence gives a node, in the year or, as `NODE@PERIOD`, in one period."""
+    """Return the formula for the points that figures give a content or criterion: `ID` for the year, or `ID@PERIOD`."""
     node, _, period = node_key.partition("@")
     formula = _with_usual_slots(covenant).formula
     periods = [formula.periods[period]] if period else formula.periods.values()
-    points = [part.nodes[node].points for part in periods]
-    return Formulas([mean(points, [part.weight for part in periods])])
+    points = [in_period.nodes[node].points for in_period in periods]
+    return Formulas([mean(points, [in_period.weight for in_period in periods])])

@@ -5,6 +5,9 @@ Totals of 90, 90 and 80 rank 1, 1, 3 by the method `competition`, and 1, 1, 2 by
 
 While any unit of a bloc lacks a number that ranks need, nobody there has a rank yet, not even a sure leader.
 Each gets its best and worst possible one.
+
+Units are sorted by their *key*: the total and then each tie-breaker, where higher is better. A unit's *bounds* are the
+worst and the best key that it may end with, `(low, high)`; they are equal once it is *finished*.
 """
 
 from __future__ import annotations
@@ -29,7 +32,7 @@ from covenant_rules.text.semantics import undone
 
 LISTED = "listed"
 
-# A key is the total and then each tie-breaker. Higher is better; a tie-breaker such as the penalty comes negated.
+# A tie-breaker such as the penalty comes negated, so that higher is better.
 Key = tuple[int, ...]
 # The worst or best key that a unit may end with. Its only floats are infinities.
 KeyBound = tuple[Fraction | float, ...]
@@ -69,12 +72,12 @@ def rank(cards: Sequence[Scorecard], covenant: Covenant) -> tuple[Position, ...]
 def _rank_bloc(cards: Sequence[Scorecard], covenant: Covenant) -> dict[str, Position]:
     """Return the positions of the ranked units of one bloc."""
     totals = [compared_total(card, covenant) for card in cards]
-    rows = []
+    rows = []  # each unit's key, as numerators and denominators
     for total, tie_breakers in zip(totals, _needed_tie_breakers(cards, totals), strict=True):
         row = []
         for value in (total, *tie_breakers):
             number = value.exact
-            if number is None:
+            if number is None:  # one unknown number leaves all ranks of the bloc open
                 return _possible_positions(cards, totals, covenant.ranking)
             row.append(number.as_integer_ratio())
         rows.append(row)
@@ -128,22 +131,22 @@ def decided_places(
     for _, group in groupby(sorted(units_by_key, reverse=True), key=itemgetter(0)):
         same_total = list(group)
         for key in same_total:
-            equal = units_by_key[key]
+            tied = units_by_key[key]  # equal in the total and in every tie-breaker
             broken_by = _broken_by(key, same_total, ranking) if len(same_total) > 1 else None
-            if len(equal) == 1:
-                places[equal[0]] = Place(rank=place, best=place, worst=place, broken_by=broken_by)
+            if len(tied) == 1:
+                places[tied[0]] = Place(rank=place, best=place, worst=place, broken_by=broken_by)
             elif ranking.listed_last:
-                for own, unit in enumerate(equal, start=place):
+                for own, unit in enumerate(tied, start=place):
                     places[unit] = Place(rank=own, best=own, worst=own, broken_by=LISTED)
             else:
                 shared = Place(
-                    rank=place, best=place, worst=place, tied=tuple(equal), broken_by=broken_by
+                    rank=place, best=place, worst=place, tied=tuple(tied), broken_by=broken_by
                 )
-                places.update(dict.fromkeys(equal, shared))
+                places.update(dict.fromkeys(tied, shared))
             if ranking.method is Method.DENSE:
                 place += 1
             else:
-                place += len(equal)
+                place += len(tied)
     return places
 
 
@@ -151,8 +154,9 @@ def _ordered_alike(numbers: Sequence[Pair]) -> list[int]:
     """Return integers that compare exactly as *numbers* do, and many times faster than fractions."""
     # Two different fractions lie at least one over the product of their denominators apart.
     # Multiplied by a power of two above that product, they differ in their whole parts.
-    shift = 2 * max(map(itemgetter(1), numbers)).bit_length()
-    return [(top << shift) // bottom for top, bottom in numbers]
+    largest_denominator = max(map(itemgetter(1), numbers))
+    shift = 2 * largest_denominator.bit_length()
+    return [(numerator << shift) // denominator for numerator, denominator in numbers]
 
 
 def _broken_by(key: Key, same_total: Sequence[Key], ranking: Ranking) -> str | None:
@@ -176,7 +180,7 @@ def _possible_positions(
     for index, (card, total) in enumerate(zip(cards, totals, strict=True)):
         tie_breakers: list[Fraction | int | None] = [value.exact for value in card.ties]
         if ranking.listed_last:
-            tie_breakers.append(-index)
+            tie_breakers.append(-index)  # who is listed earlier is ahead
         bounds.append(_key_bounds(total, tie_breakers))
     bounds = _in_integers(bounds)
     ranks = zip(cards, _best_ranks(bounds, ranking), _worst_ranks(bounds, ranking), strict=True)
@@ -201,6 +205,7 @@ def _in_integers(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[tuple[KeyB
     finite = [number.as_integer_ratio() for number in numbers if type(number) is not float]
     if not finite:
         return list(bounds)
+    # All finite numbers are converted together, and then handed out again in the same order.
     integers = iter(_ordered_alike(finite))
 
     def converted(key: KeyBound) -> KeyBound:
@@ -226,26 +231,36 @@ def _best_ranks(bounds: Sequence[tuple[KeyBound, KeyBound]], ranking: Ranking) -
 
 
 def _dense_ranks_taken(bounds: Sequence[tuple[KeyBound, KeyBound]]) -> list[int]:
-    """Return for each unit how many dense ranks are surely taken by better units."""
+    """Return for each unit how many dense ranks are surely taken by better units.
+
+    Tied units take one dense rank. So this is the fewest different keys that the units ahead of it can end with.
+    """
     if undone("finished-totals-take-places"):
         return [0] * len(bounds)
     if undone("separate-ranges-take-places"):
+        # Old records counted only the keys and totals that were known exactly.
         keys = sorted({low for low, high in bounds if low == high})
         totals = sorted({low[:1] for low, high in bounds if low[0] == high[0]})
         return [max(_count_above(keys, high), _count_above(totals, high[:1])) for _, high in bounds]
+    # Two counts are each a lower limit. The first lets any units tie whose bounds overlap.
     keys = _fewest_keys(bounds)
-    # Units whose tie-breakers are known and differ never share a rank, even if their totals meet.
+    # The second knows that units whose tie-breakers are known and differ never tie, even if their totals meet.
     by_tie_breakers = defaultdict(list)
     for low, high in bounds:
-        if low[1:] == high[1:]:
-            by_tie_breakers[low[1:]].append((low, high))
-    parted = sorted(key for alike in by_tie_breakers.values() for key in _fewest_keys(alike))
-    return [max(_count_above(keys, high), _count_above(parted, high)) for _, high in bounds]
+        tie_breakers = low[1:]
+        if tie_breakers == high[1:]:
+            by_tie_breakers[tie_breakers].append((low, high))
+    keys_apart = sorted(key for group in by_tie_breakers.values() for key in _fewest_keys(group))
+    return [max(_count_above(keys, high), _count_above(keys_apart, high)) for _, high in bounds]
 
 
 def _fewest_keys(bounds: Iterable[tuple[KeyBound, KeyBound]]) -> list[KeyBound]:
-    """Return the fewest and lowest keys, in rising order, of which every unit can end at one."""
+    """Return the fewest keys, in rising order, such that every unit can end at one of them.
+
+    For totals of 70 to 80, 75 to 90 and 95 to 99, they are 75 and 95.
+    """
     keys: list[KeyBound] = []
+    # From the top down, a unit that cannot reach the last key adds its own lowest.
     for low, high in sorted(bounds, reverse=True):
         if not keys or high < keys[-1]:
             keys.append(low)

@@ -30,7 +30,7 @@ UNKNOWN_STAGE = "E541"
 def checked_stage(bloc: Bloc, stage: str | None) -> str:
     """Return the stage to score, after checking that its values are within their limits."""
     chosen = choose_stage(bloc, stage)
-    problems = [*_beyond_limits(bloc, chosen)]
+    problems = list(_beyond_limits(bloc, chosen))
     if problems:
         raise ReportError(problems)
     return chosen
@@ -56,11 +56,18 @@ def matching_stage(earlier: Bloc, bloc: Bloc, stage: str) -> str:
 def choose_stage_among(
     stages: Sequence[str], stage: str | None, corrects: Mapping[str, str]
 ) -> str:
-    """Return the one of *stages* to score; see `choose_stage`."""
+    """Return the one of *stages* to score: the named *stage*, or else the deciding one.
+
+    *corrects* maps each stage of corrections to the stage that it corrects.
+
+    Raises:
+        ReportError: *stage* is not among them, or none is named and the choice is not clear.
+    """
     if not stages:
         return FINAL if stage is None else stage
     if stage is None:
         deciding = deciding_stage(stages, corrects)
+        # While several stages have reports and none is final, the caller must say which is meant.
         is_in_progress = len(stages) > 1 and find_stage(FINAL, stages) is None
         if deciding is None or is_in_progress:
             raise ReportError(diagnostic(UNCLEAR_STAGE, stages=", ".join(stages)))
@@ -82,24 +89,26 @@ def _beyond_limits(bloc: Bloc, stage: str) -> Iterator[Diagnostic]:
     for unit, report in bloc.at(stage).items():
         if is_checked(report, bloc.covenant):
             continue
-        limits = _whole_limits(bloc.covenant)
+        limits = _integer_limits(bloc.covenant)
         for name, value in report.values.items():
             if name not in limits:
                 continue
             low, high, quantity = limits[name]
-            top, bottom = value.as_integer_ratio()
-            if (low is None or low * bottom <= top) and (high is None or top <= high * bottom):
+            # Most values pass this quick test in integers. Only the others are compared with the exact limits.
+            numerator, denominator = value.as_integer_ratio()
+            reaches_low = low is None or low * denominator <= numerator
+            if reaches_low and (high is None or numerator <= high * denominator):
                 continue
             if not quantity.range.contains(value):
                 place = Span("reports", 1, 1, path=f"{unit}.{name}")
                 try:
-                    quantity.check(value)
+                    quantity.check(value)  # for the error that it raises
                 except NumberError as error:
                     yield from (evolve(problem, span=place) for problem in error.diagnostics)
 
 
 @once_per_value
-def _whole_limits(covenant: Covenant) -> dict[str, tuple[int | None, int | None, Quantity]]:
+def _integer_limits(covenant: Covenant) -> dict[str, tuple[int | None, int | None, Quantity]]:
     """Return the limits of each measure rounded inwards to integers, which are quick to compare with."""
     limits = {}
     for name, measure in covenant.measures.items():

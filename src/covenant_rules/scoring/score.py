@@ -71,14 +71,14 @@ def score_unit(bloc: Bloc, unit: UnitKey, *, stage: str | None = None) -> Scorec
     stage = checked_stage(bloc, stage)
     unit = unit_id(unit)
     if unit not in roster_of(bloc).registrations:
-        units = {one.unit: one.title for one in bloc.registrations}
+        units = {registration.unit: registration.title for registration in bloc.registrations}
         raise UnknownUnitError(unknown_unit_error(str(unit), units))
     # A service asks for unit after unit, and its bloc should not grow with the requests.
     return scorecard_of(bloc, unit, stage, keep=False)
 
 
 def rank_cards(bloc: Bloc, cards: Sequence[Scorecard]) -> tuple[Result, ...]:
-    """Return *cards* with their positions, bloc by bloc and best first."""
+    """Return *cards* with their positions, bloc by bloc and best first; those without a rank come last."""
     positions = zip(cards, rank(cards, bloc.covenant), strict=True)
     results = [Result(card, position, bloc) for card, position in positions]
     results.sort(key=lambda result: (result.card.bloc or "", result.rank is None, result.rank or 0))

@@ -140,8 +140,9 @@ class Scorecard(_LazyDetails):
     def stated(self) -> tuple[str, ...]:
         """The contents and criteria whose points were stated, not derived."""
         details = getattr(self, "_details", None)
+        # A card whose fields are computed on demand can say so without working out every criterion.
         if details is not None and not details.has_stated_points:
-            return ()  # without working out every criterion
+            return ()
         scores = {**self.contents, **self.criteria}
         return tuple(node for node, score in scores.items() if score.stated)
 
@@ -156,6 +157,7 @@ class Scorecard(_LazyDetails):
             return self.contents[node]
         if node in self.criteria:
             return self.criteria[node]
+        # It is a heading, or else unknown.
         parts = [self.criteria[criterion.id] for criterion in criteria_of(self.filled, node)]
         if not parts:
             error = KeyError(node)
@@ -178,6 +180,7 @@ class Scorecard(_LazyDetails):
         >>> card.status_reason.vi
         'thiếu số liệu bắt buộc của “Báo cáo giải trình và phối hợp chấm điểm”'
         """
+        # The ids of the lines and slots whose missing figures leave the unit not classified.
         blockers = set(self._required_gaps)
         if not blockers:
             return self.because

@@ -3,6 +3,10 @@
 A part is a content, a criterion, or under `TOTAL` the whole covenant. Its portion is what a unit that meets every
 standard would get in it, over what it would get without any exemption. It is computed by the arithmetic that
 adds up the points, so the two cannot differ in what they leave out or scale up.
+
+A unit that is exempt from 20 of a content's 100 points has a portion of 4/5 there if they are dropped, and of 1 if
+the rest is rescaled. A part's `not_applicable` says which, and is None where the covenant allows no exemption.
+A *condition* is a formula that is 1 or 0. `tree.ratio(a, b, c)` is a / b, or c where b is 0.
 """
 
 from __future__ import annotations
@@ -84,12 +88,13 @@ class Standards:
         portions = [self._portion(part, period) for period in self.periods]
         node = self._nodes.get(part)
         if isinstance(node, Criterion):
+            # A criterion has no standard in the periods in which its content is exempt or has stated points.
             content = self._nodes[self.parents[part]]
             counts = {period: formula.counts for period, formula in self.periods.items()}
             inside = counts_inside([content], self.stated, counts)
-            is_left = self._is_left(content)
+            content_applies = self._applies_in_some_period(content)
             portions = [
-                tree.when(tree.all_of(is_left, counted), portion, ZERO)
+                tree.when(tree.all_of(content_applies, counted), portion, ZERO)
                 for counted, portion in zip(inside, portions, strict=True)
             ]
         if all(portion == ONE for portion in portions):
@@ -97,18 +102,21 @@ class Standards:
         return mean(portions, [formula.weight for formula in self.periods.values()])
 
     def comparable_points(self, part: str, points: Mapping[str, Node]) -> Node:
-        """Return the *points* of a part on the scale of its whole standard; see `Assessment.comparable_points`."""
+        """Return a part's *points* scaled up to its whole standard: 40 of the 50 that apply count as 80 of 100.
+
+        Where nothing of it applies, the part gets its share of the comparable points of the part around it.
+        """
         portion = self.portion(part)
         if portion == ONE:
             return points[part]
-        stand_in: Node = ZERO
+        if_removed: Node = ZERO
         parent = self.parents.get(part)
         if parent is not None:
-            size = tree.ratio(self.declared(part), self.declared(parent), ZERO)
-            stand_in = tree.multiply(size, self.comparable_points(parent, points))
-        return tree.ratio(points[part], portion, stand_in)
+            share = tree.ratio(self.declared(part), self.declared(parent), ZERO)
+            if_removed = tree.multiply(share, self.comparable_points(parent, points))
+        return tree.ratio(points[part], portion, if_removed)
 
-    def _is_left(self, content: Content | Criterion) -> Node:
+    def _applies_in_some_period(self, content: Content | Criterion) -> Node:
         """Return the condition that a content is not exempt all year.
 
         If it is, its criteria show what their evidence would have given, and that counts for nothing.
@@ -122,18 +130,21 @@ class Standards:
         return tree.any_of(*in_periods)
 
     def _applies(self, part: str, period: str | None) -> Node:
+        """Return the condition that something of a part applies in *period*."""
         if part == TOTAL:
             return ONE
         nodes = self.periods[period].nodes
         node = self._nodes[part]
         if isinstance(node, Criterion):
             return tree.all_of(nodes[self.parents[part]].applies, nodes[part].applies)
+        # A content applies if it has stated points, or if both it and one of its criteria apply.
         if is_marked(self.stated, part, period):
             return ONE
         any_criterion = tree.any_of(*(nodes[criterion.id].applies for criterion in node.criteria))
         return tree.all_of(nodes[part].applies, any_criterion)
 
     def _portion(self, part: str, period: str | None) -> Node:
+        """Return the fraction of a part's standard points that remains in *period*."""
         if part == TOTAL:
             return self._of_children(TOTAL, self.covenant.contents, self.covenant.combine, period)
         node = self._nodes[part]
@@ -152,6 +163,7 @@ class Standards:
         portions = [self._portion(node.id, period) for node in nodes]
         if all(portion == ONE for portion in portions):
             return ONE
+        # Combine the children twice: all at their full standard, and each at what remains of it.
         complete = []
         remaining = []
         for node, portion in zip(nodes, portions, strict=True):
@@ -160,9 +172,11 @@ class Standards:
             parts = Parts(points, applies=formula.nodes[node.id].applies)
             complete.append(child)
             remaining.append(evolve(child, parts=parts))
-        left = tree.multiply(combined(remaining, combine).points, formula.scalings.get(part, ONE))
-        # Bonuses and penalties alone have no standard to divide by.
-        return tree.ratio(left, combined(complete, combine).points, tree.maximum(*portions))
+        rescaled = tree.multiply(
+            combined(remaining, combine).points, formula.scalings.get(part, ONE)
+        )
+        # A part of bonuses and penalties alone has no standard to divide by, and takes its children's best portion.
+        return tree.ratio(rescaled, combined(complete, combine).points, tree.maximum(*portions))
 
 
 def _at_standard(node: Content | Criterion) -> Child:

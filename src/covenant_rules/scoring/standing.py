@@ -67,7 +67,10 @@ class Position:
 
     @property
     def shown(self) -> str:
-        """The place for a reader: `1`, `2=` where it is shared, `3–5` while it is open, else `—`."""
+        """The place for a reader: `1`, `2=` where it is shared, `3–5` while it is open, else `—`.
+
+        It is `(1)` where only one place is possible, but the ranks of the bloc are still open.
+        """
         if self.rank is not None:
             return f"{self.rank}{'=' if self.tied else ''}"
         if self.best is None:
@@ -184,7 +187,7 @@ class Standings:
 
     def __repr__(self) -> str:
         """Return the stage and the first three places."""
-        first = [f"{one.position.shown} {one.card.unit}" for one in self.results[:3]]
+        first = [f"{result.position.shown} {result.card.unit}" for result in self.results[:3]]
         more = ["…"] if len(self) > len(first) else []
         return f"Standings({self.stage!r}, {', '.join([*first, *more])})"
 
@@ -221,11 +224,11 @@ class Standings:
         """
         if isinstance(unit, slice):
             return self.results[unit]
-        found = self.get(unit)
-        if found is not None:
-            return found
+        if (own_result := self.get(unit)) is not None:
+            return own_result
         problem = unknown_unit_error(str(unit), {result.unit: result.title for result in self})
         if isinstance(unit, int) and -len(self) <= unit < len(self):
+            # The caller probably meant a position, as in `standings[0]`, so say how to get that.
             problem = evolve(problem, suggestion=None)
             advice = word("calls.index_is_an_id").filled(Text.each(problem.help), unit)
             problem = with_help(problem, advice)

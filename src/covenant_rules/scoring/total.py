@@ -14,6 +14,8 @@ PRECISION = 200  # a total is rounded to at most 18 decimals, or is a mean of su
 
 
 class _Total(Fraction):
+    """A fraction that takes a format on Python 3.11. Its `repr` and its pickle are those of a plain one."""
+
     __slots__ = ()
 
     def __format__(self, specification: str) -> str:

@@ -1,4 +1,8 @@
-"""A scorecard from numbers that generated code has computed, for repeated calls of `evaluate`."""
+"""A scorecard from numbers that generated code has computed, for repeated calls of `evaluate`.
+
+The numbers are the total, the unrounded total, and then points, bonus and penalty of each content in turn. Each is a
+`Pair` of numerator and denominator, or None if it was not computed. Any other field needs the ordinary scoring.
+"""
 
 from __future__ import annotations
 
@@ -31,14 +35,14 @@ class _ComputedDetails:
         return self._ordinary
 
     def field(self, name: str) -> object:
+        """Compute the field *name* of the card."""
         numbers = self.numbers
         if name == "unrounded":
             return point_interval(numbers[1])
         if name != "contents" or not all(numbers):
             return getattr(self.ordinary, name)
-        earned = map(
-            exact_earned, numbers[2::3], numbers[3::3], numbers[4::3], self.applies.values()
-        )
+        points, bonuses, penalties = numbers[2::3], numbers[3::3], numbers[4::3]
+        earned = map(exact_earned, points, bonuses, penalties, self.applies.values())
         return FrozenById(zip(self.applies, earned))  # noqa: B905  (the keyword is slow)
 
 
@@ -51,7 +55,7 @@ def computed_card(
     """Return the card of a unit without stated points, from numbers that are computed already.
 
     Args:
-        numbers: the total, the unrounded total, and then points, bonus and penalty of each content in turn.
+        numbers: the total first, and then the others in the order that this module describes.
         status: that of the card.
         applies: whether each content applies to the unit, by id.
         score: gives the same card in the ordinary way; it is called when another field is first read.

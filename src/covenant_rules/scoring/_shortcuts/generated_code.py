@@ -1,4 +1,9 @@
-"""Formulas run as generated code, once enough units need them to repay the compiling."""
+"""Formulas run as one generated Python function, once enough units need them to repay the compiling.
+
+Such a function serves units with one *participation*, which means the same exemptions and dates, and only those that
+are *complete*: no figure is missing. Until it exists, units are scored in the ordinary way and counted.
+A card's formulas come in *sections*, of which `totals` is the first and `terms`, the periods' totals, the second.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from covenant_rules.formula.open_ranges import point_interval
 from covenant_rules.formula.rationals import Pair
 from covenant_rules.formula.tree import Node
 from covenant_rules.scoring.compiled import Compiled, Totals, compile_covenant
-from covenant_rules.scoring.evaluation import MAX_STARTS, Evaluation, Formulas
+from covenant_rules.scoring.evaluation import MAX_PARTICIPATIONS, Evaluation, Formulas
 from covenant_rules.scoring.evidence import UnitEvidence
 from covenant_rules.scoring.participation import Participation
 from covenant_rules.text.memo import once_per_value
@@ -24,7 +29,7 @@ if TYPE_CHECKING:
     from covenant_rules.scoring._shortcuts.straight_line import StraightLine
 
 MANY_UNITS = 200  # compiling costs about as much as it saves on so many; measured
-FIRST_UNITS = 16  # that show which share of a bloc would gain from it
+FIRST_UNITS = 16  # the sample that shows which share of a bloc would gain from it
 
 
 class GeneratedCode:
@@ -35,51 +40,58 @@ class GeneratedCode:
         self._roots = roots
         self._first_units = patience * FIRST_UNITS
         self._is_allowed = not undone("gap-stays-in-its-period")
-        self._asked = 0
+        self._units_seen = 0
         self._complete: Counter[Participation] = Counter()
         self._compiled: dict[Participation, StraightLine | None] = {}
 
     def numbers(self, evidence: UnitEvidence) -> list[Pair] | None:
         """Return the number of each formula, or None where they must be evaluated in the ordinary way."""
-        self._asked += 1
+        self._units_seen += 1
         compiled = self._compiled.get(evidence.participation)
         return None if compiled is None else compiled.numbers(evidence)
 
     def compiled_for(self, example: UnitEvidence) -> StraightLine | None:
         """Return the function for units like *example*, at once: the caller knows that they are many."""
         participation = example.participation
-        if participation not in self._compiled and len(self._compiled) < MAX_STARTS:
+        if participation not in self._compiled and len(self._compiled) < MAX_PARTICIPATIONS:
             self._compiled[participation] = _compile(self._roots(), example)
         return self._compiled.get(participation)
 
     def count(self, evidence: UnitEvidence) -> None:
-        """Count a unit that was evaluated without a missing figure, and compile once enough like it are expected."""
+        """Count a complete unit, and compile the formulas once enough units like it are seen or expected."""
         participation = evidence.participation
-        if participation in self._compiled or len(self._compiled) >= MAX_STARTS:
+        if participation in self._compiled or len(self._compiled) >= MAX_PARTICIPATIONS:
             return
-        if len(self._complete) >= MAX_STARTS:
+        if len(self._complete) >= MAX_PARTICIPATIONS:
             self._complete.clear()
         self._complete[participation] += 1
-        seen = self._complete[participation]
+        alike_so_far = self._complete[participation]
+
+        # How many units may come in all, and how many must be seen before that is trusted?
         if _is_single_report(evidence):
             # A program that has brought some reports in turn mostly goes through its whole bloc.
-            first_units = FIRST_UNITS
+            sample_size = FIRST_UNITS
             units = len(evidence.bloc.registrations)
         else:
-            first_units = self._first_units
+            sample_size = self._first_units
             units = _units_with_figures(evidence)
-        if evidence.registration.slots and seen >= first_units:
+        has_sample = alike_so_far >= sample_size
+        if evidence.registration.slots and has_sample:
             # Units with other indicators have other formulas, and never come here.
-            units = min(
-                units, roster_of(evidence.bloc).choices[shared_slots(evidence.registration)]
-            )
-        expected = units * seen // max(self._asked, 1)
-        if self._is_allowed and seen >= first_units and max(seen, expected) >= MANY_UNITS:
+            choices = roster_of(evidence.bloc).choices
+            units = min(units, choices[shared_slots(evidence.registration)])
+
+        # Expect the same share of them to be like this one as among those seen so far.
+        expected = units * alike_so_far // max(self._units_seen, 1)
+        if self._is_allowed and has_sample and max(alike_so_far, expected) >= MANY_UNITS:
             self._compiled[participation] = _compile(self._roots(), evidence)
 
 
 def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], Totals]) -> Totals:
-    """Return the unit's totals from generated code; while there is none, take them from *otherwise* and count it."""
+    """Return the unit's totals by the quickest way that exists so far.
+
+    That is the code for the totals alone, else the code for the whole card, else *otherwise*, the ordinary way.
+    """
     compiled = compile_covenant(evidence.shared, evidence.participation.stated)
     sections = compiled.sections
     # Links often ask for each period's total, which lies on the way to the year's.
@@ -98,6 +110,7 @@ def totals_by_code(evidence: UnitEvidence, otherwise: Callable[[UnitEvidence], T
         values = map(point_interval, numbers[sections["totals"]])
         totals = compiled.totals(values, Evaluation(compiled.points, evidence, numbers))
 
+    # Count the unit towards compiling either code, unless a missing figure left one of its results None.
     assert totals.evaluation is not None
     results = totals.evaluation.results
     if all(results):
@@ -122,7 +135,7 @@ def evaluate_with_generated_code(formulas: Formulas, evidence: UnitEvidence) -> 
 
 @once_per_value
 def _code_of(formulas: Formulas) -> GeneratedCode:
-    # It waits longer than that of the totals, which may make it needless.
+    # It waits for more units than the code of the totals does, which may make it needless.
     return GeneratedCode(partial(tuple, formulas.roots), patience=4)
 
 
@@ -138,6 +151,7 @@ def _is_single_report(evidence: UnitEvidence) -> bool:
 
 
 def _units_with_figures(evidence: UnitEvidence) -> int:
+    """Estimate how many units of the bloc have figures, from their reports or from linked years."""
     return max(len(evidence.every.reports), len(evidence.bloc.links.figures))
 
 

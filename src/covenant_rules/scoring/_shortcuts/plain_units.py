@@ -30,8 +30,9 @@ class PlainUnits:
         compiled = code.compiled_for(self.example)
         if compiled is None:
             return None
-        every = self.example.every
-        return compiled.plain_numbers(every.reports[unit].values, every.registrations[unit].targets)
+        all_units = self.example.every
+        figures = all_units.reports[unit].values
+        return compiled.plain_numbers(figures, all_units.registrations[unit].targets)
 
 
 @once_per_value
@@ -40,23 +41,23 @@ def plain_units(bloc: Bloc, stage: str, /) -> PlainUnits | None:
     covenant = bloc.covenant
     if len(bloc.reports) < MANY_UNITS or is_replay() or _tells_units_apart(bloc):
         return None
-    every = evidence_of(bloc, stage)
+    all_units = evidence_of(bloc, stage)
     figure_count = len(covenant.measures) * len(covenant.period_ids)
     units = [
         unit
-        for unit, registration in every.registrations.items()
+        for unit, registration in all_units.registrations.items()
         if _has_only_targets(registration)
-        and _has_only_figures(every.reports.get(unit), covenant, figure_count)
+        and _has_only_figures(all_units.reports.get(unit), covenant, figure_count)
     ]
     if not units or len(units) < MANY_UNITS:
         return None
-    example = every.of(units[0])
-    # Figures of a period that does not count get a warning for each unit.
+    example = all_units.of(units[0])
+    # If some period does not count, each unit needs its own warning about its figures for that period.
     return None if example.idle else PlainUnits(dict.fromkeys(units), example)
 
 
 def _tells_units_apart(bloc: Bloc) -> bool:
-    """Say whether two units with the same figures and targets may still have other evidence."""
+    """Say whether units with the same figures and targets may still differ, by links, posts, juries or a deadline."""
     covenant = bloc.covenant
     has_links = bloc.links.shape is not None or bloc.links.figures
     return bool(has_links or covenant.posts or covenant.jurors or covenant.registration_due)

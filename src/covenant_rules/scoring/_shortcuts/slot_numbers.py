@@ -2,6 +2,9 @@
 
 That formula has variables for the award, the bonus and the penalty of each empty slot. A unit whose indicators few
 others chose puts its numbers there, so its own formula of the whole covenant is built only for its details.
+
+A number is a `Pair` of numerator and denominator, or None while a figure is missing. Computing some formulas gives a
+list of the numbers of all their nodes, and `calculation.results` are the positions of the formulas themselves.
 """
 
 from __future__ import annotations
@@ -29,18 +32,19 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     """Return the unit's totals from the bloc's formula; None where the unit needs its own formula."""
     covenant = evidence.shared
     common = covenant_with_empty_slots(covenant)
-    if common is covenant or covenant.periods or evidence.participation.stated or is_replay():
+    has_filled_slots = common is not covenant
+    if not has_filled_slots or covenant.periods or evidence.participation.stated or is_replay():
         return None
     # The full points of an exempt slot are those of its lines, where these are rounded.
     if evidence.participation.exempt and covenant.rounding.at is Stage.LINE:
         return None
     if roster_of(evidence.bloc).choices[shared_slots(evidence.registration)] >= MANY_ALIKE:
         return None
-    given = _numbers_of_slots(evidence)
-    if given is None:
+    slot_numbers = _numbers_of_slots(evidence)
+    if slot_numbers is None:
         return None
     compiled = compile_covenant(common, frozenset())
-    numbers, _ = compiled.points.compute(evidence, given=given)
+    numbers, _ = compiled.points.compute(evidence, given=slot_numbers)
     places = compiled.points.calculation.results[compiled.sections["totals"]]
     results = [numbers[place] for place in places]
     if None in results:
@@ -55,19 +59,26 @@ def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:
         return None
     names, formulas = prepared
     numbers, _ = formulas.compute(evidence)
-    given = {}
+    by_variable = {}
     for name, place in zip(names, formulas.calculation.results, strict=True):
         number = numbers[place]
-        if number is None or (name is None and number != ZERO):
+        if number is None:
             return None
         if name is not None:
-            given[name] = number
-    return given
+            by_variable[name] = number
+        elif (
+            number != ZERO
+        ):  # the bloc's formula has a fixed 0 here, as where a slot allows no bonus
+            return None
+    return by_variable
 
 
 @once_per_value
 def _slot_formulas(covenant: Covenant) -> tuple[Sequence[str | None], Formulas] | None:
-    """Return the name of the variable for each number of the filled slots, and the formulas of these numbers."""
+    """Return the variables' names and the formulas for award, bonus and penalty of each filled slot in turn.
+
+    The result is None if some slot cannot be reduced to these three numbers.
+    """
     names: list[str | None] = []
     roots: list[Node] = []
     variables = _variables(covenant_with_empty_slots(covenant))
@@ -87,7 +98,7 @@ def _variables(common: Covenant) -> Mapping[str, Sequence[str | None]]:
         if criterion.slot is not None and not criterion.items:
             variables = slot_variables(criterion, usual=False)
             names[criterion.id] = [
-                one.name if isinstance(one, Symbol) else None for one in variables
+                node.name if isinstance(node, Symbol) else None for node in variables
             ]
     return names
 
@@ -95,5 +106,5 @@ def _variables(common: Covenant) -> Mapping[str, Sequence[str | None]]:
 def _is_three_numbers(slot: Criterion) -> bool:
     """Say whether a filled slot bears on the total through its award, bonus and penalty alone."""
     if slot.slot is None or slot.slot.unfilled is Unknown.ZERO:
-        return False
+        return False  # the bloc's formula has 0 for such a slot, and no variables
     return all(line.effect is not Effect.VETO and line.valid == ALWAYS for line in slot.lines)

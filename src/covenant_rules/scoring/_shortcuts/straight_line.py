@@ -1,4 +1,8 @@
-"""Formulas compiled to one Python function, for units with complete figures and no waiver."""
+"""Formulas compiled to one Python function, for units with complete figures and no waiver.
+
+For such units some variables are constants: nothing is `waived`, and no line is `absent`, which means scored 0 for
+lack of a figure. The function's arguments are the other variables: the measures, then the targets, then the rest.
+"""
 
 from __future__ import annotations
 
@@ -18,16 +22,18 @@ class StraightLine:
     """Formulas as one fast Python function, for units with the same exemptions and dates as *example*.
 
     Raises:
-        BeyondError: only the exact fold can compute them.
+        UnsupportedFormulaError: the formulas can only be evaluated in the ordinary way.
     """
 
     def __init__(self, roots: Sequence[Node], example: UnitEvidence) -> None:
+        """Sort the variables of the formulas *roots* into constants and arguments, and compile the function."""
         roots = _without_participation(roots, example)
         constants = {}
         measures: list[Symbol] = []
         targets: list[Symbol] = []
         others: list[Symbol] = []
-        self._awaited: set[str] = set()  # without one of these a line would be absent
+        # Figures that are no arguments, but without which a line would be absent after all.
+        self._also_required: set[str] = set()
         self._can_be_waived = False
         for symbol in symbols(*roots):
             role, key = split_variable_name(symbol.name)
@@ -40,11 +46,12 @@ class StraightLine:
                 self._can_be_waived = True
             elif role is Role.ABSENT:
                 constants[symbol.name] = NO
-                self._awaited.update(_figures_of_line(key[0], example))
+                self._also_required.update(_figures_of_line(key[0], example))
             else:
                 others.append(symbol)
         self._measures = [symbol.name for symbol in measures]
-        self._awaited.difference_update(self._measures)
+        self._also_required.difference_update(self._measures)
+        # A target is looked up by its key, `(line, setting)`, and each of the others by its role and key.
         self._targets = [split_variable_name(symbol.name)[1] for symbol in targets]
         self._others = [split_variable_name(symbol.name) for symbol in others]
         self._function = compile_formulas(roots, [*measures, *targets, *others], constants)
@@ -53,12 +60,12 @@ class StraightLine:
         """Return the value of each formula, or None if the unit lacks a figure or target, or has a waiver."""
         if self._can_be_waived and evidence.report.waivers:
             return None
-        if not all(map(evidence.measure_value, self._awaited)):
+        if not all(map(evidence.measure_value, self._also_required)):
             return None
         values = self._inputs(evidence.figures, evidence.targets)
         if values is None:
             return None
-        for role, key in self._others:
+        for role, key in self._others:  # such as the bloc's mean
             known = evidence.symbol_value(role, key)
             if known is None or known.exact is None:
                 return None
@@ -68,11 +75,12 @@ class StraightLine:
     def plain_numbers(self, figures: Mapping[str, Fraction], targets: Targets) -> list[Pair] | None:
         """Return `numbers` for a unit with every figure and no waiver; None if they need more of its evidence."""
         values = None if self._others else self._inputs(figures, targets)
-        if values is None or not all(map(figures.__contains__, self._awaited)):
+        if values is None or not all(map(figures.__contains__, self._also_required)):
             return None
         return self._function([value.as_integer_ratio() for value in values])
 
     def _inputs(self, figures: Mapping[str, Fraction], targets: Targets) -> list[Fraction] | None:
+        """Return the values of the measures and then of the targets, or None if one is missing."""
         try:
             values = list(map(figures.__getitem__, self._measures))
             values += map(targets.__getitem__, self._targets)  # type: ignore[arg-type]
@@ -82,7 +90,7 @@ class StraightLine:
 
 
 def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list[Node]:
-    """Return *roots* without the periods and criteria that do not count."""
+    """Return *roots* simplified for *example*: each variable for whether something applies becomes yes or no."""
     nodes = arrange(roots)
     switches = {}
     for node in nodes:
@@ -92,17 +100,17 @@ def _without_participation(roots: Sequence[Node], example: UnitEvidence) -> list
                 switches[node.name] = YES if example.symbol_value(role, key) == ON else NO
     if not switches:
         return list(roots)
-    done: dict[Node, Node] = {}
+    simplified: dict[Node, Node] = {}
     try:
-        put_in(nodes, switches, done)
+        put_in(nodes, switches, simplified)  # fills it with the new form of each node
     except ZeroDivisionError as error:
         raise UnsupportedFormulaError from error
-    return [done[root] for root in roots]
+    return [simplified[root] for root in roots]
 
 
-def _figures_of_line(mark: str, example: UnitEvidence) -> list[str]:
+def _figures_of_line(line_at_period: str, example: UnitEvidence) -> list[str]:
     """Return the names of the figures that the line `LINE@PERIOD` takes; none if that period does not count."""
-    line, _, period = mark.partition("@")
+    line, _, period = line_at_period.partition("@")
     measures = example.participation.lines[line].measures
     names = [id_at_period(measure, period or None) for measure in measures]
     return [name for name in names if not name.endswith(example.idle)]
