@@ -58,25 +58,28 @@ def rule_in_words(
         covenant = fill(covenant, registration)
         targets = registration.targets
 
-    criteria = {one.id: one for one in covenant.criteria}
+    criteria = {known.id: known for known in covenant.criteria}
     if criterion not in criteria:
+        # It may be a heading, a class or an award.
         paragraphs = []
         for part in criteria_of(covenant, criterion):
             words = rule_in_words(bloc, part.id, unit=unit, language=language)
             paragraphs.append(f"{part.title.in_(language)}\n{words}")
         # A content has caps and weights of its own, which these words would leave out.
-        if paragraphs and criterion not in covenant.nodes:
+        is_content = criterion in covenant.nodes
+        if paragraphs and not is_content:
             return "\n\n".join(paragraphs)
         decisions = {rule.id: rule for rule in bloc.awards.decisions} if bloc.awards else {}
         if criterion in decisions:
             return _terms_of(bloc, decisions[criterion], language)
-        near = did_you_mean(criterion, [*criteria, *decisions])
-        known = ", ".join(criteria)
-        raise ReportError(diagnostic("E515", node=criterion, nodes=known, suggestion=near))
+        suggestion = did_you_mean(criterion, [*criteria, *decisions])
+        ids = ", ".join(criteria)
+        raise ReportError(diagnostic("E515", node=criterion, nodes=ids, suggestion=suggestion))
 
     method = Method(criteria[criterion], covenant, language, targets)
     texts = method.texts()
     if not texts and method.criterion.slot is not None:
+        # An empty slot has no lines to word. Say so, and by which rule its indicator will be scored.
         state = "ledger.as_each_unit_registers" if unit is None else "papers.unfilled"
         texts = [say(state, language), *slot_rule_texts(method.criterion, language)]
     return "\n".join([*texts, *method.limits()])
@@ -100,6 +103,7 @@ def describe_targets(
     if isinstance(subject, Ready):
         if unit is not None:
             raise TypeError("a ready criterion has no units; pass a bloc, or leave out `unit`")
+        # This made-up criterion only serves to find the registry that has the sector's rules.
         criterion = model.Criterion("1", subject.title, 1, use=subject)
         description = describe_indicator(subject, registry_for(criterion, given=None))
         return () if description is None else (description,)
@@ -114,7 +118,7 @@ def describe_targets(
 
 
 def _terms_of(bloc: Bloc, rule: ClassRule | AwardRule, language: Language) -> str:
-    """Return the terms of a class or an award, as the covenant to sign words them."""
+    """Return the terms of a class or an award, one sentence to a line, as the printed covenant words them."""
     # A program that only words criteria should not wait for these.
     from covenant_rules.awards.terms import PolicyTerms  # noqa: PLC0415
     from covenant_rules.awards.titled import TitledWording, veto_line_titles  # noqa: PLC0415
@@ -137,5 +141,5 @@ def _registration(bloc: Bloc, unit: str) -> Registration:
     for registration in bloc.registrations:
         if registration.unit == unit:
             return registration
-    titles = {one.unit: one.title for one in bloc.registrations}
+    titles = {registration.unit: registration.title for registration in bloc.registrations}
     raise UnknownUnitError(unknown_unit_error(unit, titles))

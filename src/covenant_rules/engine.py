@@ -1,4 +1,4 @@
-"""The public verbs over columns: `score` of a bloc or of a frame, and `batch` of a file.
+"""The public functions `score`, of a bloc or of a data frame, and `batch`, of a file.
 
 A bloc is scored without numpy or polars; these are imported when a frame or a file is given.
 """
@@ -170,7 +170,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
     with importing_extra("columns"):
         from covenant_rules.columns.batch import default_refused_cells_path, score_file  # noqa: PLC0415  (polars is heavy)
         from covenant_rules.columns.outcome import Request, minimal_bloc  # noqa: PLC0415
-    side = default_refused_cells_path(Path(target)) if bad is None else Path(bad)
+    refused_cells_path = default_refused_cells_path(Path(target)) if bad is None else Path(bad)
     request = Request(
         minimal_bloc(covenant, registrations),
         stage,
@@ -184,7 +184,7 @@ def batch(  # noqa: PLR0913  (each is a decision of the caller)
         request,
         Path(source),
         Path(target),
-        side=side,
+        side=refused_cells_path,
         language=language,
         watch=as_progress_callback(watch),
     )

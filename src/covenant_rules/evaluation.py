@@ -1,6 +1,10 @@
-"""`evaluate`: one criterion, or one unit against a covenant, from figures given by name.
+"""`evaluate`: the points of one criterion, or of one unit against a covenant, from figures given by name.
 
-Nothing is computed here. The figures become the report of one unit, which is read and scored like any other.
+On the *ordinary way*, the figures become the report of one unit in a bloc, which is read and scored like any other.
+A lone criterion is first wrapped in a covenant of its own.
+
+Programs call `evaluate` in loops, so whatever does not depend on the figures is *prepared* once. After many calls with
+the same names of figures, a *shortcut* scores them by generated code, and their report is read only if it is needed.
 """
 
 from __future__ import annotations
@@ -60,7 +64,7 @@ from covenant_rules.text.names import UnitKey, key_text, unit_id
 
 COMPARED_WITH_NOBODY = "W528"
 ANY_UNIT = "don-vi"
-_NO_REASON = "—"  # nothing is recorded, so a mark need not say why it holds
+_NO_REASON = "—"  # nothing is recorded, so a special row need not give a reason
 Scored: TypeAlias = (
     model.Criterion
     | Ready
@@ -75,7 +79,7 @@ Scored: TypeAlias = (
 
 
 class _AfterShortcut:
-    """Holds the figures that a shortcut scored, and reads them only if the bloc with their report is needed."""
+    """The base of `Evaluation`. After a shortcut its `_bloc` is not set, and is made from `_report` when it is read."""
 
     __slots__ = ("_report",)
     _report: _Report
@@ -134,6 +138,7 @@ class Evaluation(_AfterShortcut):
         """
         if not self.card.is_classified:
             return None
+        # After a shortcut, asking for `_bloc` would read the report, which the rounding does not need.
         bloc = self._report.bloc if hasattr(self, "_report") else self._bloc
         return printed_decimal(self.range, bloc.covenant.rounding)
 
@@ -143,6 +148,7 @@ class Evaluation(_AfterShortcut):
 
         ledger = build_ledger(self._bloc, self.card)
         if self._is_criterion:
+            # Only the criterion's own sentences and source, without the covenant that it was wrapped in.
             account = statement_rows(ledger, language, has_headings=False)
             rows = [row for row in account if row.kind is RowKind.CRITERION]
             lines = [" ".join(row.sentences) for row in rows]
@@ -209,8 +215,8 @@ def evaluate(  # noqa: PLR0913  (keywords for each thing that is scored)
         bloc = load_covenant(what, registry)
 
     # The figures may be read again later, when the caller has changed its own dict.
-    given = dict(_by_name(figures))
-    return _evaluation(_prepared(bloc, unit, stage), given, is_criterion=is_criterion)
+    own_copy = dict(_by_name(figures))
+    return _evaluation(_prepared(bloc, unit, stage), own_copy, is_criterion=is_criterion)
 
 
 @frozen(eq=False)
@@ -225,13 +231,13 @@ class _Prepared:
 
 
 def _prepared(bloc: Bloc, unit: UnitKey | None, stage: str | None) -> _Prepared:
-    """Return the preparations for *unit*, which a later call finds by one lookup."""
+    """Return the cached `_Prepared` of *unit* at *stage*, or prepare it now."""
     if unit is not None and type(unit) is not str:
-        unit = unit_id(unit)  # 1 and 1.0 are one key, but two ids
+        unit = unit_id(unit)  # 1 and 1.0 would be one key of the cache, but are two ids
     units = _prepared_units(bloc, stage)
     prepared = units.get(unit)
     if prepared is None:
-        # A program may go through all registered units in turn, or bring ever new names.
+        # The cache has room for all registered units, but must not grow with ever new names.
         if len(units) >= MAX_RESULTS + len(bloc.registrations):
             units.clear()
         prepared = _prepare(bloc, unit, stage)
@@ -245,26 +251,30 @@ def _prepared_units(_bloc: Bloc, _stage: str | None) -> dict[str | None, _Prepar
 
 
 def _prepare(bloc: Bloc, unit: str | None, stage: str | None) -> _Prepared:
+    """Reduce *bloc* to what the score of *unit* at *stage* needs."""
     name = ANY_UNIT if unit is None else unit_id(unit)
     if unit is None or not bloc.registrations:
+        # No registration applies, so the figures are those of a made-up unit that is alone in its bloc.
         alone = (Registration(name, word("standings.unit")),)
         bloc = evolve(bloc, registrations=alone, reports=(), awards=None, links=Links())
     bloc, stage = _at_stage(bloc, stage)
-    if (bloc.reports or bloc.links.own is not None) and not _rests_on_others(bloc, name):
+    links_own_units = bloc.links.own is not None  # some take figures from other units of this year
+    if (bloc.reports or links_own_units) and not _depends_on_other_units(bloc, name):
         bloc = _without_reports(bloc)
-    return _Prepared(bloc, name, stage, shortcuts_of(bloc, name, stage), _bearing_on_points(bloc))
+    shortcuts = shortcuts_of(bloc, name, stage)
+    return _Prepared(bloc, name, stage, shortcuts, _warnings_affecting_points(bloc))
 
 
 def _evaluation(
     prepared: _Prepared, figures: Mapping[str, object], *, is_criterion: bool
 ) -> Evaluation:
-    """Score *figures* by the shortcut for their names, or else in the ordinary way, which may open one."""
+    """Score *figures* by the shortcut for their names if there is one, and else in the ordinary way."""
     bloc = prepared.bloc
     shortcuts = prepared.shortcuts
     report = _Report(bloc, prepared.unit, prepared.stage, figures)
     card = None if shortcuts is None else shortcuts.card(figures, report.score)
     if card is not None:
-        # The constructor would want the bloc with the report.
+        # Bypass the constructor: it wants the bloc with the report, which a shortcut has not read.
         evaluation = object.__new__(Evaluation)
         put = object.__setattr__.__get__(evaluation)
         put("card", card)
@@ -273,24 +283,26 @@ def _evaluation(
         put("_report", report)
         return evaluation
 
-    given = {key: value for key, value in figures.items() if value is not None}
-    if len(given) < len(figures):
-        return _evaluation(prepared, given, is_criterion=is_criterion)
+    # None is a missing figure. Without those names, the others may have a shortcut.
+    present = {key: value for key, value in figures.items() if value is not None}
+    if len(present) < len(figures):
+        return _evaluation(prepared, present, is_criterion=is_criterion)
 
     card = report.score()
     reported = report.read()
     has_total = card.is_classified and card.unrounded.exact is not None
     if shortcuts is not None and has_total and reported.warnings == bloc.warnings:
+        # Enough calls like this one, with a total and no new warning, earn these names a shortcut.
         short_names = _short_names(bloc.covenant)
-        keys = [short_names.get(key, key) for key in map(key_text, figures)]
+        measure_ids = [short_names.get(name, name) for name in map(key_text, figures)]
         evidence = evidence_of(reported, report.stage).of(report.unit)
-        shortcuts.count(tuple(figures), keys, evidence, card.status)
-    return Evaluation(card, _bearing_on_points(reported), reported, is_criterion)
+        shortcuts.count(tuple(figures), measure_ids, evidence, card.status)
+    return Evaluation(card, _warnings_affecting_points(reported), reported, is_criterion)
 
 
 @define(eq=False)
 class _Report:
-    """The figures of one call on their ordinary way; they are read once, when they are first needed."""
+    """The figures of one call, which are read into a copy of *bloc* when that is first needed."""
 
     bloc: Bloc
     unit: str
@@ -308,7 +320,7 @@ class _Report:
 
 
 @once_per_value
-def _bearing_on_points(bloc: Bloc) -> tuple[Diagnostic, ...]:
+def _warnings_affecting_points(bloc: Bloc) -> tuple[Diagnostic, ...]:
     return tuple(warning for warning in bloc.warnings if warning.affects_results)
 
 
@@ -321,11 +333,11 @@ def _without_units(covenant: Covenant) -> Bloc:
 def _at_stage(bloc: Bloc, stage: str | None) -> tuple[Bloc, str]:
     """Return *bloc* with the reports of the stage to score alone, and that stage."""
     stage = choose_stage(bloc, stage)
+    # These warnings were about the bloc's own units and reports, and not about the figures of a call.
     outdated = (NO_UNITS, ABSENT_ZERO, RESERVED_NAME)
     warnings = tuple(warning for warning in bloc.warnings if warning.code not in outdated)
-    if len(bloc.registrations) == 1 and compares_units(
-        shared_covenant(bloc.covenant, bloc.registrations[0])
-    ):
+    is_alone = len(bloc.registrations) == 1
+    if is_alone and compares_units(shared_covenant(bloc.covenant, bloc.registrations[0])):
         warnings += (diagnostic(COMPARED_WITH_NOBODY),)
     return evolve(bloc, reports=tuple(bloc.at(stage).values()), warnings=warnings), stage
 
@@ -335,13 +347,16 @@ def _without_reports(bloc: Bloc) -> Bloc:
     return evolve(bloc, reports=(), links=evolve(bloc.links, own=None))
 
 
-def _rests_on_others(bloc: Bloc, unit: str) -> bool:
-    """Say whether a unit's card may rest on another's report: by merger, link, comparison or the name of its bloc."""
+def _depends_on_other_units(bloc: Bloc, unit: str) -> bool:
+    """Say whether a unit's scorecard may depend on the report of another unit."""
     registration = roster_of(bloc).registrations.get(unit)
+    # A merged unit takes the figures of its predecessors.
     if registration is None or registration.merged_from:
         return True
+    # A link may give it the results of other units of the same year.
     if bloc.links.own is not None and unit in bloc.links.figures:
         return True
+    # Reports may say which bloc it belongs to, and a rule may compare it with that bloc.
     return _reports_name_blocs(bloc) or compares_units(shared_covenant(bloc.covenant, registration))
 
 
@@ -361,15 +376,17 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
         titles = {registration.unit: registration.title for registration in bloc.registrations}
         raise UnknownUnitError(unknown_unit_error(unit, titles))
     others = [report for report in bloc.at(stage).values() if report.unit != unit]
-    given = {key_text(name): value for name, value in figures.items() if value is not None}
-    if not given:
+    present = {key_text(name): value for name, value in figures.items() if value is not None}
+    if not present:
+        # There is no report to read. Still warn of each missing figure that would earn points if it were 0.
         bloc = evolve(bloc, reports=tuple(others))
         absent = absent_zeros(evidence_of(bloc, stage).of(unit))
         warnings = [diagnostic(ABSENT_ZERO, unit=unit, measure=key) for key in absent]
         return evolve(bloc, warnings=(*bloc.warnings, *warnings))
     problems = Findings()
-    reported = with_cells(bloc, _cells(bloc, unit, stage, given, problems), problems)
+    reported = with_cells(bloc, _cells(bloc, unit, stage, present, problems), problems)
     if problems:
+        # The reader saw only this report, so drop its warnings that other units lack a figure.
         reported = evolve(reported, warnings=without_other_units(reported.warnings, {unit}))
     return evolve(reported, reports=(*others, *reported.reports)) if others else reported
 
@@ -377,41 +394,47 @@ def with_figures(bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object
 def _cells(
     bloc: Bloc, unit: str, stage: str, figures: Mapping[str, object], problems: list[Diagnostic]
 ) -> Iterable[Cell]:
-    """Return the cells of *figures*, located at their names. Titles and typed text are read as a table's."""
+    """Return *figures* as the cells of a report, each with its name as the location for diagnostics."""
     short_names = _short_names(bloc.covenant)
     vocabulary = Vocabulary.of(bloc)
+    # `note` gives the reason for special rows, unless the covenant has a measure of that name.
     note = None
     if NOTE in figures and NOTE not in vocabulary.measures and NOTE not in short_names:
         note = figures[NOTE]
         figures = {name: value for name, value in figures.items() if name != NOTE}
     origin = Origin(FigureNames(tuple(figures)))
+
+    # The quick way, for figures that are named by id.
     by_id = figures
     if not short_names.keys().isdisjoint(figures):
         by_id = {short_names.get(name, name): value for name, value in figures.items()}
-    # With fewer ids a measure has two names, which the reader refuses.
-    if note is None and len(by_id) == len(figures):
+    names_a_measure_twice = len(by_id) < len(figures)  # which the reader of tables refuses
+    if note is None and not names_a_measure_twice:
         cells = cells_of_figures(unit, stage, by_id, origin, vocabulary)
         if cells is not None:
             return cells
     if not figures:
         return ()
-    shared = {UNIT: unit, STAGE: stage, NOTE: note}
+
+    # Anything else, such as a title for a name, is read as a table with one row for each figure.
+    in_every_row = {UNIT: unit, STAGE: stage, NOTE: note}
     rows = [
-        {**shared, MEASURE: short_names.get(name, name), VALUE: value}
+        {**in_every_row, MEASURE: short_names.get(name, name), VALUE: value}
         for name, value in figures.items()
     ]
-    read = frame_cells(rows, FIGURES, bloc, problems)
-    return (_with_reason(cell)._replace(origin=origin) for cell in read)
+    table_cells = frame_cells(rows, FIGURES, bloc, problems)
+    return (_with_reason(cell)._replace(origin=origin) for cell in table_cells)
 
 
 def _with_reason(cell: Cell) -> Cell:
-    """Return *cell* with a stand-in for its reason, if it is a mark that needs none in a frame either."""
+    """Return *cell* with a dash as its reason, if it is a waiver, an exemption or a rejection that gives none."""
     if cell.note or cell.measure.partition(":")[0] not in (WAIVER, NOT_APPLICABLE, INVALID):
         return cell
     return cell._replace(note=_NO_REASON)
 
 
 def _by_name(figures: object) -> Mapping[str, object]:
+    """Return *figures* as a mapping by name, also if they are a dataclass or a pydantic model."""
     if type(figures) is dict:
         return figures
     (row,) = named_rows([figures], FIGURES)
@@ -422,10 +445,16 @@ def _by_name(figures: object) -> Mapping[str, object]:
 
 @once_per_value
 def _short_names(covenant: Covenant) -> Mapping[str, str]:
-    """Return the ids of sectors' measures by their names without the sector, where nothing else has that name."""
-    ids: dict[str, list[str]] = {}
+    """Return the ids of sectors' measures by their short names, such as `police.offences` by `offences`.
+
+    A short name is left out if two sectors have it, or if it is the id of something else.
+    """
+    ids_by_name: dict[str, list[str]] = {}
     for measure in covenant.measures:
-        if "." in measure:
-            ids.setdefault(measure.partition(".")[2], []).append(measure)
+        _sector, dot, name = measure.partition(".")
+        if dot:
+            ids_by_name.setdefault(name, []).append(measure)
     taken = covenant.measures.keys() | covenant.nodes.keys()
-    return {name: own[0] for name, own in ids.items() if len(own) == 1 and name not in taken}
+    return {
+        name: ids[0] for name, ids in ids_by_name.items() if len(ids) == 1 and name not in taken
+    }
