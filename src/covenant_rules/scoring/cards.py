@@ -96,7 +96,7 @@ def _card(evidence: UnitEvidence) -> Scorecard:
         unrounded=totals.unrounded,
         ties=totals.tie_breakers,
         vetoes=vetoes,
-        open_vetoes=open_vetoes + _open_slots(evidence),
+        open_vetoes=open_vetoes + _slots_with_open_veto(evidence),
         _required_gaps=gaps,
     )
 
@@ -108,11 +108,14 @@ def _plain_card_maker(bloc: Bloc, stage: str) -> Callable[[str], Scorecard | Non
     all of them, and generated code computes their totals.
     """
     plain = plain_units(bloc, stage)
-    if plain is None or unclassified_reason(plain.example) or _open_slots(plain.example):
+    # The quick card is always final, and has no slot that could still bring a veto.
+    if plain is None or unclassified_reason(plain.example) or _slots_with_open_veto(plain.example):
         return lambda _unit: None
     all_units = plain.example.every
-    compiled = compile_covenant(plain.example.shared, frozenset())
-    code = code_up_to(plain.example.shared, compiled, "totals")
+    covenant = plain.example.shared
+    no_stated_points = frozenset[str]()
+    compiled = compile_covenant(covenant, no_stated_points)
+    code = code_up_to(covenant, compiled, "totals")
 
     def plain_card(unit: str) -> Scorecard | None:
         numbers = plain.numbers(code, unit) if unit in plain.ids else None
@@ -156,7 +159,7 @@ def _split_vetoes(values: Mapping[str, Interval]) -> tuple[tuple[str, ...], tupl
     return tuple(applying), tuple(undecided)
 
 
-def _open_slots(evidence: UnitEvidence) -> tuple[str, ...]:
+def _slots_with_open_veto(evidence: UnitEvidence) -> tuple[str, ...]:
     """Return the criteria for which the unit has yet to register a rule, and whose rule may hold a veto."""
     if undone("unfilled-slot-is-open"):
         return ()

@@ -55,7 +55,7 @@ def reversed_ranks(standings: Standings) -> Iterator[tuple[Result, Result]]:
     covenant = standings.covenant
     for number, breaker in enumerate(covenant.ranking.tie_breakers):
         if not any(ceilings_over(covenant, breaker)):
-            continue
+            continue  # it is not on the bonus, or no ceiling limits that bonus
         # Score the tied units again as if there were no ceiling.
         uncapped = evolve(standings.bloc, covenant=_without_ceilings(covenant, breaker))
         for tied in _tied_before(standings, number):

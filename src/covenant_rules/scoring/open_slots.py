@@ -24,12 +24,12 @@ from covenant_rules.text.memo import once_per_value
 def with_slots_kept_open(covenant: Covenant) -> Covenant:
     """Return *covenant* with every unfilled slot pending instead of forfeited, since a unit may still fill it."""
 
-    def awaited(criterion: Criterion) -> Criterion:
+    def as_pending(criterion: Criterion) -> Criterion:
         if criterion.slot is None or criterion.slot.unfilled is Unknown.PENDING:
             return criterion
         return evolve(criterion, slot=evolve(criterion.slot, unfilled=Unknown.PENDING))
 
-    return _with_criteria(covenant, awaited)
+    return _with_criteria(covenant, as_pending)
 
 
 def with_slot_bonuses(covenant: Covenant) -> Covenant:

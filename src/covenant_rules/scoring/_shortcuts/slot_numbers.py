@@ -30,7 +30,7 @@ MANY_ALIKE = 8  # so many units with the same indicators are quicker with a form
 
 def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     """Return the unit's totals from the bloc's formula; None where the unit needs its own formula."""
-    covenant = evidence.shared
+    covenant = evidence.shared  # with the unit's indicators in its slots
     common = covenant_with_empty_slots(covenant)
     has_filled_slots = common is not covenant
     if not has_filled_slots or covenant.periods or evidence.participation.stated or is_replay():
@@ -38,7 +38,8 @@ def totals_through_slots(evidence: UnitEvidence) -> Totals | None:
     # The full points of an exempt slot are those of its lines, where these are rounded.
     if evidence.participation.exempt and covenant.rounding.at is Stage.LINE:
         return None
-    if roster_of(evidence.bloc).choices[shared_slots(evidence.registration)] >= MANY_ALIKE:
+    units_alike = roster_of(evidence.bloc).choices[shared_slots(evidence.registration)]
+    if units_alike >= MANY_ALIKE:
         return None
     slot_numbers = _numbers_of_slots(evidence)
     if slot_numbers is None:
