@@ -56,7 +56,7 @@ class Move:
         return self.low if self.low == self.high else None
 
     @property
-    def is_unchanged(self) -> bool:
+    def is_nothing(self) -> bool:
         """Whether nothing moved that is known."""
         return not self.low and not self.high and not self.places
 
@@ -175,7 +175,7 @@ def _changes_per_step(change_count: int, old: Bloc, new: Bloc) -> int:
 
 def _remainder(moves: Mapping[str, Move], change: CovenantChange = ()) -> Iterator[Attribution]:
     """Yield a step for the *moves* that no step explains, under a *change* that is left over or as "other changes"."""
-    if change or not all(move.is_unchanged for move in moves.values()):
+    if change or not all(move.is_nothing for move in moves.values()):
         name = word("changes.other_changes")
         yield Attribution(change or (Difference("", "other", name),), moves)
 

@@ -112,7 +112,7 @@ def impact_data(found: Impact) -> dict[str, Any]:
         "changes": [
             {
                 "details": [to_plain_data(one, "values", about="kind") for one in step.change],
-                "moves": {u: _move(m) for u, m in step.moves.items() if not m.is_unchanged},
+                "moves": {u: _move(m) for u, m in step.moves.items() if not m.is_nothing},
             }
             for step in found.steps
         ],

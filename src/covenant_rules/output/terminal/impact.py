@@ -51,7 +51,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
 
 def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
     """Yield whom a change moved, and by how much."""
-    moved = {unit: move for unit, move in step.moves.items() if not move.is_unchanged}
+    moved = {unit: move for unit, move in step.moves.items() if not move.is_nothing}
     if not moved:
         yield _say("nobody")
     for unit, move in moved.items():
