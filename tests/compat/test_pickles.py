@@ -54,3 +54,10 @@ def test_values_of_the_first_release():
     assert values["total"] == cr.Interval.point(TOTAL_OF_A)
     assert values["quantity"] == cr.Quantity("percent", low=0, high=100, decimals=1)
     assert values["position"] == cr.Position("a", 1, 1, 1, ("a", "b"))
+
+
+@pytest.mark.parametrize("function", ["_guarded", "_outcome"])
+def test_the_functions_that_a_pickled_registry_names_keep_their_place(function):
+    reference = f"ccovenant_rules.rules.loading\n{function}\n.".encode()
+
+    assert pickle.loads(reference).__name__ == function
