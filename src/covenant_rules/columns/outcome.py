@@ -117,9 +117,8 @@ class Outcome:
 
     def ranked(self) -> pl.LazyFrame:
         """Return the scores as users get them: with ranks, and without the working columns."""
-        compared = self.rows.select(
-            "^#.*$"
-        ).collect()  # the working columns, by which units are ranked
+        # Units are ranked by the working columns, whose names begin with `#`.
+        compared = self.rows.select("^#.*$").collect()
         # Some totals or tie-breakers were only estimated, so those that look equal are compared exactly.
         if self.exact is not None and self.layout.estimated:
             compared = in_exact_order(compared, self.layout.estimated, self.exact)

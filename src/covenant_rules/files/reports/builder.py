@@ -296,9 +296,7 @@ class _Builder:
         draft = None
         for cell in cells:
             unit, stage, key, value, note, origin, _, _, bloc = cell
-            if (
-                type(value) is PlainRows
-            ):  # many rows of a frame, of which most become drafts at once
+            if type(value) is PlainRows:  # many rows of a frame; most become drafts at once
                 self.take_all(self.drafts.begin_rows(cell, value))
                 continue
             if draft is None or owner != (unit, stage, bloc):  # else the last cell's draft holds

@@ -69,10 +69,8 @@ class CsvBlocks(Sequence[str]):
         # For each block its first byte and how many lines precede it; the last entries are for the end of the file.
         self._starts = [len(codecs.BOM_UTF8) if data.startswith(codecs.BOM_UTF8) else 0]
         self._lines_above = [0]
-        self._latest: tuple[int, list[str]] = (
-            -1,
-            [],
-        )  # the number and lines of the block read last
+        # The number and the lines of the block that was read last.
+        self._latest: tuple[int, list[str]] = (-1, [])
         while (start := self._starts[-1]) < len(data):
             end = self._end_of_block(start)
             self._starts.append(end)

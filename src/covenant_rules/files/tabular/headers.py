@@ -283,10 +283,8 @@ def _continues_header(
     if column_role(grid.text(row, name_column)) == UNIT_OF_MEASURE:  # a row `ĐVT | % | ha`
         return True
     columns = grid.filled_columns(row)
-    if not columns or columns[0] <= max(
-        names.values()
-    ):  # a name or a serial number begins a report
-        return False
+    if not columns or columns[0] <= max(names.values()):
+        return False  # a name or a serial number begins a report
     # Without merged cells, a second row shows by a gap above it, or holds units of measure.
     is_under_group = any(not grid.text(top, column) for column in columns)
     if is_under_group:

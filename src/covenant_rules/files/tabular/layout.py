@@ -206,9 +206,8 @@ def _worded_results(
         return columns
     taken = {(figures.unit, figures.measure) for figures in known}
     if known:
-        taken.add(
-            ("", "")
-        )  # Beside the columns of units, a column that names none holds their sum.
+        # Beside the columns of units, a column that names none holds their sum.
+        taken.add(("", ""))
     for column in others:
         reworded = plain_labels(header.labels[column], vocabulary)
         if reworded == header.labels[column]:
@@ -322,7 +321,7 @@ def _unmatched_figures(
 ) -> dict[int, Figures]:
     """Return the unknown *columns* that must not be skipped, since they may be a new unit or a misspelt name."""
     if not columns or TASK in header.names or {UNIT, MEASURE} <= header.names.keys():
-        return {}  # nothing is unknown, or the header names neither units nor measures
+        return {}  # nothing is unknown, or each row names its task, or its unit and measure
     if UNIT in header.names:
         return _unmatched_measures(columns, known, header, vocabulary)
     # The rows name the measures, so the columns may be units side by side.

@@ -184,9 +184,8 @@ class RowSorter:
         layout = self.table.layout
         if self.role != UNIT:
             return False
-        if (
-            ROW_NUMBER in layout.roles
-        ):  # units are numbered `1`, `2`, and headings `I` or not at all
+        if ROW_NUMBER in layout.roles:
+            # Units are numbered `1`, `2`, and headings `I` or not at all.
             return self.grid.text(row, layout.roles[ROW_NUMBER]).isdecimal()
         if self.vocabulary.unit_titles:
             # An unregistered name alone in its row is a heading, except in a frame, which has none.

@@ -40,10 +40,9 @@ def check_stray_money(
         if measure is None:
             continue
         for unit, span in mentions.items():
+            # The factor is None if the unit does not fit the measure.
             factor = conversion_factor(unit, measure.quantity, measure.title.vi)
-            if (
-                factor is not None and factor != 1
-            ):  # it is None if the unit does not fit the measure
+            if factor is not None and factor != 1:
                 yield diagnostic(STRAY_MONEY_UNIT, span, unit=unit, title=measure.title)
                 return
 

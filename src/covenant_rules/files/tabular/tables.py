@@ -178,9 +178,8 @@ def _sort_rows(first: Table, vocabulary: Vocabulary) -> list[Table]:
         if row <= table.header_end:
             continue
         if sorter.has_known_name(row):
-            sorter.is_under_table = (
-                False  # what looked like a signature above did not end the table
-            )
+            # What looked like a signature above did not end the table.
+            sorter.is_under_table = False
             table.rows.append(row)
         elif sorter.may_be_header(row) and (layout := _layout_at(grid, rows, index, vocabulary)):
             # Another header begins another table, whose titles are the rows skipped since the last report.
