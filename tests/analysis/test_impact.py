@@ -115,7 +115,7 @@ def test_identical_editions_have_no_change(edition):
     """Where nothing differs, nothing is named and nothing moves."""
     found = impact(edition(), edition())
     assert found.steps == ()
-    assert all(move.is_unchanged for move in found.moves.values())
+    assert all(move.is_nothing for move in found.moves.values())
 
 
 NEW_CRITERION = (
