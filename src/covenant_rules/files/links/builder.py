@@ -1,4 +1,11 @@
-"""`links.yaml` applied to a year: its units, figures, groups and earlier awards from the sources."""
+"""Applies `links.yaml` to a year, which so takes units, figures, groups and earlier awards from other bloc-years.
+
+Such a bloc-year is a *source*, and its *extract* holds the results that are taken from it. `shape` is the parsed
+`links.yaml`. Its *own part* takes figures from this very year, and is left to `own_results.py`.
+
+A source's `match` gives, for a unit *here* (in this year), the units *there* (in the source) whose results it takes.
+An empty list says that a unit here has no such unit, or that a unit there has ended without a successor.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +39,7 @@ from covenant_rules.files.links.succession import renamed_units, report_successi
 from covenant_rules.files.links.vetoes import Vetoes
 from covenant_rules.model import links as shapes
 from covenant_rules.model.values import python_values
+from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import Severity
 from covenant_rules.text.frozen import FrozenDict
 from covenant_rules.text.unit_names import UnitNames
@@ -57,65 +65,82 @@ def takes_own_decisions(shape: shapes.Links) -> bool:
 def apply_links(
     bloc: Bloc, shape: shapes.Links, finder: SourceFinder, problems: Problems, *, concludes: bool
 ) -> Bloc:
-    """Return *bloc* with what it takes from other years; what is wrong is added to *problems*."""
-    whole_shape = shape
+    """Return *bloc* with what it takes from other years; what is wrong is added to *problems*.
+
+    Unless the caller *concludes* classes and awards, the groups, earlier awards and vetoes are left out.
+    """
+    earlier_sources = shape.earlier
     shape = without_own_part(shape)
     if not concludes:
-        # So a body may take its people's points while they take its class.
+        # So a body may take its people's points while they take its class, without a cycle.
         shape = evolve(shape, groups={}, earlier=())
-    if own_part(shape).sources and not (bloc.registrations or shape.units):
+    has_units = bool(bloc.registrations or shape.units)
+    if own_part(shape).sources and not has_units:
         problems.add(NO_UNITS, ("sources",), key=True)
-    extracts = {}
-    scored = {}
-    for name in dict.fromkeys(name for _, name in named_sources(shape)):
-        extract, standings = finder.extract(shape, name, problems, with_vetoes=concludes)
-        if extract is not None:
-            extracts[name] = extract
-        if standings is not None:
-            scored[name] = standings
+
+    extracts, standings = _open_sources(shape, finder, problems, with_vetoes=concludes)
     if not has_errors(problems):
-        shape = with_unit_ids(shape, extracts)
-        bloc = _with_members(bloc, shape, extracts, problems)
-        shape = with_own_ids(shape, bloc, extracts)
+        shape = with_source_unit_ids(shape, extracts)
+        bloc = _with_units_of_member_blocs(bloc, shape, extracts, problems)
+        shape = with_own_unit_ids(shape, bloc, extracts)
         check_names(bloc, shape, extracts, problems)
     if has_errors(problems):
         return bloc
+
     builder = LinkBuilder(bloc, shape, extracts, problems)
-    for name, table in builder.successions.items():
+    for name, succession in builder.successions.items():
         is_earlier = is_earlier_year(extracts[name], bloc.covenant)
-        report_succession(table, name, extracts[name], problems, is_earlier=is_earlier)
-    movements = movements_during(bloc.covenant, scored)
+        report_succession(succession, name, extracts[name], problems, is_earlier=is_earlier)
+    movements = movements_during(bloc.covenant, standings)
     check_years(
-        bloc.covenant, evolve(shape, earlier=whole_shape.earlier), extracts, movements, problems
+        bloc.covenant, evolve(shape, earlier=earlier_sources), extracts, movements, problems
     )
     check_columns(bloc.covenant, shape, extracts, problems)
     if shape.earlier:
         builder.check_earlier()
+
     links = Links(
         extracts=FrozenDict(extracts),
         member_blocs=shape.units,
         figures=FrozenDict(builder.figures()),
         groups=FrozenDict(builder.groups()),
-        earlier=() if shape.earlier else None,  # see `link_awards`
+        earlier=() if shape.earlier else None,  # `link_awards` fills it, once the awards are read
         counterparts=FrozenDict(builder.counterparts),
-        standings=FrozenDict(scored),
+        standings=FrozenDict(standings),
     )
     bloc = evolve(bloc, links=links, illustrative=links.illustrative)
     check_ratios(bloc, problems)
     return bloc
 
 
+def _open_sources(
+    shape: shapes.Links, finder: SourceFinder, problems: Problems, *, with_vetoes: bool
+) -> tuple[dict[str, Extract], dict[str, Standings]]:
+    """Return the extracts and the standings of the sources in use, by name, as far as they can be had."""
+    extracts = {}
+    standings_by_source = {}
+    for name in dict.fromkeys(name for _, name in named_sources(shape)):
+        extract, standings = finder.extract(shape, name, problems, with_vetoes=with_vetoes)
+        if extract is not None:
+            extracts[name] = extract
+        if standings is not None:
+            standings_by_source[name] = standings
+    return extracts, standings_by_source
+
+
 def link_awards(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
-    """Return *bloc* with the vetoes and the earlier awards of its sources, which need its policy."""
+    """Return *bloc* with the vetoes and the earlier awards of its sources; its own awards must be read first."""
     links = bloc.links
-    whole_shape = with_own_ids(with_unit_ids(shape, links.extracts), bloc, links.extracts)
+    whole_shape = with_source_unit_ids(shape, links.extracts)
+    whole_shape = with_own_unit_ids(whole_shape, bloc, links.extracts)
     shape = without_own_part(whole_shape)
-    tables = successions(bloc.registrations, shape, links.extracts)
-    vetoes = Vetoes(bloc, shape, tables, problems)
+    by_source = successions(bloc.registrations, shape, links.extracts)
+
+    vetoes = Vetoes(bloc, shape, by_source, problems)
     vetoing = tuple(filter(vetoes.carries, links.extracts))
     links = evolve(links, barred=FrozenDict(vetoes.carried()), shape=whole_shape, vetoing=vetoing)
-    if links.earlier is not None:
-        links = evolve(links, earlier=History(bloc, shape, tables, problems).awards())
+    if links.earlier is not None:  # some source is listed under `earlier`
+        links = evolve(links, earlier=History(bloc, shape, by_source, problems).awards())
     check_groups(bloc, problems)
     return evolve(bloc, links=links)
 
@@ -132,12 +157,13 @@ def has_errors(problems: Problems) -> bool:
     return any(problem.severity is Severity.ERROR for problem in problems.found)
 
 
-def with_unit_ids(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shapes.Links:
-    """Return *shape* with ids where `match` calls the units of a source by their titles."""
+def with_source_unit_ids(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shapes.Links:
+    """Return *shape* with ids in the values of `match`, which may call the units of a source by their titles."""
     sources = dict(shape.sources)
     for source, extract in extracts.items():
         match = sources[source].match
-        titles = {name for names in match.values() for name in names} - {*extract.units, *ALL_UNITS}
+        written_names = {name for names in match.values() for name in names}
+        titles = written_names - {*extract.units, *ALL_UNITS}
         if titles:
             index = UnitNames(extract.units)
             ids = {title: index.id_for(title) for title in titles}
@@ -146,41 +172,53 @@ def with_unit_ids(shape: shapes.Links, extracts: Mapping[str, Extract]) -> shape
     return evolve(shape, sources=sources)
 
 
-def with_own_ids(shape: shapes.Links, bloc: Bloc, extracts: Mapping[str, Extract]) -> shapes.Links:
-    """Return *shape* with ids where `match` calls units by their titles: those here, and those that ended."""
+def with_own_unit_ids(
+    shape: shapes.Links, bloc: Bloc, extracts: Mapping[str, Extract]
+) -> shapes.Links:
+    """Return *shape* with ids in the keys of `match`, which may call units by their titles.
+
+    A key names a unit here. Only with an empty list may it name a unit of the source, which has ended.
+    """
     here = UnitNames({registration.unit: registration.title for registration in bloc.registrations})
     sources = dict(shape.sources)
     for source, extract in extracts.items():
         written_match = sources[source].match
         there = UnitNames(extract.units)
         match = {}
-        for name, names in written_match.items():
-            unit = name if not names and name in extract.units else here.id_for(name)
-            if not names and unit not in here.titles:
+        for name, counterparts in written_match.items():
+            may_have_ended = not counterparts
+            unit = name if may_have_ended and name in extract.units else here.id_for(name)
+            if may_have_ended and unit not in here.titles:
                 unit = there.id_for(name)
-            # A unit that is named twice stays unknown the second time.
-            match[name if unit in match or unit in written_match else unit] = names
+            # A second name for the same unit stays as written, and is then reported as unknown.
+            is_id_taken = unit in match or unit in written_match
+            match[name if is_id_taken else unit] = counterparts
         sources[source] = evolve(sources[source], match=match)
     return evolve(shape, sources=sources)
 
 
-def _with_members(
+def _with_units_of_member_blocs(
     bloc: Bloc, shape: shapes.Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> Bloc:
+    """Return *bloc* with the units of the sources under `units`, as a province takes those of its blocs.
+
+    A unit that is registered here keeps its registration. One that is not ranked there is not ranked here.
+    """
     registrations = {registration.unit: registration for registration in bloc.registrations}
-    homes: dict[str, str] = {}
+    source_of_unit: dict[str, str] = {}
     for source in shape.units:
-        titles = extracts[source].units
-        for unit in sorted(
-            titles.keys() - renamed_units(shape.sources[source]) - {*extracts[source].idle}
-        ):
-            if homes.setdefault(unit, source) != source:
+        extract = extracts[source]
+        # Left out are those that have another id here, and the idle ones, which had nothing to assess.
+        members = extract.units.keys() - renamed_units(shape.sources[source]) - {*extract.idle}
+        for unit in sorted(members):
+            first_source = source_of_unit.setdefault(unit, source)
+            if first_source != source:
                 problems.add(
-                    UNIT_IN_TWO_SOURCES, ("units",), unit=unit, first=homes[unit], second=source
+                    UNIT_IN_TWO_SOURCES, ("units",), unit=unit, first=first_source, second=source
                 )
-            reason = extracts[source].unranked.get(unit)
+            reason = extract.unranked.get(unit)
             member = Registration(
-                unit, titles[unit], ranked=reason is None, unranked_because=reason
+                unit, extract.units[unit], ranked=reason is None, unranked_because=reason
             )
             registrations.setdefault(unit, member)
     return evolve(bloc, registrations=tuple(registrations.values()))
@@ -189,19 +227,20 @@ def _with_members(
 def check_names(
     bloc: Bloc, shape: shapes.Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> None:
-    """Report units under `match` that this year or the source does not have."""
+    """Report units under `match` that this year or the source does not have, and results that an extract lacks."""
     units = dict.fromkeys(registration.unit for registration in bloc.registrations)
     if extracts and not units:
         problems.add(NO_UNITS, ("sources",), key=True)
     for source, extract in extracts.items():
-        for unit, names in shape.sources[source].match.items():
-            here = ("sources", source, "match", unit)
-            if unit not in units and (names or unit not in extract.units):
-                problems.unknown(UNKNOWN_UNIT, here, key=True, unit=unit, units=units)
-            for name in names:
-                if name not in extract.units and names != ALL_UNITS:
+        for unit, counterparts in shape.sources[source].match.items():
+            match_path = ("sources", source, "match", unit)
+            has_ended = not counterparts and unit in extract.units
+            if unit not in units and not has_ended:
+                problems.unknown(UNKNOWN_UNIT, match_path, key=True, unit=unit, units=units)
+            for name in counterparts:
+                if name not in extract.units and counterparts != ALL_UNITS:
                     problems.unknown(
-                        UNKNOWN_RESULT, here, name=name, names=extract.units, source=source
+                        UNKNOWN_RESULT, match_path, name=name, names=extract.units, source=source
                     )
     for path, link in links_of(shape):
         for source in link.from_:

@@ -1,4 +1,8 @@
-"""What can be wrong with `links.yaml` by itself, and beside the awards of its year."""
+"""Checks of `links.yaml`: by itself, and beside the measures and awards of its year.
+
+`shape` is the parsed file. A *link* fills a measure (under `figures`) or a group of units (under `groups`) with a
+result of other bloc-years, its *sources*. For example, `{from: last-year, take: rank, is: 1}` says yes or no.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +44,7 @@ def check_shape(shape: Links, problems: Problems) -> None:
     for path, link in links_of(shape):
         _check_link(link, path, problems)
     for name in shape.figures:
+        # `revenue` is linked in all periods, so `revenue@h1` beside it would be a second link.
         measure, _, period = name.partition("@")
         if period and measure in shape.figures:
             problems.add(LINKED_TWICE, ("figures", name), key=True, id=measure)
@@ -48,49 +53,71 @@ def check_shape(shape: Links, problems: Problems) -> None:
 
 
 def _misuses_of_this_year(shape: Links) -> Iterator[tuple[PathKey, str]]:
+    """Yield the path and the word of everything that a source which is this very year does not allow."""
     own = own_part(shape)
     for path, name in named_sources(shape):
-        if name in own.sources and path[0] != "figures":
-            yield path, str(path[0])
+        section = str(path[0])
+        if name in own.sources and section != "figures":  # it gives no units, groups or awards
+            yield path, section
     for name, source in own.sources.items():
-        for key in ("stage", "hash", "key", "mergers", "vetoes"):
+        for key in ("stage", "hash", "key", "mergers", "vetoes"):  # these describe another year
             if getattr(source, key):
                 yield ("sources", name, key), key
     for name, link in own.figures.items():
         if link.take is Take.RANK:  # every rank depends on the total that would take it
             yield ("figures", name, "take"), link.take
-        for other in sorted(set(link.from_) - own.sources.keys()):
-            yield ("figures", name, "from"), other
+        # One link cannot mix this year with others.
+        for other_source in sorted(set(link.from_) - own.sources.keys()):
+            yield ("figures", name, "from"), other_source
 
 
 def _check_link(link: Link, path: PathKey, problems: Problems) -> None:
+    """Report each key of a link that is missing, or does not fit its other keys."""
     is_group = path[0] == "groups"
-    is_decision = link.take in DECISIONS
-    is_yes_or_no = link.is_ is not None or (is_decision and link.among is None)
-    allowed_counts = {Take.FIGURE: (1,), Take.RANK: (0,)}.get(link.take, (0, 1))
-    has_periods = link.take is Take.FIGURE or not (link.of or link.take is Take.RANK)
-    fitting = {
+    # A class or an award is a yes or no by itself, unless `among` counts the people who have it.
+    is_yes_or_no = link.is_ is not None or (link.take in DECISIONS and link.among is None)
+    needs_yes_or_no = is_group or link.over is Over.PERCENT
+    # Only figures and totals can be taken of a period, and a group has the same members all year.
+    is_total = not link.of and link.take is not Take.RANK
+    has_periods = link.take is Take.FIGURE or is_total
+    is_group_by_period = is_group and link.period == EACH_PERIOD
+    fits_by_key = {
         "from": bool(link.from_),
-        "of": bool(link.of) if is_decision else len(link.of) in allowed_counts,
+        "of": _has_fitting_names(link),
         "among": link.among is None or link.take is Take.AWARD,
-        "is": is_yes_or_no or not (is_group or link.over is Over.PERCENT),
+        "is": is_yes_or_no or not needs_yes_or_no,
         "over": not is_group or link.over in (None, Over.MINIMUM, Over.MAXIMUM),
         "rounding": not (is_group and link.rounding),
         "stages": not (is_group and link.stages),
-        "period": link.period is None
-        or (has_periods and not (is_group and link.period == EACH_PERIOD)),
+        "period": link.period is None or (has_periods and not is_group_by_period),
         "default": not is_group or link.default is None,
     }
-    for key, fits in fitting.items():
+    for key, fits in fits_by_key.items():
         if not fits:
             problems.add(MISFITTING_KEY, (*path, key), name=key, remedy=word(f"links.fix_{key}"))
 
 
+def _has_fitting_names(link: Link) -> bool:
+    """Say whether `of` has as many names as the kind of result needs."""
+    if link.take in DECISIONS:
+        return bool(link.of)  # any of several classes or awards may count
+    if link.take is Take.FIGURE:
+        return len(link.of) == 1
+    if link.take is Take.RANK:
+        return not link.of
+    return len(link.of) <= 1  # the points of one content or criterion, or else the total
+
+
 def check_ratios(bloc: Bloc, problems: Problems) -> None:
-    """Report what linked figures alone make impossible; their units may have no report to check."""
+    """Report computed figures, such as ratios, that the linked figures alone make impossible.
+
+    The check of reports would miss them for a unit that has no report.
+    """
     span = problems.places.of(("figures",), key=True)
     for unit in bloc.links.figures:
-        for problem in check_computed_values(evidence_of(bloc, FINAL).of(unit), lambda *_: None):
+        evidence = evidence_of(bloc, FINAL).of(unit)
+        # There is no cell of a report to point at, so each problem points at `figures`.
+        for problem in check_computed_values(evidence, lambda *_: None):
             problems.found.append(evolve(problem, span=span))
 
 
@@ -100,17 +127,20 @@ def check_groups(bloc: Bloc, problems: Problems) -> None:
     for name in bloc.links.groups:
         if policy is None:
             problems.add(NO_AWARDS, ("groups", name), key=True, group=name)
-        elif not _looks_at(policy, name):
+        elif not _uses_group(policy, name):
             problems.add(UNUSED_GROUP, ("groups", name), key=True, group=name)
 
 
-def _looks_at(policy: Policy, group: str) -> bool:
+def _uses_group(policy: Policy, group: str) -> bool:
+    """Say whether a condition or a quota of the classes and awards depends on *group*."""
     for condition in conditions_of(policy):
         if isinstance(condition, Marked) and condition.what == "group" and group in condition.names:
             return True
     for quota in filter(None, (rule.quota for rule in policy.decisions)):
+        # The quota applies within each group, and this one is no exception.
         if quota.within == "group" and group not in quota.except_groups:
             return True
+        # The quota is a share of this group's members.
         if quota.of is not None and quota.of.kind == "group" and group in quota.of.names:
             return True
     return False

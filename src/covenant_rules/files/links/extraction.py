@@ -1,4 +1,11 @@
-"""The extract of a source: the results that `links.yaml` asks of it, and the hash of their inputs."""
+"""Takes from a scored bloc-year, the *source*, the results that another year's `links.yaml` asks for.
+
+Together they are its *extract*, which has a *column* for each kind of result, with a value for each unit.
+Values are intervals, since a result may be undecided; yes is 1, and no is 0.
+
+`shape` is the parsed `links.yaml`. A *link* in it says what to `take` (a figure, points, a percentage, a rank, a
+class or an award), `of` which measure, criterion or award, and in which `period`. *Decisions* are classes and awards.
+"""
 
 from __future__ import annotations
 
@@ -53,22 +60,26 @@ def unit_of_measure(quantity: Quantity) -> str:
 
 
 def extract_results(standings: Standings, shape: Links, name: str, problems: Problems) -> Extract:
-    """Return what *shape* asks of the source *name*; what it does not have is added to *problems*."""
+    """Return the extract of the source *name*; results that it does not have are added to *problems*."""
     covenant = standings.covenant
     conclusions = None
     if needs_decisions(shape, name):
-        # A record from before a correction counts as it was decided.
+        # A record of an earlier release is concluded as it was then, without the library's later corrections.
         with undoing(getattr(standings, "undone", ())):
             conclusions = conclude(standings)
+
+    # Only a dated source under `earlier` hands on who had which award.
     year = None if covenant.year.first is None else covenant.year.first.year
     history: tuple[EarlierAward, ...] = ()
-    awards: dict[str, Text] = {}
-    people: dict[str, Text] = {}
+    award_titles: dict[str, Text] = {}
+    people_titles: dict[str, Text] = {}
     if conclusions is not None and year is not None and name in shape.earlier:
         history = tuple(_history(conclusions, year))
-        if not undone("linked-by-title"):
-            awards = _titles_of_awards(conclusions, history)
-            people = {person.person: person.title for person in conclusions.policy.year.people}
+        if not undone("linked-by-title"):  # records from before that correction paired by id alone
+            award_titles = _titles_of_awards(conclusions, history)
+            people = conclusions.policy.year.people
+            people_titles = {person.person: person.title for person in people}
+
     has_invented_facts = conclusions is not None and conclusions.policy.year.illustrative
     return Extract(
         title=covenant.title,
@@ -82,18 +93,19 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
         history=history,
         idle=idle_units(standings),
         unranked={
-            result.unit: result.card.because.vi
+            result.unit: result.card.because.vi  # the reason why the unit has no rank
             for result in standings
             if result.card.because is not None
         },
-        awards=awards,
-        people=people,
+        awards=award_titles,
+        people=people_titles,
     )
 
 
 def idle_units(standings: Standings) -> tuple[str, ...]:
     """Return the units that have nothing to assess."""
-    return tuple(sorted(Numbers(Policy(standings.covenant.id, rounded=True), standings).bystanders))
+    empty_policy = Policy(standings.covenant.id, rounded=True)
+    return tuple(sorted(Numbers(empty_policy, standings).bystanders))
 
 
 def extract_columns(
@@ -103,102 +115,128 @@ def extract_columns(
     name: str,
     problems: Problems,
 ) -> dict[str, ResultColumn]:
-    """Return each result that the links ask of the source *name*."""
+    """Return a column for each result that the links ask of the source *name*, by its `column_key`."""
     columns = {}
     for path, link in links_of(shape):
         if name not in link.from_:
             continue
-        periods = [link.period]
-        if link.period == EACH_PERIOD and standings.covenant.periods:
-            periods = list(terms_of(standings.covenant))
-            if link.take is Take.FIGURE:
-                periods = list(standings.covenant.period_ids)
+        periods = _periods_taken(link, standings.covenant)
         with problems.collecting_errors((*path, "of")):
             if conclusions is not None and link.take in DECISIONS:
-                columns[column_key(link)] = _decisions(conclusions, link, name)
+                columns[column_key(link)] = _decision_column(conclusions, link, name)
                 continue
             for period in periods:
-                single = evolve(link, period=period)
-                columns[column_key(single)] = _scores(standings, single, name)
-            if link.period == EACH_PERIOD:  # a title for all periods, so that accounts name it once
-                is_figure = link.take is Take.FIGURE
-                title = (
-                    columns[column_key(single)].title if is_figure else word(f"links.{link.take}")
-                )
+                period_link = evolve(link, period=period)
+                column = _score_column(standings, period_link, name)
+                columns[column_key(period_link)] = column
+            if link.period == EACH_PERIOD:
+                # One more column has only a title for all periods, so that accounts name it once.
+                title = column.title if link.take is Take.FIGURE else word(f"links.{link.take}")
                 columns[column_key(link)] = ResultColumn(word("links.each").filled(title), {})
     return columns
 
 
+def _periods_taken(link: Link, covenant: Covenant) -> list[str | None]:
+    """Return the periods of a source with this *covenant* whose results *link* takes; None is the whole year."""
+    if link.period != EACH_PERIOD or not covenant.periods:
+        return [link.period]
+    if link.take is Take.FIGURE:
+        return list(covenant.period_ids)
+    return list(terms_of(covenant))  # totals exist for spans of periods too, such as quarters
+
+
 def _hash_inputs(standings: Standings, *, with_decisions: bool) -> str:
-    """Return the hash of a source. Records and `links.yaml` hold it, so the recipe must not change."""
+    """Return the hash of all that a source's results follow from, with what it took from its own sources.
+
+    Records and `links.yaml` hold it, so the recipe must not change.
+    """
     receipt = standings.receipt
     links = standings.bloc.links
-    if links.own is not None:
+    if links.own is not None:  # its units take figures from each other, which are computed first
         links, _ = links.own.settle(standings.bloc, standings.stage)
     inputs = [receipt.covenant, receipt.reports, standings.stage]
     inputs += sorted(result.unit for result in standings)
-    linked = [links.figures]
+    linked_tables = [links.figures]  # by unit, then by measure
     if with_decisions:
         policy = standings.bloc.awards
         inputs.append("" if policy is None else policy.digest)
         inputs += sorted(
-            f"{held.who} {held.award} {held.year} {held.is_open}" for held in links.earlier or ()
+            f"{earlier.who} {earlier.award} {earlier.year} {earlier.is_open}"
+            for earlier in links.earlier or ()
         )
-        linked.append(links.groups)
+        linked_tables.append(links.groups)  # by group, then by unit
     inputs += sorted(
-        f"{outer} {inner} {taken.value.low} {taken.value.high}"
-        for table in linked
-        for outer, row in table.items()
-        for inner, taken in row.items()
+        f"{row_key} {key} {linked.value.low} {linked.value.high}"
+        for table in linked_tables
+        for row_key, row in table.items()
+        for key, linked in row.items()
     )
     return f"sha256:{sha256(json.dumps(inputs).encode()).hexdigest()}"
 
 
-def _require(name: str, titles: Mapping[str, Text], source: str) -> str:
-    """Return the id of what *name* is the id or the title of."""
-    known = name if name in titles else NameIndex(titles).find(name)
-    if known is None:
+def _require_id(name: str, titles: Mapping[str, Text], source: str) -> str:
+    """Return the key of *titles* that *name* means, as an id or as a title; raise SpecError if there is none."""
+    known_id = name if name in titles else NameIndex(titles).find(name)
+    if known_id is None:
         raise SpecError(
             unknown_name_diagnostic(UNKNOWN_RESULT, None, name=name, names=titles, source=source)
         )
-    return known
+    return known_id
 
 
-def _scores(standings: Standings, link: Link, source: str) -> ResultColumn:
+def _score_column(standings: Standings, link: Link, source: str) -> ResultColumn:
+    """Return the figures, ranks, points or percentages that *link* takes."""
     if link.take is Take.FIGURE:
-        return _figures(standings, id_at_period(link.of[0], link.period), source)
+        return _figure_column(standings, id_at_period(link.of[0], link.period), source)
     if link.take is Take.RANK:
-        positions = [result.position for result in standings]
-        ranks = {
-            position.unit: Interval.of(position.best, position.worst)
-            for position in positions
-            if position.best is not None and position.worst is not None
-        }
-        return ResultColumn(word("links.rank"), ranks)
-    covenant = standings.covenant
+        return _rank_column(standings)
     if link.of:
-        titles = {name: node.title for name, node in covenant.nodes.items()}
-        node = _require(link.of[0], titles, source)
-        title = word(f"links.{link.take}_of").filled(node)
-        scale = covenant.nodes[node].points if link.take is Take.POINTS else None
-        return ResultColumn(title, dict(_part_results(standings, link.take, node)), scale=scale)
+        return _part_column(standings, link, source)
+    return _total_column(standings, link, source)
+
+
+def _rank_column(standings: Standings) -> ResultColumn:
+    """Return the rank of each ranked unit; an undecided one runs from its best to its worst."""
+    positions = [result.position for result in standings]
+    ranks = {
+        position.unit: Interval.of(position.best, position.worst)
+        for position in positions
+        if position.best is not None and position.worst is not None
+    }
+    return ResultColumn(word("links.rank"), ranks)
+
+
+def _part_column(standings: Standings, link: Link, source: str) -> ResultColumn:
+    """Return the points or percentages in the content or criterion that `of` names."""
+    nodes = standings.covenant.nodes
+    titles = {name: node.title for name, node in nodes.items()}
+    part = _require_id(link.of[0], titles, source)
+    title = word(f"links.{link.take}_of").filled(part)
+    scale = nodes[part].points if link.take is Take.POINTS else None
+    return ResultColumn(title, dict(_part_results(standings, link.take, part)), scale=scale)
+
+
+def _total_column(standings: Standings, link: Link, source: str) -> ResultColumn:
+    """Return the totals of the year or of the link's period, in points or in per cent of the covenant's scale."""
+    covenant = standings.covenant
     title = word(f"links.{link.take}")
     if link.period is None:
         classified = (result for result in standings if result.card.is_classified)
         totals = {result.unit: result.card.total for result in classified}
     else:
-        terms = {name: term.title for name, term in terms_of(covenant).items()}
-        term = _require(link.period, terms, source)
-        title = Text.joined(", ", [title, terms[term]])
+        # A term is a period, or a span of periods such as a quarter.
+        term_titles = {name: term.title for name, term in terms_of(covenant).items()}
+        term = _require_id(link.period, term_titles, source)
+        title = Text.joined(", ", [title, term_titles[term]])
         in_term = {result.unit: result.card.periods[term] for result in standings}
         totals = {unit: total for unit, total in in_term.items() if total is not None}
     if link.take is Take.PERCENT:
         if not covenant.scale:
             raise SpecError(diagnostic(NO_SCALE, source=source))
-        scored = covenant if link.period is None else covenant_for_period(covenant, term)
-        return ResultColumn(title, dict(_percentages(standings, scored, totals)))
-    standard = sum((content.points for content in covenant.contents), Fraction(0))
-    return ResultColumn(title, totals, scale=covenant.scale or standard)
+        cut_covenant = covenant if link.period is None else covenant_for_period(covenant, term)
+        return ResultColumn(title, dict(_percentages(standings, cut_covenant, totals)))
+    standard_points = sum((content.points for content in covenant.contents), Fraction(0))
+    return ResultColumn(title, totals, scale=covenant.scale or standard_points)
 
 
 def _part_results(standings: Standings, take: Take, part: str) -> Iterator[tuple[str, Interval]]:
@@ -214,53 +252,63 @@ def _part_results(standings: Standings, take: Take, part: str) -> Iterator[tuple
 
 
 def _percentages(
-    standings: Standings, scored: Covenant, totals: Mapping[str, Interval]
+    standings: Standings, covenant: Covenant, totals: Mapping[str, Interval]
 ) -> Iterator[tuple[str, Interval]]:
-    """Yield *totals* in per cent of as much of the scale as applies, in the periods that *scored* weighs."""
+    """Yield each unit's total in per cent of as much of the scale as applies to it: 72 of 90 points are 80.
+
+    *covenant* is that of the standings, or a copy in which only the periods of these *totals* count.
+    """
     bloc = standings.bloc
-    if scored is not bloc.covenant:
-        bloc = evolve(bloc, covenant=scored, awards=None)
+    if covenant is not bloc.covenant:
+        bloc = evolve(bloc, covenant=covenant, awards=None)
     evidence = evidence_of(bloc, standings.stage)
     for unit, total in totals.items():
-        scale = (scored.scale or 0) * standards_of(evidence.of(unit))[TOTAL].portion
+        applicable_share = standards_of(evidence.of(unit))[TOTAL].portion
+        scale = (covenant.scale or 0) * applicable_share
         if scale:
             yield unit, total * Interval.point(100 / scale)
 
 
-def _figures(standings: Standings, key: str, source: str) -> ResultColumn:
+def _figure_column(standings: Standings, key: str, source: str) -> ResultColumn:
+    """Return the figures of one measure; *key* is its id or title, with the period if any: `revenue@h1`."""
     covenant = standings.covenant
-    measures = {
+    measures_by_key = {
         id_at_period(name, period): measure
         for name, measure in all_measures_of(covenant).items()
         for period in covenant.period_ids
     }
     name, _, period = key.partition("@")
     titles = {known: measure.title for known, measure in all_measures_of(covenant).items()}
-    name = _require(name, titles, source)
-    key = _require(
-        id_at_period(name, period or None), {known: Text.same(known) for known in measures}, source
-    )
+    name = _require_id(name, titles, source)
+    # The measure exists; now its period must, too.
+    known_keys = {known: Text.same(known) for known in measures_by_key}
+    key = _require_id(id_at_period(name, period or None), known_keys, source)
+
     evidence = evidence_of(standings.bloc, standings.stage)
     values = {}
     for result in standings:
         if evidence.of(result.unit).is_excused(name, period or None):
-            continue
+            continue  # the mark of a juror who is absent, or is the unit itself
         value = value_of(key, evidence.of(result.unit))
-        # Nobody waits for a figure that does not apply to the unit.
+        # A missing figure stays as an open range, but nobody waits for one that does not apply to the unit.
         if value.exact is not None or evidence.of(result.unit).is_compared(key):
             values[result.unit] = value
-    return ResultColumn(measures[key].title, values, unit_of_measure(measures[key].quantity))
+    measure = measures_by_key[key]
+    return ResultColumn(measure.title, values, unit_of_measure(measure.quantity))
 
 
-def _decisions(conclusions: Conclusions, link: Link, source: str) -> ResultColumn:
+def _decision_column(conclusions: Conclusions, link: Link, source: str) -> ResultColumn:
+    """Return whether each unit has one of the link's classes or awards; with `among`, how many of its people do."""
     policy = conclusions.policy
     titles = {rule.id: rule.title for rule in policy.decisions if rule.sort == link.take}
-    personal = {rule.id for rule in policy.awards if rule.to_people and link.take is Take.AWARD}
-    names = [_require(name, titles, source) for name in link.of]
+    for_people = {rule.id for rule in policy.awards if rule.to_people and link.take is Take.AWARD}
+    names = [_require_id(name, titles, source) for name in link.of]
+    counts_people = link.among is not None
     for name in names:
-        if (name in personal) != (link.among is not None):
+        if (name in for_people) != counts_people:
             raise SpecError(diagnostic(WRONG_RECIPIENTS, name=name))
-    holders = {}
+
+    holders = {}  # units or people: YES, or MAYBE while it is undecided
     for verdict in conclusions.verdicts:
         if verdict.sort == link.take and verdict.name in names:
             if verdict.state is State.GIVEN:
@@ -269,22 +317,24 @@ def _decisions(conclusions: Conclusions, link: Link, source: str) -> ResultColum
                 holders.setdefault(verdict.who, MAYBE)
     values = {result.unit: holders.get(result.unit, NO) for result in conclusions.standings}
     title = Text.joined(" / ", [titles[name] for name in names])
-    if link.among is None:
+    if not counts_people:
         return ResultColumn(title, values)
+
+    wants_leaders = link.among is Among.LEADERS
     for person in policy.year.people:
-        if link.among is Among.PEOPLE or person.leader == (link.among is Among.LEADERS):
+        if link.among is Among.PEOPLE or person.leader == wants_leaders:
             values[person.unit] = values.get(person.unit, NO) + holders.get(person.person, NO)
     return ResultColumn(word(f"links.{link.among}").filled(title), values)
 
 
 def _titles_of_awards(conclusions: Conclusions, history: Iterable[EarlierAward]) -> dict[str, Text]:
     """Return the awards and classes of a year, and those that it knows only from the years before it."""
-    titles = {held.award: Text.same(held.award) for held in history}
+    titles = {earlier.award: Text.same(earlier.award) for earlier in history}
     return titles | {rule.id: rule.title for rule in conclusions.policy.decisions}
 
 
 def _history(conclusions: Conclusions, year: int) -> Iterator[EarlierAward]:
-    """Yield what a year decided, and what it knew of the years before it."""
+    """Yield the awards and classes that a year gave or left open, those typed into it, and those that it linked."""
     bloc = conclusions.standings.bloc
     origin = f"{bloc.covenant.title.vi} ({bloc.covenant.edition})"
     for verdict in conclusions.verdicts:

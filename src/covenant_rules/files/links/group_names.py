@@ -1,4 +1,4 @@
-"""The names by which the terms of a covenant call its linked groups."""
+"""Readable names for the groups of units that `links.yaml` fills from other bloc-years, its sources."""
 
 from __future__ import annotations
 
@@ -11,17 +11,24 @@ from covenant_rules.text.language import Text, word
 
 
 def group_names(bloc: Bloc) -> dict[str, Text]:
-    """Return a name in quotes for each group that is simply the winners of an award elsewhere."""
-    shape = bloc.links.shape
+    """Return a name, after the award, for each group that is simply the winners of an award in a source.
+
+    Groups that would get the same name get none, since readers could not tell them apart.
+    """
+    shape = bloc.links.shape  # the parsed `links.yaml`
     if shape is None or bloc.awards is None:
         return {}
     names = {}
     for group, link in shape.groups.items():
         extract = bloc.links.extracts.get(link.from_[0])
-        if extract is None or link.take is not Take.AWARD or link.is_ or link.default:
+        takes_plain_award = link.take is Take.AWARD and not link.is_ and not link.default
+        if extract is None or not takes_plain_award:
             continue
-        is_matched = any(shape.sources[source].match for source in link.from_)
-        if not is_matched and not bloc.awards.year.groups.get(group):
-            names[group] = word("terms.winners_of").filled(extract.columns[column_key(link)].title)
+        # With `match`, a member may stand for another unit that won.
+        has_match = any(shape.sources[source].match for source in link.from_)
+        has_typed_members = bool(bloc.awards.year.groups.get(group))
+        if not has_match and not has_typed_members:
+            award_title = extract.columns[column_key(link)].title
+            names[group] = word("terms.winners_of").filled(award_title)
     uses = Counter(names.values())
     return {group: name for group, name in names.items() if uses[name] == 1}

@@ -1,4 +1,9 @@
-"""The awards of earlier years, under the ids that they and their holders have in this one."""
+"""Translates the awards of earlier years to the ids that they and their holders have in this year.
+
+A condition may ask for them, such as "had the flag two years running". The earlier years are the *sources* that
+`links.yaml` lists under `earlier`. *Here* is this year, and *there* is a source. A `Pairing` says which awards or
+people here are which there: its `pairs` give, for an id here, the id there. A `Succession` says so for units.
+"""
 
 from __future__ import annotations
 
@@ -42,80 +47,109 @@ class History:
 
     @property
     def policy(self) -> Policy:
-        """The policy here; a year without one only passes history on."""
+        """The classes and awards here; empty for a year without any, which only passes history on."""
         return self.bloc.awards or Policy(self.bloc.covenant.id, rounded=True)
 
     def awards(self) -> tuple[EarlierAward, ...]:
-        """Return all earlier awards, and report where their titles and ids disagree."""
+        """Return all earlier awards under this year's ids, and warn where a condition may miss one."""
         policy = self.policy
         extracts = self.bloc.links.extracts
-        asked = {
+        # The awards whose earlier holders some condition asks for. Only these are worth a warning.
+        queried = {
             condition.award for condition in conditions_of(policy) if isinstance(condition, Held)
         }
-        titles = _undated({rule.id: rule.title for rule in policy.decisions})
-        theirs = {source: _undated(extracts[source].awards) for source in self.shape.earlier}
-        found = {
-            name for there in theirs.values() for name in ids_with_agreeing_titles(titles, there)
+        titles_here = _without_years({rule.id: rule.title for rule in policy.decisions})
+        titles_by_source = {
+            source: _without_years(extracts[source].awards) for source in self.shape.earlier
         }
-        known = {earlier.award for earlier in policy.year.earlier or ()}
+        same_in_some_source = {
+            award
+            for titles_there in titles_by_source.values()
+            for award in ids_with_agreeing_titles(titles_here, titles_there)
+        }
+
+        known_earlier = {typed.award for typed in policy.year.earlier or ()}
         history: list[EarlierAward] = []
-        for source, there in theirs.items():
-            pairing = pair_by_id_and_title(titles, there, found_elsewhere=found)
-            pairing.report(source, PATH, self.problems, only=asked)
-            known.update(pairing.pairs, there.keys() - titles.keys())
-            history += self._of_source(source, pairing, asked)
-            self._report_uninherited(source, pairing, asked)
-        if all(theirs.values()):  # the records of earlier releases do not list awards
-            names = ", ".join(dict.fromkeys(name for there in theirs.values() for name in there))
-            for name in sorted((asked & titles.keys()) - known):
-                self.problems.add(UNKNOWN_EARLIER_AWARD, PATH, key=True, name=name, names=names)
+        for source, titles_there in titles_by_source.items():
+            pairing = pair_by_id_and_title(
+                titles_here, titles_there, found_elsewhere=same_in_some_source
+            )
+            pairing.report(source, PATH, self.problems, only=queried)
+            known_earlier.update(pairing.pairs, titles_there.keys() - titles_here.keys())
+            history += self._awards_from(source, pairing, queried)
+            self._report_uninherited(source, pairing, queried)
+        self._report_unknown((queried & titles_here.keys()) - known_earlier, titles_by_source)
         return tuple(dict.fromkeys(history))
 
-    def _of_source(self, source: str, awards: Pairing, asked: set[str]) -> Iterator[EarlierAward]:
+    def _report_unknown(self, awards: set[str], titles_by_source: Mapping[str, Titles]) -> None:
+        """Warn that no earlier year knows these *awards*, and list those that the sources do know."""
+        if not all(titles_by_source.values()):
+            return  # the records of earlier releases do not list their awards
+        known = dict.fromkeys(name for titles in titles_by_source.values() for name in titles)
+        names = ", ".join(known)
+        for name in sorted(awards):
+            self.problems.add(UNKNOWN_EARLIER_AWARD, PATH, key=True, name=name, names=names)
+
+    def _awards_from(
+        self, source: str, awards: Pairing, queried: set[str]
+    ) -> Iterator[EarlierAward]:
+        """Yield the history of one source, with this year's ids for its awards and their holders."""
         extract = self.bloc.links.extracts[source]
         counterparts = self.successions[source].counterparts
-        people = pair_by_id_and_title(
-            {person.person: person.title for person in self.policy.year.people}, extract.people
-        )
-        holders = {held.who for held in extract.history}
-        awarded = {person for person, name in people.pairs.items() if name in holders}
-        people.report(source, PATH, self.problems, only=awarded if asked else ())
+        people = self._pair_people(source, reports_holders=bool(queried))
 
-        heirs = defaultdict(list)
-        for unit, names in counterparts.items():
-            for name in names:
-                heirs[name].append(unit)
-        for person, name in people.pairs.items():
-            heirs[name].append(person)
+        heirs = defaultdict(list)  # for an id there, the units or people here that get its awards
+        for unit, units_there in counterparts.items():
+            for unit_there in units_there:
+                heirs[unit_there].append(unit)
+        for person, person_there in people.pairs.items():
+            heirs[person_there].append(person)
+
         # These ids stand for somebody else here, so that what they held there is not theirs.
-        reused = {*counterparts, *people.pairs, *(people.here.keys() & extract.people.keys())}
-        reused |= self.successions[source].pairing.here.keys() & extract.units.keys()
-        if undone("linked-by-title"):
-            reused = set(self.shape.sources[source].match)
+        reused_ids = {*counterparts, *people.pairs, *(people.here.keys() & extract.people.keys())}
+        reused_ids |= self.successions[source].pairing.here.keys() & extract.units.keys()
+        if undone("linked-by-title"):  # records from before that correction paired by id alone
+            reused_ids = set(self.shape.sources[source].match)
 
-        ids_here = {there: here for here, there in awards.pairs.items()}
-        for held in extract.history:
-            if held.who in heirs:
-                holders_here = heirs[held.who]
-            elif held.who in reused:
+        award_ids_here = {there: here for here, there in awards.pairs.items()}
+        for earlier in extract.history:
+            if earlier.who in heirs:
+                holders = heirs[earlier.who]
+            elif earlier.who in reused_ids:
                 continue
             else:
-                holders_here = [held.who]  # they may come back
-            for award in _ids_of_award(held.award, ids_here, awards):
-                yield from (evolve(held, who=who, award=award) for who in holders_here)
+                holders = [earlier.who]  # absent this year, but they may come back
+            for award in _ids_of_award(earlier.award, award_ids_here, awards):
+                yield from (evolve(earlier, who=who, award=award) for who in holders)
 
-    def _report_uninherited(self, source: str, awards: Pairing, asked: set[str]) -> None:
-        """Name the awards of a unit that another one absorbed; whether they pass on is for `match` to say."""
-        table = self.successions[source]
-        wanted = {awards.pairs.get(name, name) for name in asked}
+    def _pair_people(self, source: str, *, reports_holders: bool) -> Pairing:
+        """Pair the people here with those of *source*; optionally warn of award holders whose id or name changed."""
+        extract = self.bloc.links.extracts[source]
+        titles_here = {person.person: person.title for person in self.policy.year.people}
+        people = pair_by_id_and_title(titles_here, extract.people)
+        holders_there = {earlier.who for earlier in extract.history}
+        holders_here = {here for here, there in people.pairs.items() if there in holders_there}
+        people.report(source, PATH, self.problems, only=holders_here if reports_holders else ())
+        return people
+
+    def _report_uninherited(self, source: str, awards: Pairing, queried: set[str]) -> None:
+        """Warn where a unit absorbed others that had a *queried* award, since it inherits only what `match` says."""
+        succession = self.successions[source]
+        queried_there = {awards.pairs.get(award, award) for award in queried}
         history = self.bloc.links.extracts[source].history
-        holders = {held.who for held in history if held.award in wanted}
-        for unit, formers in table.formers.items():
+        holders = {earlier.who for earlier in history if earlier.award in queried_there}
+        for unit, formers in succession.formers.items():
             absorbed = sorted(holders.intersection(formers.values()))
-            if absorbed and unit in table.pairing.pairs:
-                own = table.pairing.pairs[unit]
+            # A paired unit existed there too, and `match` says nothing of it.
+            if absorbed and unit in succession.pairing.pairs:
+                own_id = succession.pairing.pairs[unit]
                 self.problems.add(
-                    NOT_INHERITED, PATH, key=True, unit=unit, own=own, formers=", ".join(absorbed)
+                    NOT_INHERITED,
+                    PATH,
+                    key=True,
+                    unit=unit,
+                    own=own_id,
+                    formers=", ".join(absorbed),
                 )
 
 
@@ -135,6 +169,6 @@ def _ids_of_award(award: str, ids_here: Mapping[str, str], awards: Pairing) -> I
         yield award
 
 
-def _undated(titles: Titles) -> Titles:
-    """Return *titles* without years: `Khối trưởng năm 2026` is the same office as that of 2025."""
+def _without_years(titles: Titles) -> Titles:
+    """Return *titles* without years: `Khối trưởng năm 2026` (head of the bloc) is the same office as in 2025."""
     return {name: Text.same(_YEAR.sub("…", title.vi)) for name, title in titles.items()}

@@ -1,4 +1,13 @@
-"""The figures and groups that each unit takes from its counterparts in the sources."""
+"""Computes the figures and group memberships that each unit takes from other bloc-years, the *sources*.
+
+*Here* is this year, and *there* is a source. A unit's *counterparts* are the units there whose results it takes:
+itself last year, say, or those that `match` lists for it. Its *formers* are the units there that merged into it.
+A source's *extract* has a *column* for each kind of result, by unit. Its *idle* units had nothing to assess.
+
+A *link* of `links.yaml` (`shape`) says which result to `take`, and `from_` which sources. Its band `is_` turns a
+number into yes or no, and `over` combines several counterparts, as by a sum. Each value keeps its *origin*, the
+words that tell an account where it comes from. An *own* source is this very year.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from itertools import product
+from typing import NamedTuple
 
 from attrs import evolve, frozen
 
@@ -39,7 +49,14 @@ NO_COUNTERPART = "W452"
 NOT_MERGED = "W487"
 
 
-def _stages(link: Link) -> tuple[str, ...]:
+class _SourceUnit(NamedTuple):
+    """A unit of a source."""
+
+    source: str
+    unit: str
+
+
+def _stage_keys(link: Link) -> tuple[str, ...]:
     return tuple(map(stage_key, link.stages))
 
 
@@ -68,55 +85,56 @@ class LinkBuilder:
         return {source: table.counterparts for source, table in self.successions.items()}
 
     def figures(self) -> Figures:
-        """Return the linked figures of all units."""
+        """Return the linked figures, by unit and then by measure and period, such as `revenue@h1`."""
         covenant = self.bloc.covenant
+        # A link to `revenue` fills all periods, and one to `revenue@h1` only that one.
         periods_of = dict.fromkeys(covenant.measures, tuple(covenant.period_ids))
         for name, period in product(covenant.measures, covenant.period_ids):
             periods_of[id_at_period(name, period)] = (period,)
+
         figures = defaultdict[str, dict[str, LinkedValue]](dict)
         for name, link in self.shape.figures.items():
             path = ("figures", name)
             if name not in periods_of:
                 self.problems.unknown(UNKNOWN_MEASURE, path, key=True, name=name, names=periods_of)
                 continue
-            measure = name.partition("@")[0]
-            matched: set[str] = set()
-            origins = self._origins_in_any_period(link)
-            for single, periods in self._by_period(link, periods_of[name], path):
-                values = dict(self._values(single, path, origins, covenant.measures[measure]))
-                matched.update(values)
-                for unit, figure in self._fitted(single, values, covenant.measures[measure], path):
-                    figures[unit].update(
-                        {id_at_period(measure, period): figure for period in periods}
-                    )
-            if not self._is_own(link.from_[0]):
-                strangers = [unit for unit in self.units if unit not in matched]
-                self._warn_of_strangers(strangers, link.from_, path)
+            measure_id = name.partition("@")[0]
+            measure = covenant.measures[measure_id]
+            units_with_result: set[str] = set()
+            origins = self._origins_for_all_periods(link)
+            for period_link, periods in self._split_by_period(link, periods_of[name], path):
+                values = dict(self._values(period_link, path, origins, measure))
+                units_with_result.update(values)
+                for unit, figure in self._fitted_to_measure(period_link, values, measure, path):
+                    for period in periods:
+                        figures[unit][id_at_period(measure_id, period)] = figure
+            if not self._is_own(link.from_[0]):  # within a year, only the units in `match` take any
+                unmatched = [unit for unit in self.units if unit not in units_with_result]
+                self._warn_of_unmatched(unmatched, link.from_, path)
         return figures
 
     def groups(self) -> Iterator[tuple[str, Mapping[str, LinkedValue]]]:
-        """Yield each group with whether each unit is a member."""
+        """Yield each group with whether each unit is a member, and warn of units that the sources do not know."""
         for name, link in self.shape.groups.items():
             path = ("groups", name)
-            members = dict(self._values(link, path, {}))
-            tables = [self.successions[source] for source in link.from_]
-            if not members:
-                self._warn_of_strangers(list(self.units), link.from_, path)
-            elif any(
-                table.pairing.pairs for table in tables
-            ):  # else `match` names the few, such as the heads
-                self._warn_of_strangers(self._without_counterpart(link.from_), link.from_, path)
-            yield name, members
+            memberships = dict(self._values(link, path, {}))
+            # If no unit was found by its id or title, `match` names the few that matter, such as the heads.
+            has_paired_units = any(self.successions[source].pairing.pairs for source in link.from_)
+            if not memberships:
+                self._warn_of_unmatched(list(self.units), link.from_, path)
+            elif has_paired_units:
+                self._warn_of_unmatched(self._without_counterpart(link.from_), link.from_, path)
+            yield name, memberships
 
     def check_earlier(self) -> None:
-        """Report sources under `earlier` that are not, and units that none of them knows."""
+        """Report sources under `earlier` that are not dated before this year, and units that none of them knows."""
         first_day = self.bloc.covenant.year.first
         for source in self.shape.earlier:
             year = self.extracts[source].year
             if first_day is None or year is None or year >= first_day.year:
                 self.problems.add(NOT_EARLIER, ("earlier",), source=source)
-        strangers = self._without_counterpart(self.shape.earlier)
-        self._warn_of_strangers(strangers, self.shape.earlier, ("earlier",))
+        unmatched = self._without_counterpart(self.shape.earlier)
+        self._warn_of_unmatched(unmatched, self.shape.earlier, ("earlier",))
 
     def _without_counterpart(self, sources: Sequence[str]) -> list[str]:
         matched = {unit for source in sources for unit in self.counterparts[source]}
@@ -125,96 +143,136 @@ class LinkBuilder:
     def _is_own(self, source: str) -> bool:
         return self.shape.sources[source].path in THIS_YEAR
 
-    def _by_period(
+    def _split_by_period(
         self, link: Link, periods: Sequence[str | None], path: PathKey
     ) -> Iterator[tuple[Link, Sequence[str | None]]]:
-        """Yield links to one result each, with those of *periods* that get it."""
+        """Yield links that each take one result, with those of this year's *periods* that get it.
+
+        An ordinary link gives all periods the same result. `period: each` becomes one link for each period,
+        and it is an error if a source lacks a period that counts here.
+        """
         if link.period != EACH_PERIOD:
             yield link, periods
             return
-        idle = [period.id for period in self.bloc.covenant.periods if not period.weight]
+        uncounted = [period.id for period in self.bloc.covenant.periods if not period.weight]
         for period in periods:
-            single = evolve(link, period=period)
-            if period and all(
-                column_key(single) in self.extracts[name].columns for name in link.from_
-            ):
-                yield single, [period]
-            elif period not in idle:
+            period_link = evolve(link, period=period)
+            if period and self._all_sources_have(period_link):
+                yield period_link, [period]
+            elif period not in uncounted:
                 remedy = word("links.fix_period")
                 self.problems.add(MISFITTING_KEY, (*path, "period"), name="period", remedy=remedy)
                 return
 
-    def _origins_in_any_period(self, link: Link) -> dict[str, Text]:
-        """Return one origin for all figures of a unit, if *link* gives it one in each period."""
-        has_title = all(column_key(link) in self.extracts[name].columns for name in link.from_)
-        if link.period != EACH_PERIOD or not has_title:
-            return {}
-        counterparts = defaultdict[str, list[tuple[str, str]]](list)
-        for source in link.from_:
-            for unit, names in self.counterparts[source].items():
-                for name in names:
-                    counterparts[unit].append((source, name))
-        return {unit: self._origin(link, unit, pairs) for unit, pairs in counterparts.items()}
+    def _all_sources_have(self, link: Link) -> bool:
+        """Say whether every source of *link* has the column that it takes."""
+        return all(column_key(link) in self.extracts[source].columns for source in link.from_)
 
-    def _fitted(
+    def _origins_for_all_periods(self, link: Link) -> dict[str, Text]:
+        """Return for each unit the one origin that its figures share under `period: each`; else nothing."""
+        if link.period != EACH_PERIOD or not self._all_sources_have(link):
+            return {}
+        counterparts = defaultdict[str, list[_SourceUnit]](list)
+        for source in link.from_:
+            for unit, units_there in self.counterparts[source].items():
+                for unit_there in units_there:
+                    counterparts[unit].append(_SourceUnit(source, unit_there))
+        return {unit: self._origin(link, unit, givers) for unit, givers in counterparts.items()}
+
+    def _fitted_to_measure(
         self, link: Link, figures: Mapping[str, LinkedValue], measure: Measure, path: PathKey
     ) -> Iterator[tuple[str, LinkedValue]]:
-        quantity = measure.quantity
-        wanted = unit_of_measure(quantity)
-        is_number = quantity.unit not in UNITS_IN_WORDS or quantity.unit is Unit.YES_NO
-        for source in link.from_:
-            given = self.extracts[source].columns[column_key(link)].unit_of_measure
-            if link.is_ is not None:
-                given = ""
-            if given != wanted and (given or not is_number):
-                self.problems.add(
-                    OTHER_UNIT_OF_MEASURE, path, key=True, given=given or Unit.NUMBER, wanted=wanted
-                )
-                return
+        """Yield each unit's figure, or else the link's default, rounded for *measure*; stop at the first error."""
+        if not self._check_unit_of_measure(link, measure, path):
+            return
         if link.default is not None:
             origin = word("links.default").filled(self._labels(link.from_))
-            default = LinkedValue(Interval.point(link.default), origin, _stages(link))
+            default = LinkedValue(Interval.point(link.default), origin, _stage_keys(link))
             figures = {unit: figures.get(unit, default) for unit in self.units}
         for unit, figure in figures.items():
             try:
-                value = fit_to_measure(figure.value, quantity, link.rounding)
+                value = fit_to_measure(figure.value, measure.quantity, link.rounding)
             except NumberError as error:
                 reason = Text.each(error.diagnostics[0].message)
                 self.problems.add(DOES_NOT_FIT, path, key=True, unit=unit, reason=reason)
                 return
             yield unit, evolve(figure, value=value)
 
+    def _check_unit_of_measure(self, link: Link, measure: Measure, path: PathKey) -> bool:
+        """Say whether all sources of *link* count in the unit of *measure*, and report the first that does not."""
+        quantity = measure.quantity
+        wanted = unit_of_measure(quantity)
+        takes_plain_numbers = quantity.unit not in UNITS_IN_WORDS or quantity.unit is Unit.YES_NO
+        for source in link.from_:
+            # Only figures have a unit of measure. Points, ranks and the answers of a band are plain numbers.
+            offered = self.extracts[source].columns[column_key(link)].unit_of_measure
+            if link.is_ is not None:
+                offered = ""
+            fits = offered == wanted or (not offered and takes_plain_numbers)
+            if not fits:
+                self.problems.add(
+                    OTHER_UNIT_OF_MEASURE,
+                    path,
+                    key=True,
+                    given=offered or Unit.NUMBER,
+                    wanted=wanted,
+                )
+                return False
+        return True
+
     def _values(
         self, link: Link, path: PathKey, origins: Mapping[str, Text], measure: Measure | None = None
     ) -> Iterator[tuple[str, LinkedValue]]:
-        """Yield the value of each unit that has a counterpart with this result; *origins* are worded already."""
+        """Yield the value of each unit whose counterparts or formers have the result that *link* takes.
+
+        *origins* are those that are worded already, by unit. *measure* gets the values; a group has none.
+        """
         columns = {source: self._column(link, source, measure) for source in link.from_}
-        counterparts = defaultdict[str, list[tuple[str, str]]](list)
-        for source, column in columns.items():
-            taking_part = column.values.keys() - self.extracts[source].idle
-            for unit, names in self.counterparts[source].items():
-                is_combined = link.over is not None and unit in self.shape.sources[source].match
-                counted = taking_part if is_combined else column.values
-                counterparts[unit] += [(source, name) for name in names if name in counted]
+        counterparts = self._counterparts_with_result(link, columns)
+
+        # Only a figure that is taken as it is can be merged from those of a unit's formers.
+        takes_plain_figure = link.take is shapes.Take.FIGURE and not (link.is_ or link.over)
         merged = {}
-        if measure is not None and link.take is shapes.Take.FIGURE and not (link.is_ or link.over):
-            merged = dict(self._merged(link, columns, measure.merge, path))
+        if measure is not None and takes_plain_figure:
+            merged = dict(self._merged_figures(link, columns, measure.merge, path))
         for unit, figure in merged.items():
             yield unit, evolve(figure, origin=origins.get(unit, figure.origin))
+
         # Of a leader's staff nobody may have worked in a month; then none of them failed.
-        counts_nobody = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
-        for unit, pairs in counterparts.items():
+        allows_empty_sum = link.over is shapes.Over.SUM and self._is_own(link.from_[0])
+        for unit, givers in counterparts.items():
             if unit in merged:
                 continue
-            if len(pairs) > 1 and link.over is None:
-                self.problems.add(SEVERAL_RESULTS, path, key=True, unit=unit, count=len(pairs))
-            if pairs or counts_nobody:
-                results = [columns[source].values[name] for source, name in pairs]
-                origin = origins.get(unit) or self._origin(link, unit, pairs)
-                yield unit, LinkedValue(combine_results(link, results), origin, _stages(link))
+            if len(givers) > 1 and link.over is None:
+                self.problems.add(SEVERAL_RESULTS, path, key=True, unit=unit, count=len(givers))
+            if givers or allows_empty_sum:
+                results = [columns[giver.source].values[giver.unit] for giver in givers]
+                origin = origins.get(unit) or self._origin(link, unit, givers)
+                yield unit, LinkedValue(combine_results(link, results), origin, _stage_keys(link))
+
+    def _counterparts_with_result(
+        self, link: Link, columns: Mapping[str, ResultColumn]
+    ) -> dict[str, list[_SourceUnit]]:
+        """Return for each unit those of its counterparts that have a value in the *columns* of the sources."""
+        counterparts = defaultdict[str, list[_SourceUnit]](list)
+        for source, column in columns.items():
+            not_idle = column.values.keys() - self.extracts[source].idle
+            for unit, units_there in self.counterparts[source].items():
+                # Where `over` combines the units that `match` lists, the idle ones do not count.
+                is_combined = link.over is not None and unit in self.shape.sources[source].match
+                counted = not_idle if is_combined else column.values
+                counterparts[unit] += [
+                    _SourceUnit(source, unit_there)
+                    for unit_there in units_there
+                    if unit_there in counted
+                ]
+        return counterparts
 
     def _column(self, link: Link, source: str, measure: Measure | None) -> ResultColumn:
-        """Return the results of *source*, held against the band of *link* or in the multiplier of *measure*."""
+        """Return the results that *link* takes from *source*, as this year needs them.
+
+        Under a band they become yes or no. A figure in billions becomes one in millions, if *measure* counts so.
+        """
         column = self.extracts[source].columns[column_key(link)]
         if link.is_ is not None:
             answers = {name: is_in(link.is_, value) for name, value in column.values.items()}
@@ -227,61 +285,67 @@ class LinkBuilder:
         values = {name: value * Interval.point(factor) for name, value in column.values.items()}
         return evolve(column, values=values)
 
-    def _merged(
+    def _merged_figures(
         self, link: Link, columns: Mapping[str, ResultColumn], merge: str | None, path: PathKey
     ) -> Iterator[tuple[str, LinkedValue]]:
-        """Yield the figure of each unit that was merged or divided since the sources."""
-        sources = [name for name in link.from_ if self.shape.sources[name].mergers]
+        """Yield the figure of each unit that was merged or divided since the sources, from those of its predecessors.
+
+        *merge* is the measure's way to join figures, such as a sum. Only sources with `mergers: true` are asked.
+        """
+        sources = [source for source in link.from_ if self.shape.sources[source].mergers]
         for unit, registration in self.units.items():
             if not registration.merged_from:
                 continue
-            parts = self._predecessors(registration, {name: columns[name] for name in sources})
-            if merge is None or not parts:
+            shares = self._predecessors(registration, {name: columns[name] for name in sources})
+            if merge is None or not shares:
                 self._warn_of_unmerged(unit, columns, path)
                 continue
-            titles = [self.extracts[source].units[name] for source, name in parts]
-            values = [columns[source].values[name] for source, name in parts]
-            result = word("links.merged").filled(
+            titles = [self.extracts[former.source].units[former.unit] for former in shares]
+            values = [columns[former.source].values[former.unit] for former in shares]
+            description = word("links.merged").filled(
                 columns[sources[0]].title, Text.joined(", ", titles)
             )
-            origin = word("links.origin").filled(result, self._labels(sources))
-            value = merge_results(merge, values, list(parts.values()))
-            yield unit, LinkedValue(value, origin, _stages(link))
+            origin = word("links.origin").filled(description, self._labels(sources))
+            value = merge_results(merge, values, list(shares.values()))
+            yield unit, LinkedValue(value, origin, _stage_keys(link))
 
     def _predecessors(
         self, registration: Registration, columns: Mapping[str, ResultColumn]
-    ) -> dict[tuple[str, str], Fraction]:
-        """Return the share of each source's unit that a merged unit consists of; nothing unless all have a result."""
+    ) -> dict[_SourceUnit, Fraction]:
+        """Return the units there of which a merged unit consists, each with the share of it that was taken over.
+
+        These are its own counterparts and its formers. The result is empty unless all have a value in *columns*.
+        """
         unit = registration.unit
-        parts = {}
+        shares = {}
         if undone("survivor-takes-merged-figures"):
+            # In records from before that correction, a unit that existed there keeps just its own figure.
             if any(unit in column.values for column in columns.values()):
                 return {}
         else:
             for source, column in columns.items():
-                for name in self.counterparts[source].get(unit, ()):
-                    if name in column.values:
-                        parts[source, name] = WHOLE_SHARE
-                    elif name not in self.extracts[source].idle:
+                for counterpart in self.counterparts[source].get(unit, ()):
+                    if counterpart in column.values:
+                        shares[_SourceUnit(source, counterpart)] = WHOLE_SHARE
+                    elif counterpart not in self.extracts[source].idle:
                         return {}
         for former in registration.merged_from:
-            places = [
-                (source, formers[former])
-                for source, column in columns.items()
-                if former in (formers := self.successions[source].formers[unit])
-                and formers[former] in column.values
-            ]
-            if len(places) != 1:
+            candidates = []
+            for source, column in columns.items():
+                ids_there = self.successions[source].formers[unit]
+                if former in ids_there and ids_there[former] in column.values:
+                    candidates.append(_SourceUnit(source, ids_there[former]))
+            if len(candidates) != 1:  # no source has its figure, or several do
                 return {}
-            parts[places[0]] = registration.shares.get(former, WHOLE_SHARE)
-        return parts
+            shares[candidates[0]] = registration.shares.get(former, WHOLE_SHARE)
+        return shares
 
     def _warn_of_unmerged(
         self, unit: str, columns: Mapping[str, ResultColumn], path: PathKey
     ) -> None:
-        """Say so where a unit that absorbed others is left with the figure that it had alone."""
+        """Warn where a unit that absorbed others is left with the figure that it had alone."""
         if not any(unit in self.counterparts[source] for source in columns):
-            return  # it has no figure at all, which is told with the other such units
+            return  # it has no figure at all, which another warning says
         formers = [
             name
             for source, column in columns.items()
@@ -294,24 +358,31 @@ class LinkBuilder:
             )
 
     def _labels(self, sources: Iterable[str]) -> Text:
+        """Return the titles by which an account cites these *sources*."""
         labels = (
             word("links.this_year") if self._is_own(name) else self.extracts[name].label
             for name in sources
         )
         return Text.joined(", ", labels)
 
-    def _origin(self, link: Link, unit: str, pairs: Sequence[tuple[str, str]]) -> Text:
-        source, name = pairs[0] if pairs else (link.from_[0], unit)
-        result = self.extracts[source].columns[column_key(link)].title
+    def _origin(self, link: Link, unit: str, counterparts: Sequence[_SourceUnit]) -> Text:
+        """Return the words that say which result of which *counterparts* and sources the value of *unit* is."""
+        # A sum over nobody has no counterpart, but its source still has the title of the result.
+        first = counterparts[0] if counterparts else _SourceUnit(link.from_[0], unit)
+        extract = self.extracts[first.source]
+        description = extract.columns[column_key(link)].title
         if link.is_ is not None:
-            result = Text.same("{} {}").filled(result, link.is_.written(unambiguous_text))
+            band = link.is_.written(unambiguous_text)
+            description = Text.same("{} {}").filled(description, band)
         if link.over is not None:
-            result = word(f"links.over_{link.over}").filled(result, len(pairs))
-        elif name != unit:
-            result = Text.same("{}, {}").filled(self.extracts[source].units[name], result)
-        return word("links.origin").filled(result, self._labels(dict(pairs) or [source]))
+            description = word(f"links.over_{link.over}").filled(description, len(counterparts))
+        elif first.unit != unit:  # the result stands under another id, so that unit is named
+            description = Text.same("{}, {}").filled(extract.units[first.unit], description)
+        sources = dict.fromkeys(counterpart.source for counterpart in counterparts)
+        return word("links.origin").filled(description, self._labels(sources or [first.source]))
 
-    def _warn_of_strangers(self, units: list[str], sources: Sequence[str], path: PathKey) -> None:
+    def _warn_of_unmatched(self, units: list[str], sources: Sequence[str], path: PathKey) -> None:
+        """Warn that *sources* have no result for *units*, but for those to which `match` gives an empty list."""
         matches = [self.shape.sources[source].match for source in sources]
         units = [unit for unit in units if all(match.get(unit) != () for match in matches)]
         if units:

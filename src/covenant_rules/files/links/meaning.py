@@ -1,4 +1,9 @@
-"""What a linked number means: of which year it is, in which unit of measure, and out of how many points."""
+"""Checks what a linked number means: of which year it is, in which unit of measure, and out of how many points.
+
+A *link* of `links.yaml` (`shape`) takes a result `from_` other bloc-years, its *sources*. A source's *extract* has
+a *column* for each such result. A *baseline* is last year's figure of a measure, such as `revenue_before`.
+A *multiplier* is the "triệu" (million) or "tỷ" (billion) in a title such as "Thu (triệu đồng)".
+"""
 
 from __future__ import annotations
 
@@ -69,39 +74,50 @@ def check_years(
     movements: set[str],
     problems: Problems,
 ) -> None:
-    """Report sources that are of another year than their use says; the *movements* run during this one."""
+    """Warn of each source that is of another year than its use suggests.
+
+    The *movements* are campaigns that run during this year, so it does not matter in which year they began.
+    """
     own_year = _own_year(covenant)
     if own_year is None:
         return
     years = {name: year_of(extract.year, extract.edition) for name, extract in extracts.items()}
-    years |= dict.fromkeys(movements)
-    wanted = {name: own_year for name, year in years.items() if year and year > own_year}
+    for movement in movements:
+        years[movement] = None
+
+    # No source should lie in the future. Each later expectation replaces an earlier one.
+    expected = {name: own_year for name, year in years.items() if year and year > own_year}
     for (_, name), link in links_of(shape):
-        known = [year for source in link.from_ if (year := years[source]) is not None]
+        known_years = [year for source in link.from_ if (year := years[source]) is not None]
         if _is_baseline(str(name), link):
-            wanted |= dict.fromkeys(link.from_, own_year - 1)
-        elif link.over is None and known:  # each unit has one result, and all are compared
-            wanted |= dict.fromkeys(link.from_, min(own_year, max(known)))
-    wanted |= {name: own_year for name in shape.units if name not in shape.earlier}
+            expected |= dict.fromkeys(link.from_, own_year - 1)
+        elif link.over is None and known_years:
+            # Each unit takes one result, and all are compared, so the sources should be of one year.
+            expected |= dict.fromkeys(link.from_, min(own_year, max(known_years)))
+    # The blocs whose units take part here are of this year.
+    expected |= {name: own_year for name in shape.units if name not in shape.earlier}
     if LAST_YEAR in years:
-        wanted[LAST_YEAR] = own_year - 1
-    for name, year in wanted.items():
+        expected[LAST_YEAR] = own_year - 1
+
+    for name, year in expected.items():
         if years[name] not in (None, year):
             path = ("sources", name)
             problems.add(OTHER_YEAR, path, key=True, source=name, year=years[name], wanted=year)
 
 
 def _is_baseline(name: str, link: Link) -> bool:
-    """Say whether *link* gives a measure `x_before` the figure `x`."""
-    taken = [figure.partition("@")[0] + BASELINE_SUFFIX for figure in link.of]
-    return link.take is Take.FIGURE and taken == [name.partition("@")[0]]
+    """Say whether *link* gives a measure `x_before` the figure `x`; periods, as in `x@h1`, do not matter."""
+    baselines = [figure.partition("@")[0] + BASELINE_SUFFIX for figure in link.of]
+    return link.take is Take.FIGURE and baselines == [name.partition("@")[0]]
 
 
 def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
     """Yield the measures that take an earlier year's final figure at every stage, and so at mid-year too."""
     covenant = bloc.covenant
     for name, link in shape.figures.items():
-        if link.take is not Take.FIGURE or link.stages or link.period or link.is_ is not None:
+        takes_plain_figure = link.take is Take.FIGURE and link.is_ is None
+        is_limited_in_time = bool(link.stages or link.period)
+        if not takes_plain_figure or is_limited_in_time:
             continue
         # Unless this year reports the same figure, the old one is no baseline.
         is_reported_again = link.of[0] != name and link.of[0] in covenant.measures
@@ -116,7 +132,7 @@ def whole_year_links(bloc: Bloc, shape: Links) -> Iterator[str]:
 
 
 def check_stages(bloc: Bloc, shape: Links, problems: Problems) -> None:
-    """Report links that hold six months against twelve, unless all reports are of the year's end."""
+    """Warn of links that compare six months with twelve, unless all reports are of the year's end."""
     if bloc.stages and not any(map(is_half_year, bloc.stages)):
         return
     for name in whole_year_links(bloc, shape):
@@ -130,7 +146,7 @@ def check_stages(bloc: Bloc, shape: Links, problems: Problems) -> None:
 
 
 def check_corrections(bloc: Bloc, shape: Links, problems: Problems) -> None:
-    """Report links whose figure `final` takes, and a reported correction of `final` would lose."""
+    """Warn of links whose `stages` list `final` but not a reported correction of it, which then lacks the figure."""
     for stage in corrections_of_final(bloc.stages, bloc.covenant.corrects):
         for name, link in shape.figures.items():
             if find_stage(FINAL, link.stages) and not find_stage(stage, link.stages):
@@ -156,19 +172,22 @@ def conversion_factor(source_title: str, measure: Measure) -> Fraction:
 
 
 def has_unclear_unit(source_title: str, measure: Measure) -> bool:
-    """Say whether a source may count in another unit than *measure*, and no factor follows from their titles."""
+    """Say whether a source may count in another unit than *measure*, and no factor follows from their titles.
+
+    That is so for "(tấn)" (tonnes) against "(ha)", and for "(tỷ đồng)" against a title without a unit.
+    """
     if measure.quantity.unit not in MAY_HAVE_MULTIPLIER:
         return False
     titles = (source_title, measure.title.vi)
-    nouns = {"đồng" if money_unit(title) else _other_unit(title) for title in titles}
-    if len(nouns - {""}) > 1:
+    stated_units = {"đồng" if money_unit(title) else _other_unit(title) for title in titles} - {""}
+    if len(stated_units) > 1:
         return True
-    if title_scale(source_title) == title_scale(measure.title.vi):
-        return False
-    return not all(map(_states_unit, titles))
+    has_same_multiplier = title_scale(source_title) == title_scale(measure.title.vi)
+    return not has_same_multiplier and not all(map(_states_unit, titles))
 
 
 def _other_unit(title: str) -> str:
+    """Return the unit other than đồng with which a title ends, such as `m2` for "Diện tích (m²)"; else ""."""
     match = _OTHER_UNIT.search(title)
     return match[1].lower().replace("²", "2").replace("³", "3") if match else ""
 
@@ -180,50 +199,56 @@ def _states_unit(title: str) -> bool:
 def check_columns(
     covenant: Covenant, shape: Links, extracts: Mapping[str, Extract], problems: Problems
 ) -> None:
-    """Report figures whose unit of measure is in doubt, and points of different scales."""
+    """Warn of figures whose unit of measure is unclear, and of points that are out of different maximums."""
     for path, link in links_of(shape):
-        columns = {source: _some_column(extracts[source], link) for source in link.from_}
+        columns = {source: _sample_column(extracts[source], link) for source in link.from_}
         if link.take is Take.FIGURE:
-            _check_unit(covenant, link, columns, path, problems)
-        elif link.take is Take.POINTS and link.over is not Over.SUM:
+            _check_unit_of_measure(covenant, link, columns, path, problems)
+        elif link.take is Take.POINTS and link.over is not Over.SUM:  # any points may be added up
             scales = {name: column.scale for name, column in columns.items() if column.scale}
             is_earlier = any(is_earlier_year(extracts[name], covenant) for name in scales)
-            # Last year's total is held against this year's.
-            if is_earlier and not link.of and link.is_ is None and covenant.scale:
+            takes_plain_total = not link.of and link.is_ is None
+            # Last year's total is compared with this year's, so this year's scale must agree too.
+            if is_earlier and takes_plain_total and covenant.scale:
                 scales[covenant.edition] = covenant.scale
             if len(set(scales.values())) > 1:
-                shown = ", ".join(f"{name}: {exact_text(scale)}" for name, scale in scales.items())
-                problems.add(OTHER_SCALES, (*path, "take"), scales=shown)
+                listed = ", ".join(f"{name}: {exact_text(scale)}" for name, scale in scales.items())
+                problems.add(OTHER_SCALES, (*path, "take"), scales=listed)
 
 
-def _some_column(extract: Extract, link: Link) -> ResultColumn:
-    """Return the column of *link*; those of several periods all have the same title and scale."""
+def _sample_column(extract: Extract, link: Link) -> ResultColumn:
+    """Return the column of *link*; under `period: each` that of the first period, which stands for all."""
     key = column_key(link)
     if link.period != EACH_PERIOD:
         return extract.columns[key]
+    # The key `points::@each` has only a title; the values stand under `points::@h1` and so on.
     prefix = key.removesuffix(EACH_PERIOD)
-    periods = (
+    period_columns = (
         column
         for name, column in extract.columns.items()
         if name.startswith(prefix) and name != key
     )
-    return next(periods, extract.columns[key])
+    return next(period_columns, extract.columns[key])
 
 
-def _check_unit(
+def _check_unit_of_measure(
     covenant: Covenant,
     link: Link,
     columns: Mapping[str, ResultColumn],
     path: PathKey,
     problems: Problems,
 ) -> None:
-    # A band states no unit; it is presumably written in that of this year's measure of the same name.
-    name = str(path[-1]) if link.is_ is None else link.of[0]
+    """Warn of each source whose figure may be in another unit of measure than this year expects."""
+    linked_measure = str(path[-1])
+    has_band = link.is_ is not None
+    # A band, such as `is: ">= 500"`, states no unit. It presumably means that of this year's measure of the same name.
+    name = link.of[0] if has_band else linked_measure
     measure = all_measures_of(covenant).get(name.partition("@")[0])
     if measure is None:
         return
     for source, column in columns.items():
-        is_unconverted = link.is_ is not None and conversion_factor(column.title.vi, measure) != 1
+        # A figure is compared with a band as it stands, without a change of its multiplier.
+        is_unconverted = has_band and conversion_factor(column.title.vi, measure) != 1
         if is_unconverted or has_unclear_unit(column.title.vi, measure):
             problems.add(
                 UNCLEAR_UNIT, path, key=True, source=source, there=column.title, here=measure.title

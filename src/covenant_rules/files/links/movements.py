@@ -1,4 +1,8 @@
-"""Themed movements beside a year: those that began before it, run during it, and run on after it."""
+"""Compares the dates of movements with those of a year that links them.
+
+A *movement* is a campaign on one theme, with a covenant of its own that says `themed`. It may begin before the
+year and run on after it. A covenant's `year` holds its `first` and `last` day, either of which may be missing.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,9 @@ def began_before(movement: Covenant, year: Covenant) -> bool:
 def is_running(movement: Covenant, year: Standings) -> bool:
     """Say whether a *movement* goes on after the time that the results of *year* cover."""
     days = _days(year.covenant)
-    is_mid_year = is_half_year(year.stage) or any(not one.weight for one in year.covenant.periods)
+    # Where a part of the year is scored alone, the other periods have no weight.
+    is_part_of_year = any(not period.weight for period in year.covenant.periods)
+    is_mid_year = is_half_year(year.stage) or is_part_of_year
     # A movement of this year has a mid-year stage of its own, which says whether it was over by then.
     if is_mid_year and days.first is not None and began_before(movement, year.covenant):
         return _outlasts(movement, days.first + HALF_A_YEAR)
@@ -64,6 +70,7 @@ def _days(covenant: Covenant) -> Dates:
 
 
 def _outlasts(movement: Covenant, last_day: date | None) -> bool:
+    """Say whether *movement* ends after *last_day*. One with a start but no end does; one without dates does not."""
     days = movement.year
     if days.last is None:
         return days.first is not None
@@ -71,11 +78,12 @@ def _outlasts(movement: Covenant, last_day: date | None) -> bool:
 
 
 def ended_movements(bloc: Bloc) -> set[str]:
-    """Return the names of the other linked movements, which must not earn points a second time."""
+    """Return the names of the linked movements that end with this year, and must not earn points a second time."""
     return _movements(bloc) - running_movements(bloc)
 
 
 def _movements(bloc: Bloc) -> set[str]:
+    """Return the names of the sources that are movements, but for those that are linked anew each year."""
     # A drive that is held every year links its own last round, and a province's drive those of its blocs.
     renewed = {LAST_YEAR, *bloc.links.member_blocs}
     return {name for name, source in bloc.sources.items() if source.covenant.themed} - renewed

@@ -1,7 +1,10 @@
 """Figures that units take from other units of the same year, such as a leader from their staff.
 
-They follow the reports, so they are computed when a stage is scored. Each starts as the whole range of its
-measure, and narrows as the units that it depends on get their results.
+The staff are then *givers*, and the leader's figure is *awaited*: it follows the reports, so it is *settled*
+(computed) when a stage is scored. It starts as the whole range of its measure. Each *round* scores the units and
+narrows the range, since a giver may be a leader too. A unit is *independent* if no round can change its scorecard.
+
+`shape` is the part of `links.yaml` whose source is this year, and an *extract* holds the results that it takes.
 """
 
 from __future__ import annotations
@@ -19,8 +22,8 @@ from covenant_rules.files.links.builder import (
     check_names,
     has_errors,
     takes_own_decisions,
-    with_own_ids,
-    with_unit_ids,
+    with_own_unit_ids,
+    with_source_unit_ids,
 )
 from covenant_rules.files.links.extraction import extract_columns, idle_units
 from covenant_rules.files.links.linked_values import LinkBuilder
@@ -68,25 +71,29 @@ class OwnResults:
 
 
 def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc:
-    """Return *bloc* with the figures that it takes from itself, still open."""
+    """Return *bloc* with the figures that its units take from each other, each still as an open range."""
     shape = own_part(shape)
     if not shape.figures:
         return bloc
-    nobody = _standings(bloc, FINAL, ())
-    undecided = Conclusions(bloc.awards or Policy(bloc.covenant.id, rounded=True), nobody, ())
-    extracts = _extracts(nobody, undecided, shape, problems)
-    shape = with_own_ids(with_unit_ids(shape, extracts), bloc, extracts)
+    # Nothing is scored yet, but extracts without results are enough to check the names in the links.
+    no_standings = _standings(bloc, FINAL, ())
+    policy = bloc.awards or Policy(bloc.covenant.id, rounded=True)
+    extracts = _extracts(no_standings, Conclusions(policy, no_standings, ()), shape, problems)
+    shape = with_own_unit_ids(with_source_unit_ids(shape, extracts), bloc, extracts)
     if not has_errors(problems):
         check_names(bloc, shape, extracts, problems)
     if has_errors(problems):
         return bloc
-    unknown = {name: _with_open_results(extract) for name, extract in extracts.items()}
-    builder = LinkBuilder(bloc, shape, unknown, problems)
+
+    open_extracts = {name: _with_open_results(extract) for name, extract in extracts.items()}
+    builder = LinkBuilder(bloc, shape, open_extracts, problems)
     givers = _givers(builder.counterparts, problems)
     figures = {unit: dict(values) for unit, values in bloc.links.figures.items()}
     awaited = {}
     for unit, values in builder.figures().items():
-        if any(matches.get(unit) for matches in builder.counterparts.values()):
+        # A unit without givers waits for nobody: it has the link's default, or a sum of 0.
+        has_givers = any(givers_of.get(unit) for givers_of in builder.counterparts.values())
+        if has_givers:
             awaited[unit] = {
                 key: evolve(figure, value=_range_of(bloc, key)) for key, figure in values.items()
             }
@@ -96,10 +103,12 @@ def apply_own_links(bloc: Bloc, shape: shapes.Links, problems: Problems) -> Bloc
 
 
 def _range_of(bloc: Bloc, key: str) -> Interval:
+    """Return all values that the measure of a *key*, such as `late` or `late@h1`, can take."""
     return bloc.covenant.measures[key.partition("@")[0]].quantity.range
 
 
 def _with_open_results(extract: Extract) -> Extract:
+    """Return *extract* with an unbounded range as every result of every unit."""
     values = dict.fromkeys(extract.units, Interval(None, None))
     columns = {key: evolve(column, values=values) for key, column in extract.columns.items()}
     return evolve(extract, columns=columns)
@@ -108,14 +117,17 @@ def _with_open_results(extract: Extract) -> Extract:
 def _givers(
     counterparts: Mapping[str, Mapping[str, Collection[str]]], problems: Problems
 ) -> frozenset[str]:
-    """Return the units whose results others take; nobody may depend on themselves."""
+    """Return the units whose results others take, and report a cycle in which a unit depends on itself.
+
+    *counterparts* has, by source and then by unit, the units whose results that one takes.
+    """
     givers: set[str] = set()
     for source, matches in counterparts.items():
         givers.update(*matches.values())
         try:
             TopologicalSorter(matches).prepare()
         except CycleError as error:
-            cycle = error.args[1][::-1]
+            cycle = error.args[1][::-1]  # reversed, so that each unit stands before its giver
             path = ("sources", source, "match", cycle[0])
             problems.add(CYCLE_OF_UNITS, path, cycle=" → ".join(cycle))
     return frozenset(givers)
@@ -123,25 +135,31 @@ def _givers(
 
 @once_per_value
 def _settle(bloc: Bloc, stage: str, own: OwnResults) -> tuple[Links, list[Diagnostic]]:
-    links = evolve(bloc.links, own=None)
-    year = evolve(_whole_year(bloc, own), links=links)
+    """Return the links of *bloc* with the awaited figures computed at *stage*, and the errors that stopped that."""
+    links = evolve(bloc.links, own=None)  # or scoring the year would start to settle it again
+    year = evolve(_with_whole_year(bloc, own), links=links)
     units = [registration.unit for registration in bloc.registrations]
-    if not own.givers <= set(units) or _has_impossible_figures(year, stage):
-        return links, []
-    scored = units if takes_own_decisions(own.shape) else own.givers
-    # Cards of the bloc itself serve again when it is scored.
-    home = bloc if year.covenant is bloc.covenant else year
-    independent = {
-        unit: scorecard_of(home, unit, stage)
-        for unit in scored
-        if unit not in own.awaited and not compares_units(evidence_of(home, stage).of(unit).shared)
-    }
-    if len(independent) < len(scored):
-        ahead = _with_first_level(year, stage, own, independent)
-        links, errors = _run_rounds(bloc, ahead, stage, own, scored, independent)
-        if not errors:  # else plain rounds find the first figure that does not fit
+    lacks_givers = not own.givers <= set(units)
+    if lacks_givers or _has_impossible_figures(year, stage):
+        return links, []  # the figures stay open
+
+    # Classes and awards may depend on all units; points need only the givers.
+    scored_units = units if takes_own_decisions(own.shape) else own.givers
+    # Scorecards are cached with their bloc, so those of *bloc* itself serve again when it is scored.
+    card_owner = bloc if year.covenant is bloc.covenant else year
+    independent = {}
+    for unit in scored_units:
+        if unit in own.awaited or compares_units(evidence_of(card_owner, stage).of(unit).shared):
+            continue
+        independent[unit] = scorecard_of(card_owner, unit, stage)
+
+    if len(independent) < len(scored_units):
+        # A shortcut saves the first round. After an error, plain rounds find the first figure that does not fit.
+        head_start = _with_first_level(year, stage, own, independent)
+        links, errors = _run_rounds(bloc, head_start, stage, own, scored_units, independent)
+        if not errors:
             return links, []
-    return _run_rounds(bloc, year, stage, own, scored, independent)
+    return _run_rounds(bloc, year, stage, own, scored_units, independent)
 
 
 def _run_rounds(
@@ -149,14 +167,17 @@ def _run_rounds(
     year: Bloc,
     stage: str,
     own: OwnResults,
-    scored: Collection[str],
+    scored_units: Collection[str],
     independent: Mapping[str, Scorecard],
 ) -> tuple[Links, list[Diagnostic]]:
-    """Narrow the links of *year* until they stand; the *independent* cards are the same in every round."""
+    """Score the units and recompute the awaited figures, until these are exact or no longer change.
+
+    *year* is the working copy of *bloc*. The result is its last links, with the errors that stopped the rounds.
+    """
     links = year.links
     for _ in own.awaited:  # each round settles at least one more level of superiors
         problems = Problems(own.places, [])
-        cards = [independent.get(unit) or scorecard_of(year, unit, stage) for unit in scored]
+        cards = [independent.get(unit) or scorecard_of(year, unit, stage) for unit in scored_units]
         standings = _standings(year, stage, cards)
         conclusions = None
         if takes_own_decisions(own.shape):
@@ -167,7 +188,8 @@ def _run_rounds(
         computed = LinkBuilder(year, own.shape, extracts, problems).figures()
         if has_errors(problems):
             return links, problems.found
-        links = evolve(links, figures=_replaced(bloc.links.figures, own.awaited, computed))
+
+        links = evolve(links, figures=_with_computed(bloc.links.figures, own.awaited, computed))
         values = (figure.value for figures in computed.values() for figure in figures.values())
         is_settled = all(value.exact is not None for value in values)
         if not undone("linked-sum-is-not-cut"):
@@ -183,9 +205,10 @@ def _run_rounds(
 def _with_first_level(
     year: Bloc, stage: str, own: OwnResults, settled: Mapping[str, Scorecard]
 ) -> Bloc:
-    """Return *year* with the figures that follow from the *settled* cards, if one more round then ends it.
+    """Return *year* with the figures of the leaders whose givers all have *settled* scorecards.
 
-    The first round would give the same, after scoring their takers with open ranges, which is slow.
+    The first round would give the same, but only after scoring those leaders with open ranges, which is slow.
+    *year* stays as it is unless one more round would then settle the rest.
     """
     takes = {link.take for link in own.shape.figures.values()}
     if not takes <= {shapes.Take.POINTS, shapes.Take.PERCENT}:
@@ -195,19 +218,23 @@ def _with_first_level(
     if has_errors(problems):
         return year  # the first round reports them
     builder = LinkBuilder(year, own.shape, extracts, problems)
-    known = dict(builder.figures())
-    for matches in builder.counterparts.values():
-        for unit, givers in matches.items():
-            if not settled.keys() >= set(givers):
-                known.pop(unit, None)
-    if has_errors(problems) or not own.givers <= {*settled, *known}:
+    first_level = dict(builder.figures())
+    for givers_of in builder.counterparts.values():
+        for unit, givers in givers_of.items():
+            if any(giver not in settled for giver in givers):
+                first_level.pop(unit, None)
+    needs_one_more_round_only = own.givers <= {*settled, *first_level}
+    if has_errors(problems) or not needs_one_more_round_only:
         return year
-    figures = _replaced(year.links.figures, known, known)
+    figures = _with_computed(year.links.figures, awaited=first_level, computed=first_level)
     return evolve(year, links=evolve(year.links, figures=figures))
 
 
-def _whole_year(bloc: Bloc, own: OwnResults) -> Bloc:
-    """Return *bloc* with all periods counting, where a link looks beyond the period of its figure."""
+def _with_whole_year(bloc: Bloc, own: OwnResults) -> Bloc:
+    """Return *bloc* with all its periods counting again, if it was cut to some and a link needs the others.
+
+    A cut bloc has the same periods as the whole year, with other weights. A link with `period: each` needs no others.
+    """
     covenant = bloc.covenant
     has_same_ids = [period.id for period in own.periods] == list(covenant.period_ids)
     is_cut = has_same_ids and covenant.periods != own.periods
@@ -228,12 +255,14 @@ def _has_impossible_figures(bloc: Bloc, stage: str) -> bool:
 
 
 def _standings(bloc: Bloc, stage: str, cards: Sequence[Scorecard]) -> Standings:
+    """Return *cards* as ranked standings. Their receipt is blank, since they only serve to take extracts."""
     return Standings(bloc, stage, rank_cards(bloc, cards), Receipt("", "", "", {}))
 
 
 def _extracts(
     standings: Standings, conclusions: Conclusions | None, shape: shapes.Links, problems: Problems
 ) -> dict[str, Extract]:
+    """Return an extract of this year's *standings* for each source; no record holds it, so it needs no hash."""
     bloc = standings.bloc
     return {
         name: Extract(
@@ -252,7 +281,7 @@ def _extracts(
     }
 
 
-def _replaced(figures: Figures, awaited: Figures, computed: Figures) -> Figures:
+def _with_computed(figures: Figures, awaited: Figures, computed: Figures) -> Figures:
     """Return *figures* with the *awaited* ones as computed; one that nobody has a result for is missing."""
     replaced = {unit: dict(values) for unit, values in figures.items()}
     for unit, values in replaced.items():

@@ -1,4 +1,8 @@
-"""Finding the sources of a year: those that a program gives, folders, and records."""
+"""Opens and scores the *sources* of a year: the other bloc-years from which its `links.yaml` takes results.
+
+A source is a folder, a record, or what a program gives in their place. Its *extract* holds the results that are
+taken. `shape` is the parsed `links.yaml`. A *correction* is a later stage that amends the stage `final`.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +65,7 @@ def lacks_reports(bloc: Bloc) -> bool:
 def _check_unnamed_stage(
     name: str, taken: str, standings: Standings | None, problems: Problems
 ) -> None:
-    """Warn where a link that names no stage has *taken* another than the last word of its source."""
+    """Warn if a source without a `stage` was *taken* at a stage that is not final, or that was corrected later."""
     path = ("sources", name)
     corrections = []
     if standings is not None:
@@ -74,9 +78,10 @@ def _check_unnamed_stage(
 
 
 def _pass_on_warnings(source: Bloc, name: str, problems: Problems) -> None:
-    """Say that a source was read with doubts, since they reach the results here."""
+    """Warn that a source has warnings that affect its results, and so those here."""
     warnings = [warning for warning in source.warnings if warning.affects_results]
-    if source.links.earlier is not None:  # or the doubts of one year would be told for ever
+    # In a chain of years, the warnings of one year would otherwise be handed on for ever.
+    if source.links.earlier is not None:
         warnings = [warning for warning in warnings if warning.code != SOURCE_HAS_WARNINGS]
     if warnings:
         codes = ", ".join(sorted({warning.code for warning in warnings}))
@@ -107,32 +112,21 @@ class SourceFinder:
     def extract(
         self, shape: Links, name: str, problems: Problems, *, with_vetoes: bool
     ) -> tuple[Extract | None, Standings | None]:
-        """Return the extract of a source and the source itself, as far as they can be had."""
+        """Return the extract and the standings of the source *name*, and check the hash and stage that it must have.
+
+        Both are None if it cannot be opened. A year that is recomputed from its record has only the stored extract.
+        """
         path = ("sources", name)
         source = shape.sources[name]
-        given = self.given.get(name)
-        if isinstance(given, Extract):
-            extract = given
+        stored = self.given.get(name)
+        if isinstance(stored, Extract):
+            extract = stored
             standings = None
         else:
-            with_vetoes = with_vetoes and needs_vetoes(shape, name)
-            concludes = needs_decisions(shape, name)
-            has_awards = concludes or (with_vetoes and self._has_sound_awards(name, source))
-            try:
-                standings = self._score(name, source, problems, concludes=has_awards)
-            except CovenantError as error:
-                if any(problem.span for problem in error.diagnostics):
-                    problems.add(UNUSABLE, path, key=True, source=name)
-                problems.take(error, path, key=True)
+            opened = self._score_and_extract(shape, name, problems, with_vetoes=with_vetoes)
+            if opened is None:
                 return None, None
-            extract = extract_results(standings, shape, name, problems)
-            if with_vetoes:
-                with undoing(getattr(standings, "undone", ())):
-                    extract = evolve(extract, barred=barred_units(standings))
-                if not has_awards and decides_standing(shape, name):
-                    problems.add(UNKNOWN_VETOES, path, key=True, source=name)
-            if lacks_reports(standings.bloc):
-                problems.add(NO_REPORTS, path, key=True, source=name)
+            extract, standings = opened
         if source.hash not in (None, extract.hash):
             problems.add(OTHER_HASH, (*path, "hash"), source=name, hash=extract.hash)
         if source.stage is None:
@@ -141,16 +135,47 @@ class SourceFinder:
             problems.add(OTHER_STAGE, (*path, "stage"), source=name, stage=extract.stage)
         return extract, standings
 
+    def _score_and_extract(
+        self, shape: Links, name: str, problems: Problems, *, with_vetoes: bool
+    ) -> tuple[Extract, Standings] | None:
+        """Score the source *name* and take its extract; None, with the errors in *problems*, if it cannot be scored."""
+        path = ("sources", name)
+        source = shape.sources[name]
+        with_vetoes = with_vetoes and needs_vetoes(shape, name)
+        # For its vetoes alone, the awards of a source are read only if they have no errors.
+        reads_awards = needs_decisions(shape, name) or (
+            with_vetoes and self._has_sound_awards(name, source)
+        )
+        try:
+            standings = self._score(name, source, problems, concludes=reads_awards)
+        except CovenantError as error:
+            # Errors with a place point into the source's files, so one more points at the link.
+            if any(problem.span for problem in error.diagnostics):
+                problems.add(UNUSABLE, path, key=True, source=name)
+            problems.take(error, path, key=True)
+            return None
+
+        extract = extract_results(standings, shape, name, problems)
+        if with_vetoes:
+            # A record of an earlier release is judged as it was then, without the library's later corrections.
+            with undoing(getattr(standings, "undone", ())):
+                extract = evolve(extract, barred=barred_units(standings))
+            if not reads_awards and decides_standing(shape, name):
+                problems.add(UNKNOWN_VETOES, path, key=True, source=name)
+        if lacks_reports(standings.bloc):
+            problems.add(NO_REPORTS, path, key=True, source=name)
+        return extract, standings
+
     def _has_sound_awards(self, name: str, source: Source) -> bool:
-        """Say whether a source can be read with its awards; its points are to be had without them."""
-        before = set(self.visited)
+        """Say whether a source loads without errors together with its awards."""
+        visited_before = set(self.visited)
         try:
             year = self._locate(name, source)
             if isinstance(year, str | os.PathLike):
                 self._open(Path(year), name, concludes=True)
         except CovenantError:
-            # A cycle that only this attempt closed is no fault of the years on the way.
-            for key in self.visited.keys() - before:
+            # Forget the failures of this attempt: a cycle that only it closed is no fault of the years on the way.
+            for key in self.visited.keys() - visited_before:
                 if isinstance(self.visited[key], CovenantError):
                     del self.visited[key]
             return False
@@ -167,6 +192,10 @@ class SourceFinder:
     def _score(
         self, name: str, source: Source, problems: Problems, *, concludes: bool
     ) -> Standings:
+        """Return the standings of a source, however it is given, and check its signature and its warnings.
+
+        A path becomes a bloc or a record, a record is recomputed, and a bloc is scored.
+        """
         year = self._locate(name, source)
         if isinstance(year, str | os.PathLike):
             year = self._open(Path(year), name, concludes=concludes)
@@ -175,7 +204,8 @@ class SourceFinder:
         if isinstance(year, Mapping):  # what JSON gives of a record
             year = self._replay(year, name)
         signer = year.signer if isinstance(year, Recorded) else None
-        if source.key is not None and signer not in source.key.split():  # it may be the whole PEM
+        # `key` is the public key that must have signed: alone, or as one line of a whole PEM file.
+        if source.key is not None and signer not in source.key.split():
             problems.add(OTHER_SIGNER, ("sources", name, "key"), source=name)
         elif signer is not None and source.key is None and name not in self.given:
             problems.add(UNKNOWN_SIGNER, ("sources", name), key=True, source=name)
@@ -200,15 +230,20 @@ class SourceFinder:
         return find_stage(FINAL, year.stages) or year.deciding_stage
 
     def _open(self, path: Path, name: str, *, concludes: bool) -> Bloc | Recorded:
+        """Return the folder or the record at *path*, which is loaded only once in a run.
+
+        Raises:
+            CovenantError: it is missing or faulty, or its links lead back to it or too deep.
+        """
         # Unlike those of Path, these functions do not raise for a name that is too long.
         is_record = path.suffix.lower() == ".json" and os.path.isfile(path)  # noqa: PTH113
         if not is_record and not os.path.isdir(path):  # noqa: PTH112
             raise SpecError(diagnostic(NOT_FOUND, source=name, file=path))
         path = path.resolve()
         key = (path, concludes)
-        loading = [earlier for earlier, year in self.visited.items() if year is None]
-        if key not in self.visited and len(loading) < MAX_DEPTH:
-            self.visited[key] = None
+        in_progress = [other for other, year in self.visited.items() if year is None]
+        if key not in self.visited and len(in_progress) < MAX_DEPTH:
+            self.visited[key] = None  # marks it as in progress while its own sources are opened
             try:
                 if is_record:
                     self.visited[key] = self._replay(path, name)
@@ -217,8 +252,9 @@ class SourceFinder:
             except CovenantError as error:
                 self.visited[key] = error
         year = self.visited.get(key)
-        if year is None:
-            cycle = loading[loading.index(key) :] if key in loading else loading
+        if year is None:  # it is still in progress further up, or the chain is too long
+            cycle = in_progress[in_progress.index(key) :] if key in in_progress else in_progress
+            # Two parts of a path name a year, such as `khoi-1/2017`.
             names = ("/".join(folder.parts[-2:]) for folder, _ in (*cycle, key))
             raise SpecError(diagnostic(CYCLE, cycle=" → ".join(names), limit=MAX_DEPTH))
         if isinstance(year, CovenantError):

@@ -1,4 +1,7 @@
-"""How `links.yaml` is read into the model, and the parts of it that the loader asks for."""
+"""Helpers for the parsed `links.yaml` (`shape`), and the hooks that read it into the model.
+
+A *source* is a bloc-year whose results are taken. A *link* takes one result for a measure or for a group of units.
+"""
 
 from __future__ import annotations
 
@@ -14,11 +17,11 @@ from covenant_rules.compiler.structuring import text_of
 from covenant_rules.model.links import Link, Links, Names
 from covenant_rules.model.values import Plain
 
-ALL_UNITS = ("all",)
+ALL_UNITS = ("all",)  # in `match`, for all units of the source
 EACH_PERIOD = "each"
 LAST_YEAR = "last-year"  # the source that `next-year` writes
 YEAR = r"(?<![\d/])(?:19|20)\d\d(?![\d/])"  # not that in the number of a decree, 335/2025
-THIS_YEAR = (".", "./", ".\\")
+THIS_YEAR = (".", "./", ".\\")  # the paths of a source that is the year itself
 
 
 def links_of(shape: Links) -> Iterator[tuple[PathKey, Link]]:
@@ -37,7 +40,11 @@ def named_sources(shape: Links) -> Iterator[tuple[PathKey, str]]:
 
 
 def column_key(link: Link) -> str:
-    """Return the name of what *link* asks of a source. Records hold it, so it must not change."""
+    """Return the key of the result that *link* asks of a source. Records hold it, so it must not change.
+
+    >>> column_key(Link(from_="last-year", take="figure", of="revenue", period="h1"))
+    'figure:revenue:@h1'
+    """
     return id_at_period(f"{link.take}:{','.join(link.of)}:{link.among or ''}", link.period)
 
 

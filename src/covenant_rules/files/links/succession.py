@@ -1,4 +1,9 @@
-"""Who is who across years: which units of a source each unit of this year stands for."""
+"""Finds who is who across years: which units of a linked bloc-year, the *source*, each unit of this year stands for.
+
+*Here* is this year, and *there* is the source. Ids and titles may both change from year to year, so units are
+*paired* by both. In `links.yaml`, a source's `match` can instead list a unit's *counterparts* there.
+A unit's *formers* are those that were merged into it. An *idle* unit had nothing to assess.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +54,7 @@ class Pairing:
     def report(
         self, source: str, path: PathKey, problems: Problems, only: Collection[str] | None = None
     ) -> None:
-        """Name the pairs on which id and title disagree; *only* limits them to ids that matter."""
+        """Warn of the pairs whose ids or titles differ; *only* limits them to the ids here that matter."""
         for code, names in ((OTHER_ID, self.by_title), (OTHER_TITLE, self.by_id)):
             pairs = [self._pair_text(name) for name in names if only is None or name in only]
             if pairs:
@@ -84,21 +89,29 @@ def pair_by_id_and_title(
     pairs: dict[str, str] = {}
     by_title = []
     namesakes = set()
-    for key in (_title_key, _place_key):  # a commune may have become a ward
+    # Whole titles are compared first, and then only the names of places, since a commune may have become a ward.
+    for key in (_title_key, _place_key):
         free_here = {name: here[name] for name in here.keys() - pairs.keys()}
         free_there = {name: there[name] for name in there.keys() - pairs.values()}
         pairs.update({name: name for name in ids_with_agreeing_titles(free_here, free_there, key)})
-        others = _with_unique_title(there, free_there.keys() - pairs.values() - set(taken), key)
-        for title, name in _with_unique_title(here, free_here.keys() - pairs.keys(), key).items():
-            if title not in others or undone("linked-by-title"):
+
+        candidates_there = free_there.keys() - pairs.values() - set(taken)
+        unique_there = _ids_by_unique_title(there, candidates_there, key)
+        unique_here = _ids_by_unique_title(here, free_here.keys() - pairs.keys(), key)
+        for title, id_here in unique_here.items():
+            # Records from before the correction `linked-by-title` paired by id alone.
+            if title not in unique_there or undone("linked-by-title"):
                 continue
-            other = others[title]
-            if name in found_elsewhere and name not in there:
-                namesakes.add(other)
+            id_there = unique_there[title]
+            if id_here in found_elsewhere and id_here not in there:
+                namesakes.add(id_there)
                 continue
-            pairs[name] = other
-            if key is _place_key or not (_is_untitled(name, here) or _is_untitled(other, there)):
-                by_title.append(name)
+            pairs[id_here] = id_there
+            # Where one side has only a name, and no id of its own, the other id is worth no warning.
+            has_two_ids = not (_is_untitled(id_here, here) or _is_untitled(id_there, there))
+            if key is _place_key or has_two_ids:
+                by_title.append(id_here)
+
     by_id = sorted((here.keys() - pairs.keys()) & (there.keys() - pairs.values()))
     pairs.update({name: name for name in by_id})
     unpaired = namesakes - set(pairs.values())
@@ -126,15 +139,15 @@ def ids_with_agreeing_titles(here: Titles, there: Titles, key: TitleKey = _title
 
 
 def abbreviated_list(names: Iterable[str], separator: str = ", ") -> str:
-    """Return the first of *names*, as a message lists them."""
+    """Return *names* as a list for a message, with "…" in place of all after the tenth."""
     shown = list(names)
     if len(shown) > MAX_NAMED:
         shown[MAX_NAMED:] = ["…"]
     return separator.join(shown)
 
 
-def _with_unique_title(titles: Titles, names: Iterable[str], key: TitleKey) -> dict[str, str]:
-    """Return those of *names* whose title none of the others has, by its *key*."""
+def _ids_by_unique_title(titles: Titles, names: Iterable[str], key: TitleKey) -> dict[str, str]:
+    """Return those of the ids *names* whose title none of the others has, by the *key* of that title."""
     by_title = defaultdict(list)
     for name in sorted(names):
         by_title[key(titles[name])].append(name)
@@ -148,7 +161,7 @@ def _is_untitled(name: str, titles: Titles) -> bool:
 
 @frozen
 class Succession:
-    """The table of one source, from which figures, groups, vetoes and history are all taken.
+    """Who is who in one source. Figures, groups, vetoes and earlier awards all follow it.
 
     Attributes:
         counterparts: by unit here, the units there whose results are its own.
@@ -164,8 +177,9 @@ class Succession:
 def successions(
     registrations: Sequence[Registration], shape: Links, extracts: Mapping[str, Extract]
 ) -> dict[str, Succession]:
-    """Return the table of each source."""
+    """Return who is who in each source, by its name."""
     titles = {registration.unit: registration.title for registration in registrations}
+    # A unit that one source has for certain is not paired with a namesake in another source of the same year.
     found_in_year = defaultdict[int | None, set[str]](set)
     for extract in extracts.values():
         found_in_year[extract.year] |= ids_with_agreeing_titles(titles, extract.units, _place_key)
@@ -183,26 +197,34 @@ def succession(
     there: Titles,
     found_elsewhere: Collection[str] = (),
 ) -> Succession:
-    """Return who is who in one source; `match` decides first."""
-    is_own = source.path in THIS_YEAR
+    """Return who is who in one source: as `match` says, and for the other units by id and title.
+
+    If the source is this very year, only `match` counts, since no unit takes its own results.
+    """
+    is_this_year = source.path in THIS_YEAR
     here = {registration.unit: registration.title for registration in registrations}
-    formers = _find_formers(registrations, {} if is_own else there)
-    spoken_for = renamed_units(source) | ended_units(source, here)
-    pairing = pair_by_id_and_title(
-        {unit: title for unit, title in here.items() if unit not in source.match and not is_own},
-        {name: title for name, title in there.items() if name not in spoken_for},
-        found_elsewhere=found_elsewhere,
-        taken=[name for names in formers.values() for name in names.values()],
-    )
-    counterparts: dict[str, tuple[str, ...]] = {
-        unit: (name,) for unit, name in sorted(pairing.pairs.items())
+    formers = _find_formers(registrations, {} if is_this_year else there)
+    unmatched_here = {
+        unit: title for unit, title in here.items() if unit not in source.match and not is_this_year
     }
-    for unit, names in source.match.items():
+    matched_there = renamed_units(source) | ended_units(source, here)
+    pairing = pair_by_id_and_title(
+        unmatched_here,
+        {unit: title for unit, title in there.items() if unit not in matched_there},
+        found_elsewhere=found_elsewhere,
+        taken=[former for ids_there in formers.values() for former in ids_there.values()],
+    )
+
+    counterparts: dict[str, tuple[str, ...]] = {
+        unit: (unit_there,) for unit, unit_there in sorted(pairing.pairs.items())
+    }
+    for unit, listed in source.match.items():
         if unit not in here:
-            continue
-        if names == ALL_UNITS:
-            names = tuple(name for name in there if not (is_own and name == unit))  # noqa: PLW2901
-        counterparts[unit] = tuple(sorted(names))
+            continue  # a unit of the source that has ended
+        units_there = listed
+        if listed == ALL_UNITS:
+            units_there = tuple(other for other in there if not (is_this_year and other == unit))
+        counterparts[unit] = tuple(sorted(units_there))
     return Succession(counterparts, formers, pairing)
 
 
@@ -219,6 +241,7 @@ def ended_units(source: Source, here: Collection[str]) -> set[str]:
 def _find_formers(
     registrations: Sequence[Registration], there: Titles
 ) -> dict[str, dict[str, str]]:
+    """Return for each merged unit here which unit *there* each name in its `merged_from` is, if any."""
     titles = {
         former: registration.former_names.get(former, Text.same(former))
         for registration in registrations
@@ -239,20 +262,23 @@ def _find_formers(
 
 
 def report_succession(
-    table: Succession, source: str, extract: Extract, problems: Problems, *, is_earlier: bool
+    succession: Succession, source: str, extract: Extract, problems: Problems, *, is_earlier: bool
 ) -> None:
-    """Name whatever contradicts *table*, or is left over in it."""
+    """Warn of doubtful pairs, of units that both go on and were merged, and of units without a successor.
+
+    *is_earlier* says that the source is of an earlier year.
+    """
     path = ("sources", source)
-    pairing = table.pairing
-    taking_part = [unit for unit, name in pairing.pairs.items() if name not in extract.idle]
-    pairing.report(source, path, problems, only=set(taking_part))
+    pairing = succession.pairing
+    not_idle = {unit for unit, name in pairing.pairs.items() if name not in extract.idle}
+    pairing.report(source, path, problems, only=not_idle)
 
     successors = {name: unit for unit, name in pairing.pairs.items()}
-    succeeded = {name for names in table.counterparts.values() for name in names}
-    for unit, formers in table.formers.items():
-        succeeded.update(formers.values())
+    with_successor = {name for names in succession.counterparts.values() for name in names}
+    for unit, formers in succession.formers.items():
+        with_successor.update(formers.values())
         for name in formers.values():
-            if name in successors and is_earlier:
+            if name in successors and is_earlier:  # its figures may count twice
                 other = successors[name]
                 problems.add(
                     GOES_ON_TOO, path, key=True, source=source, name=name, unit=unit, other=other
@@ -260,8 +286,9 @@ def report_succession(
 
     left_over = set(pairing.namesakes)
     # A source most of whose units are not here is another bloc, of which only a few units are wanted.
-    if is_earlier and 2 * len(succeeded) >= len(extract.units):
-        left_over |= pairing.there.keys() - succeeded - set(extract.idle)
+    is_same_bloc = 2 * len(with_successor) >= len(extract.units)
+    if is_earlier and is_same_bloc:
+        left_over |= pairing.there.keys() - with_successor - set(extract.idle)
     if left_over:
         units = abbreviated_list(f"{name} ({extract.units[name].vi})" for name in sorted(left_over))
         problems.add(LEFT_OVER, path, key=True, source=source, units=units)

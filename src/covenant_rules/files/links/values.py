@@ -1,4 +1,8 @@
-"""From the results of a unit's counterparts to one value that its measure can hold."""
+"""Turns the results that a unit takes from other bloc-years into one value that its measure can hold.
+
+A result is an interval, since it may be undecided; an end that is None is unbounded. `YES` is 1, `NO` is 0, and
+`MAYBE` runs from 0 to 1. A *band* is a range that a link asks about, such as `is: ">= 90"`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,10 @@ from covenant_rules.scoring.evidence import merged_value
 
 
 def combine_results(link: Link, values: Sequence[Interval]) -> Interval:
-    """Return the *values* of a unit's counterparts as one; under a band they are answers of `is_in`."""
+    """Return the *values* of several units as one, as the link's `over` says; by default their sum.
+
+    If the link has a band, each value is one of the three answers of `is_in`.
+    """
     if link.over is Over.MINIMUM:
         return minimum(values)
     if link.over is Over.MAXIMUM:
@@ -23,9 +30,9 @@ def combine_results(link: Link, values: Sequence[Interval]) -> Interval:
     if link.is_ is None:
         total = sum(values, NO)
     else:  # counting the answers is many times faster than adding them as fractions
-        sure = sum(answer is YES for answer in values)
+        certain = sum(answer is YES for answer in values)
         possible = sum(answer is not NO for answer in values)
-        total = Interval.of(sure, possible)
+        total = Interval.of(certain, possible)
     if link.over is Over.MEAN:
         return total * Interval.point(Fraction(1, len(values)))
     if link.over is Over.PERCENT:
@@ -34,7 +41,10 @@ def combine_results(link: Link, values: Sequence[Interval]) -> Interval:
 
 
 def merge_results(merge: str, results: Sequence[Interval], shares: Sequence[Fraction]) -> Interval:
-    """Return the figure of a merged unit from the *results* of its predecessors."""
+    """Return the figure of a merged unit from the *results* of its predecessors, of which it took these *shares*.
+
+    *merge* names the method, such as a sum. An end is unbounded if that of any result is.
+    """
     lows = [result.low for result in results if result.low is not None]
     highs = [result.high for result in results if result.high is not None]
     return Interval(
@@ -61,12 +71,14 @@ def fit_to_measure(value: Interval, quantity: Quantity, mode: RoundingMode | Non
     """
     low = value.low
     high = value.high
+    # Without a *mode*, a range is rounded outwards, and an exact value not at all.
     if quantity.decimals is not None and (mode is not None or value.exact is None):
         if low is not None:
             low = round_exact(low, quantity.decimals, mode or RoundingMode.FLOOR)
         if high is not None:
             high = round_exact(high, quantity.decimals, mode or RoundingMode.CEILING)
     limits = quantity.range
+    # `check` raises: for an exact value that does not fit, and for a range wholly above or below the limits.
     if low is not None and (low == high or (limits.high is not None and low > limits.high)):
         quantity.check(low)
     if high is not None and limits.low is not None and high < limits.low:

@@ -1,4 +1,8 @@
-"""A unit that its own bloc bars from awards stays barred where its rank is taken."""
+"""Carries vetoes across links: a unit that its own bloc bars from awards stays barred where its rank is taken.
+
+A *source* is a bloc-year from which this one takes results, and `shape` is the parsed `links.yaml`. *Here* is this
+year, and *there* is a source. A source may say `vetoes: true` or `false`; otherwise its use decides.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ VETO_NOT_CARRIED = "W494"
 
 def needs_vetoes(shape: Links, source: str) -> bool:
     """Say whether it can matter here whom *source* bars from awards."""
-    if undone("vetoes-follow-links"):
+    if undone("vetoes-follow-links"):  # records from before that correction carried none
         return False
     stated = shape.sources[source].vetoes
     if stated is not None:
@@ -40,6 +44,7 @@ def decides_standing(shape: Links, source: str) -> bool:
 
 
 def _gives_places(shape: Links, source: str) -> bool:
+    """Say whether a link takes ranks from *source*, or fills a group by its points."""
     return any(
         link.take is Take.RANK or (section == "groups" and link.take in (Take.POINTS, Take.PERCENT))
         for (section, _), link in links_of(shape)
@@ -48,6 +53,7 @@ def _gives_places(shape: Links, source: str) -> bool:
 
 
 def _gives_points(shape: Links, source: str) -> bool:
+    """Say whether a measure takes its figure from the totals of *source*."""
     return any(
         source in link.from_ and link.take in (Take.POINTS, Take.PERCENT) and not link.of
         for link in shape.figures.values()
@@ -59,11 +65,13 @@ def barred_units(standings: Standings) -> dict[str, LinkedValue]:
     policy = standings.bloc.awards or Policy(standings.covenant.id, rounded=True)
     facts = Facts.of(policy, standings)
     evaluator = Evaluator(facts)
+    # A truth has the units for which a condition surely holds, and those for which it possibly does.
     barred = evaluator.truth(AnyOf((VETOED, Marked("barred", (ALL,)))))
     vetoes = {veto.title: evaluator.truth(Marked("veto", (veto.id,))) for veto in policy.vetoes}
     units = {}
-    for unit in sorted(barred.possible - facts.numbers.bystanders):
+    for unit in sorted(barred.possible - facts.numbers.bystanders):  # those have nothing to assess
         reasons = [title for title, truth in vetoes.items() if unit in truth.possible]
+        # "struck" is a veto line of the covenant, and "barred" any other ground, such as a withdrawal.
         reasons += [fact.says for fact in facts.stored_facts(unit, "struck")]
         reasons += [fact.says for fact in facts.stored_facts(unit, "barred") if fact.name == ALL]
         units[unit] = LinkedValue(YES if unit in barred.sure else MAYBE, Text.joined("; ", reasons))
@@ -80,21 +88,23 @@ class Vetoes:
     problems: Problems
 
     def carried(self) -> dict[str, LinkedValue]:
-        """Return the units that a source bars here too, and report the vetoes that may be meant to."""
+        """Return the units that a source bars here too, and warn of other vetoes that perhaps should count."""
         barred: dict[str, LinkedValue] = {}
         for source, extract in self.bloc.links.extracts.items():
             bars = dict(self._bars_in(source))
             if self.carries(source):
                 for unit, bar in bars.items():
-                    if unit not in barred or bar.value == YES:
+                    if unit not in barred or bar.value == YES:  # a certain bar beats a possible one
                         origin = word("links.barred_in").filled(extract.label, bar.origin)
                         barred[unit] = LinkedValue(bar.value, origin)
-            elif self._is_doubtful(source):
-                self._report(source, [unit for unit, bar in bars.items() if bar.value == YES])
+            elif self._may_be_meant_to_carry(source):
+                self._warn_not_carried(
+                    source, [unit for unit, bar in bars.items() if bar.value == YES]
+                )
         return barred
 
     def _bars_in(self, source: str) -> Iterator[tuple[str, LinkedValue]]:
-        """Yield the bar of each unit's own counterpart; a body is not barred by those that it sums up."""
+        """Yield each unit here that stands for one barred unit there; a body is not barred by those that it sums up."""
         barred = self.bloc.links.extracts[source].barred
         match = self.shape.sources[source].match
         for unit, names in self.successions[source].counterparts.items():
@@ -108,12 +118,15 @@ class Vetoes:
             return stated
         if source in self.shape.earlier:  # a veto holds for its own year
             return False
-        if source in self.shape.units:
+        if source in self.shape.units:  # its units take part here
             return True
         return _gives_places(self.shape, source) and not self._is_earlier(source)
 
-    def _is_doubtful(self, source: str) -> bool:
-        """Say whether a veto may be meant to count: points may be those of a bloc, or of a mere campaign."""
+    def _may_be_meant_to_carry(self, source: str) -> bool:
+        """Say whether the vetoes of *source* are worth a warning: there are awards here, and it does not say `vetoes`.
+
+        Points that are taken may be those of a bloc, whose vetoes should count, or those of a mere campaign.
+        """
         policy = self.bloc.awards
         if policy is None or not policy.awards or self.shape.sources[source].vetoes is not None:
             return False
@@ -122,7 +135,7 @@ class Vetoes:
     def _is_earlier(self, source: str) -> bool:
         return is_earlier_year(self.bloc.links.extracts[source], self.bloc.covenant)
 
-    def _report(self, source: str, units: list[str]) -> None:
+    def _warn_not_carried(self, source: str, units: list[str]) -> None:
         if units:
             path = ("sources", source)
             self.problems.add(
