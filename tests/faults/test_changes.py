@@ -89,9 +89,9 @@ def test_awards_are_not_concluded_from_files_that_changed(file, tmp_path, monkey
 
 COMMANDS = {
     "explain": ("explain", ["cong-an-tinh"], "explain", "score"),
-    "what-if": ("what-if", ["what-if.yaml"], "blocs", "ready"),
-    "review": ("review", [], "blocs", "ready"),
-    "batch": ("batch", ["--in", "evidence.csv", "--out", "scores.csv"], "batch", "ready"),
+    "what-if": ("what-if", ["what-if.yaml"], "blocs", "scorable_bloc"),
+    "review": ("review", [], "blocs", "scorable_bloc"),
+    "batch": ("batch", ["--in", "evidence.csv", "--out", "scores.csv"], "batch", "scorable_bloc"),
 }
 
 

@@ -1,4 +1,4 @@
-"""`covenant-rules audit`: printed figures against arithmetic."""
+"""`covenant-rules audit`: checks whether the figures that a public document prints agree with each other."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Literal
 from covenant_rules.cli.blocs import installed_rules
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, language_of, output, show, write
-from covenant_rules.compat.audit import output as shown
+from covenant_rules.compat.audit import output as audit_output
 from covenant_rules.compat.audit.equations import Verdict
 from covenant_rules.compat.audit.reader import audit_files, read_audit
 from covenant_rules.text.diagnostics import SpecError, diagnostic
@@ -32,22 +32,25 @@ def audit_command(
     format
         text with a sentence for each figure, a table, or json for programs.
     """
-    language, registry = language_of(lang), installed_rules()
-    files = [file for path in paths or (Path(),) for file in audit_files(path)]
+    language = language_of(lang)
+    registry = installed_rules()
+    paths = paths or (Path(),)
+    files = [file for path in paths for file in audit_files(path)]
     if not files:
-        missing = (paths or (Path(),))[0] / "audit.yaml"
-        raise SpecError(diagnostic("E101", file=missing))
+        raise SpecError(diagnostic("E101", file=paths[0] / "audit.yaml"))  # it cannot be read
     audits = [read_audit(file, registry) for file in files]
-    wrong = [found for one in audits for found in one.diagnostics]
-    if wrong:
-        show(wrong, language)
+    problems = [problem for audit in audits for problem in audit.diagnostics]
+    if problems:
+        show(problems, language)
         return ERRORS
     if format == "json":
-        write(shown.json_text(audits))
+        write(audit_output.json_text(audits))
     elif format == "table":
-        shown.print_tables(output(), audits, language)
+        audit_output.print_tables(output(), audits, language)
     else:
-        write(fitted(shown.text(audits, language)))
-    judged = [one for audited in audits for one in audited.judged]
-    bad = any(one.verdict is Verdict.FAILS or not one.as_expected for one in judged)
-    return ERRORS if bad else CLEAN
+        write(fitted(audit_output.text(audits, language)))
+    figures = [figure for audit in audits for figure in audit.judged]
+    has_failed = any(
+        figure.verdict is Verdict.FAILS or not figure.as_expected for figure in figures
+    )
+    return ERRORS if has_failed else CLEAN

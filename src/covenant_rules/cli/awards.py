@@ -13,6 +13,9 @@ from covenant_rules.output.wording.awards import conclusion_lines, why_lines
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 
+NO_AWARDS = "E895"
+UNKNOWN_AWARD = "E897"
+
 
 def awards_command(
     path: options.Folder,
@@ -37,40 +40,40 @@ def awards_command(
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, language=language) as bloc:
         if bloc.awards is None:
-            raise ReportError(diagnostic("E895"))
-        found = conclude(score(bloc, stage=stage))
-    chosen = None if why is None else _asked(found, *why)
+            raise ReportError(diagnostic(NO_AWARDS))
+        conclusions = conclude(score(bloc, stage=stage))
+    verdict = None if why is None else _find_verdict(conclusions, *why)
     if format == "json":
-        screen.write(awards_json(found, chosen))
+        screen.write(awards_json(conclusions, verdict))
     else:
-        told = (
-            conclusion_lines(found, language)
-            if chosen is None
-            else why_lines(found, chosen, language)
+        lines = (
+            conclusion_lines(conclusions, language)
+            if verdict is None
+            else why_lines(conclusions, verdict, language)
         )
-        screen.write(screen.fitted("\n".join(told) + "\n"))
-    show_warnings(found.warnings, language)
+        screen.write(screen.fitted("\n".join(lines) + "\n"))
+    show_warnings(conclusions.warnings, language)
     return screen.CLEAN
 
 
-def _asked(found: Conclusions, unit: str, award: str) -> Verdict:
-    """Return the decision that *unit* and *award* name.
+def _find_verdict(conclusions: Conclusions, unit: str, award: str) -> Verdict:
+    """Return the verdict on one award or class for one unit or person; each may be named by its id or its title.
 
     Raises:
         ReportError: there is no such unit, or nothing of that name is decided for it.
     """
-    named = {result.card.unit: result.card.title for result in found.standings}
-    named |= {person.person: person.title for person in found.policy.year.people}
-    subjects = {one.who: named[one.who] for one in found.verdicts}
-    unit = resolve_title_to_id(unit, subjects)
-    if unit not in subjects:
-        raise ReportError(unknown_unit_error(unit, subjects))
-    names = [one.name for one in found.verdicts if one.who == unit]
-    award = resolve_title_to_id(award, {name: found.policy.title(name) for name in names})
-    if award not in names:
-        near = did_you_mean(award, names)
-        listed = ", ".join(dict.fromkeys(names))
+    titles = {result.card.unit: result.card.title for result in conclusions.standings}
+    titles |= {person.person: person.title for person in conclusions.policy.year.people}
+    candidates = {verdict.who: titles[verdict.who] for verdict in conclusions.verdicts}
+    unit = resolve_title_to_id(unit, candidates)
+    if unit not in candidates:
+        raise ReportError(unknown_unit_error(unit, candidates))
+    awards = [verdict.name for verdict in conclusions.verdicts if verdict.who == unit]
+    award = resolve_title_to_id(award, {name: conclusions.policy.title(name) for name in awards})
+    if award not in awards:
+        suggestion = did_you_mean(award, awards)
+        listed = ", ".join(dict.fromkeys(awards))
         raise ReportError(
-            diagnostic("E897", award=award, unit=unit, awards=listed, suggestion=near)
+            diagnostic(UNKNOWN_AWARD, award=award, unit=unit, awards=listed, suggestion=suggestion)
         )
-    return found.verdict(award, unit)
+    return conclusions.verdict(award, unit)

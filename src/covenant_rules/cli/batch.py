@@ -12,15 +12,16 @@ from cyclopts import Parameter
 from rich.console import Console
 from rich.progress import Progress
 
-from covenant_rules.cli.blocs import installed_rules, ready
+from covenant_rules.cli.blocs import installed_rules, scorable_bloc
 from covenant_rules.cli.options import Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, ERRORS, language_of, show
+from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.engine import batch
 from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.loading_steps import NO_UNITS
 from covenant_rules.files.year_files import Files
-from covenant_rules.text.language import Text, key_for_count, say
+from covenant_rules.text.language import Language, Text, key_for_count, say
 from covenant_rules.text.progress import reporting_progress_to
 
 
@@ -70,36 +71,47 @@ def batch_command(  # noqa: PLR0913  (the options of the command)
         Show or hide the progress bar; by default it is shown on a terminal.
     """
     language = language_of(lang)
-    # This command has a bar of its own, which its options switch on and off.
-    with reporting_progress_to(None):
-        files = Files.of(path, registrations=registrations).without_reports
-        seen = FileHashes.of(files)
-        loaded = inspect_files(files, installed_rules(), doubts=False)
-    # Where none is registered, the units come from the table.
-    problems = tuple(problem for problem in loaded.diagnostics if problem.code != NO_UNITS)
-    bloc = ready(evolve(loaded, diagnostics=problems), language)
-    seen.check()
-    screen = Console(stderr=True)
-    is_shown = screen.is_terminal if progress is None else progress
-    bar = Progress(console=screen, transient=screen.is_terminal, disable=not is_shown)
+    bloc = _load_without_reports(path, registrations, language)
+
+    console = Console(stderr=True)
+    shows_bar = console.is_terminal if progress is None else progress
+    bar = Progress(console=console, transient=console.is_terminal, disable=not shows_bar)
     # Before rich 14.3, a disabled bar still prints an empty line when it stops.
-    with reporting_progress_to(None), bar if is_shown else nullcontext():
+    running_bar = bar if shows_bar else nullcontext()
+    with reporting_progress_to(None), running_bar:  # this bar replaces the usual ones
         task = bar.add_task(say("commands.step_score", language), total=None)
-        done = batch(
+        summary = batch(
             bloc, in_, out, stage=stage, period=period, ledger=ledger, strict=strict, bad=bad, language=language,
             all_registered=all_registered, decimals=decimals,
             watch=lambda read, rows: bar.update(task, completed=read, total=rows),
         )  # fmt: skip
-    if done.warnings:
-        show(done.warnings, language)
-    key = key_for_count("commands.scored", done.scored)
-    told = [say(key, language, _count(done.scored), done.out)]
-    if done.refused:
-        told.append(say("commands.refused", language, _count(done.refused), done.bad))
-    sys.stderr.write(" ".join(told) + "\n")
-    return ERRORS if done.refused else CLEAN
+
+    if summary.warnings:
+        show(summary.warnings, language)
+    key = key_for_count("commands.scored", summary.scored)
+    sentences = [say(key, language, _count_text(summary.scored), summary.out)]
+    if summary.refused:
+        sentences.append(
+            say("commands.refused", language, _count_text(summary.refused), summary.bad)
+        )
+    sys.stderr.write(" ".join(sentences) + "\n")
+    return ERRORS if summary.refused else CLEAN
 
 
-def _count(number: int) -> Text:
-    """Return a number with its thousands apart, as each language parts them."""
+def _load_without_reports(path: Path, registrations: Path | None, language: Language) -> Bloc:
+    """Load the covenant and its registrations, and show their warnings."""
+    # This command has a bar of its own, which its options switch on and off.
+    with reporting_progress_to(None):
+        files = Files.of(path, registrations=registrations).without_reports
+        hashes = FileHashes.of(files)
+        loaded = inspect_files(files, installed_rules(), doubts=False)
+    # It is no cause for a warning that no unit is registered: the units then come from the table.
+    problems = tuple(problem for problem in loaded.diagnostics if problem.code != NO_UNITS)
+    bloc = scorable_bloc(evolve(loaded, diagnostics=problems), language)
+    hashes.check()
+    return bloc
+
+
+def _count_text(number: int) -> Text:
+    """Return a number with thousands separators: "12.000" in Vietnamese, and "12,000" in English."""
     return Text(vi=f"{number:,}".replace(",", "."), en=f"{number:,}")

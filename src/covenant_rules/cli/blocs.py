@@ -20,27 +20,30 @@ from covenant_rules.text.language import Language
 
 
 def installed_rules(*, strict: bool | None = None) -> Registry:
-    """Return every installed sector; what plugins print when they are read joins the diagnostics."""
+    """Return the registry of all installed sectors. What a plugin prints on import goes to stderr, not the output."""
     with redirect_stdout(sys.stderr):
-        found = Registry.discover(strict=strict)
-    return Registry(tuple(evolve(plugin, quiet=True) for plugin in found.plugins))
+        registry = Registry.discover(strict=strict)
+    # Most plugins are imported only later, on first use; `quiet` does the same for them.
+    return Registry(tuple(evolve(plugin, quiet=True) for plugin in registry.plugins))
 
 
 @contextmanager
-def opened(files: Files, *others: Path, language: Language, doubts: bool = False) -> Iterator[Bloc]:
-    """Read a bloc-year for what is computed inside; at the end *files* and *others* must be as they were.
+def opened(
+    files: Files, *others: Path, language: Language, with_advice: bool = False
+) -> Iterator[Bloc]:
+    """Yield the loaded bloc of *files*, and check afterwards that neither they nor the *others* have changed.
 
-    Only with *doubts* the bloc has the advice on its covenant, which pages show.
+    Only *with_advice* do its warnings include the advice on its covenant, which pages show.
 
     Raises:
         SpecError: an error stops scoring, with everything that was found; or a file changed meanwhile.
     """
-    seen = FileHashes.of(files, others=others)
-    yield ready(inspect_files(files, installed_rules(), doubts=doubts), language)
-    seen.check()
+    hashes = FileHashes.of(files, others=others)
+    yield scorable_bloc(inspect_files(files, installed_rules(), doubts=with_advice), language)
+    hashes.check()
 
 
-def ready(loaded: Loaded, language: Language) -> Bloc:
+def scorable_bloc(loaded: Loaded, language: Language) -> Bloc:
     """Return the bloc of *loaded*, and show the warnings that can affect its results.
 
     Raises:

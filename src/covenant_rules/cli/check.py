@@ -1,4 +1,7 @@
-"""`covenant-rules check`: what is wrong with a covenant."""
+"""`covenant-rules check`: lists what is wrong with the files of one bloc-year, or of many.
+
+It also checks *audits*: files `audit.yaml` with the figures that a public document prints. These need no covenant.
+"""
 
 from __future__ import annotations
 
@@ -44,51 +47,58 @@ def check_command(
     format
         text for people, json for programs.
     """
-    language, registry = language_of(lang), installed_rules()
+    language = language_of(lang)
+    registry = installed_rules()
     covenant_files: list[Path] = []
     audits: list[Path] = []
     problems: list[Diagnostic] = []
     for path in paths or (Path(),):
-        figures = [path] if path.name == AUDIT else find_files_named(path, AUDIT)
-        audits += figures
-        covenant_files += _covenant_files(path, figures, problems)
-    bloc = None
+        audits_in_path = [path] if path.name == AUDIT else find_files_named(path, AUDIT)
+        audits += audits_in_path
+        covenant_files += _covenant_files(path, audits_in_path, problems)
+
+    only_bloc = None  # if there is just one, its reports are described too
     for covenant_file in track_progress(covenant_files, "covenants"):
         loaded = inspect_files(Files.of(covenant_file), registry)
         problems += all_diagnostics(loaded)
         if len(covenant_files) == 1 and not loaded.errors:
-            bloc = loaded.bloc
-    found = in_file_order(problems)
+            only_bloc = loaded.bloc
+    diagnostics = in_file_order(problems)
     if audits:
-        found += _check_audits(audits, registry)
+        diagnostics += _check_audits(audits, registry)
+
     if prove:
         from covenant_rules.cli.prove import show_with_proofs  # noqa: PLC0415  (it imports a solver)
 
-        return show_with_proofs(covenant_files, found, registry, language, format)
+        return show_with_proofs(covenant_files, diagnostics, registry, language, format)
     if format == "json":
         from covenant_rules.output.data.standings import diagnostics_json  # noqa: PLC0415  (used here alone)
 
-        write(diagnostics_json(found))
+        write(diagnostics_json(diagnostics))
     else:
-        show(found, language)
-        if bloc is not None and bloc.reports:
-            _show_reports(bloc, language)
-    return ERRORS if any(d.severity is Severity.ERROR for d in found) else CLEAN
+        show(diagnostics, language)
+        if only_bloc is not None and only_bloc.reports:
+            _show_reports(only_bloc, language)
+    has_errors = any(problem.severity is Severity.ERROR for problem in diagnostics)
+    return ERRORS if has_errors else CLEAN
 
 
 def _covenant_files(
-    path: Path, figures: Sequence[Path], problems: list[Diagnostic]
+    path: Path, audits: Sequence[Path], problems: list[Diagnostic]
 ) -> Iterator[Path]:
-    """Yield the covenants that *path* means. Files of printed *figures* need no covenant beside them."""
+    """Yield the covenant of the file *path*, or all those under the folder *path*.
+
+    A place that could not be searched, such as an archive, is added to *problems*.
+    """
     if not path.is_dir():
         covenant_file = covenant_beside(path)
-        if covenant_file not in figures:
+        if covenant_file not in audits:
             yield covenant_file
         return
     for folder in folders_under(path):
-        has_figures = any(folder.path in file.parents for file in figures)
-        if has_figures and not covenant_file_in(folder.path).exists():
-            continue
+        has_audits = any(folder.path in audit.parents for audit in audits)
+        if has_audits and not covenant_file_in(folder.path).exists():
+            continue  # audits need no covenant beside them
         if folder.obstacle is None:
             yield covenant_file_in(folder.path)
         else:
@@ -96,21 +106,21 @@ def _covenant_files(
 
 
 def _show_reports(bloc: Bloc, language: Language) -> None:
-    """Describe the last stage, and earlier ones as far as they hold the latest report of some unit."""
+    """Describe the reports of the last stage, and of each earlier one that holds some unit's latest report."""
     from covenant_rules.output.wording.read_reports import describe_reports  # noqa: PLC0415  (a covenant alone needs no words)
 
-    shown: set[str] = set()
+    described_units: set[str] = set()
     for stage in stages_latest_first(bloc.stages, bloc.covenant.corrects):
         units = {unit for unit, report in bloc.at(stage).items() if report.values or report.stated}
-        if shown and units <= shown:
+        if described_units and units <= described_units:
             continue
-        shown |= units
+        described_units |= units
         text = describe_reports(score(bloc, stage=stage), language=language)
         sys.stderr.write(without_control_characters(text) + "\n")
 
 
 def _check_audits(files: Sequence[Path], registry: Registry) -> tuple[Diagnostic, ...]:
-    """Return what is wrong with files of printed figures, without what is wrong with their covenants."""
+    """Return what is wrong with the audits in *files*, without what is wrong with the covenants that they name."""
     from covenant_rules.compat.audit.reader import read_audit  # noqa: PLC0415  (few folders have one)
 
     return tuple(

@@ -19,8 +19,9 @@ from covenant_rules.output.atomic_write import write_atomically
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 from covenant_rules.text.language import say
 
-# How a data frame writes each kind of file.
-KINDS = {"csv": "write_csv", "parquet": "write_parquet", "arrow": "write_ipc"}
+# The method with which a data frame writes each kind of file.
+FRAME_WRITERS = {"csv": "write_csv", "parquet": "write_parquet", "arrow": "write_ipc"}
+UNSUPPORTED_FILE_TYPE = "E561"
 
 
 def diff_command(
@@ -55,31 +56,37 @@ def diff_command(
     from covenant_rules.output.data.standings import json_document  # noqa: PLC0415
     from covenant_rules.output.terminal.impact import print_impact  # noqa: PLC0415
 
-    language, registry = screen.language_of(lang), installed_rules()
-    before, after = (
-        Files.of(path, registrations=registrations, reports=reports) for path in (old, new)
-    )
-    loaded = [
-        inspect_files(_completed(files, by=other), registry)
-        for files, other in ((before, after), (after, before))
+    language = screen.language_of(lang)
+    registry = installed_rules()
+    old_files = Files.of(old, registrations=registrations, reports=reports)
+    new_files = Files.of(new, registrations=registrations, reports=reports)
+    editions = [
+        inspect_files(_with_missing_parts(old_files, taken_from=new_files), registry),
+        inspect_files(_with_missing_parts(new_files, taken_from=old_files), registry),
     ]
-    blocs = [one.bloc for one in loaded if one.bloc is not None and not one.errors]
-    if len(blocs) < len(loaded):
-        wrong = [d for one in loaded if one.bloc is None or one.errors for d in one.diagnostics]
-        screen.show(dict.fromkeys(wrong), language)
+    blocs = [
+        edition.bloc for edition in editions if edition.bloc is not None and not edition.errors
+    ]
+    if len(blocs) < len(editions):
+        faulty = [edition for edition in editions if edition.bloc is None or edition.errors]
+        problems = [problem for edition in faulty for problem in edition.diagnostics]
+        screen.show(dict.fromkeys(problems), language)  # those of a shared file only once
         return screen.ERRORS
     show_warnings((warning for bloc in blocs for warning in bloc.warnings), language)
-    found = impact(*blocs, stage=stage)
+    changes = impact(*blocs, stage=stage)
     if format == "json":
-        screen.write(json_document(impact_data(found)))
+        screen.write(json_document(impact_data(changes)))
     else:
-        print_impact(screen.output(), found, language)
+        print_impact(screen.output(), changes, language)
     return screen.CLEAN
 
 
-def _completed(files: Files, *, by: Files) -> Files:
-    spare = by.registrations or (by.covenant if is_workbook(by.covenant) else None)
-    return evolve(files, reports=files.reports or by.reports, spare=spare)
+def _with_missing_parts(files: Files, *, taken_from: Files) -> Files:
+    """Return *files* with the other edition's reports and registrations, for use where they have none."""
+    spare = taken_from.registrations
+    if not spare and is_workbook(taken_from.covenant):
+        spare = taken_from.covenant  # a workbook holds the registrations too
+    return evolve(files, reports=files.reports or taken_from.reports, spare=spare)
 
 
 def review_command(
@@ -110,25 +117,24 @@ def review_command(
     from covenant_rules.output.terminal.review import print_review  # noqa: PLC0415
 
     language = screen.language_of(lang)
-    with ExitStack() as files:
-        bloc = files.enter_context(opened(Files.of(path), language=language))
+    with ExitStack() as open_blocs:
+        bloc = open_blocs.enter_context(opened(Files.of(path), language=language))
         units = {registration.unit: registration.title for registration in bloc.registrations}
         unit = None if unit is None else resolve_title_to_id(unit, units)
         if unit is not None and unit not in units:
             raise ReportError(unknown_unit_error(unit, units))
         if against is None:
-            found = review_stages(
-                bloc, None if stages is None else [s.strip() for s in stages.split(",")]
-            )
+            names = None if stages is None else [name.strip() for name in stages.split(",")]
+            review = review_stages(bloc, names)
         else:
-            earlier = files.enter_context(
+            earlier = open_blocs.enter_context(
                 opened(Files.of(path, reports=against), language=language)
             )
-            found = review_against_earlier(bloc, earlier, stages)
+            review = review_against_earlier(bloc, earlier, stages)
     if format == "json":
-        screen.write(json_document(review_data(found, unit)))
+        screen.write(json_document(review_data(review, unit)))
     else:
-        print_review(screen.output(), found, language, unit)
+        print_review(screen.output(), review, language, unit)
     return screen.CLEAN
 
 
@@ -160,16 +166,13 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
     from covenant_rules.output.data.standings import json_document  # noqa: PLC0415
     from covenant_rules.output.terminal.whatif import print_scenarios  # noqa: PLC0415
 
-    kind = "" if out is None else out.suffix.removeprefix(".")
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, scenarios, language=screen.language_of(lang)) as bloc:
-        if out is not None and kind not in KINDS:
-            kinds, near = ", ".join(f".{one}" for one in KINDS), did_you_mean(kind, KINDS)
-            raise ReportError(
-                diagnostic("E561", file=out, kinds=kinds, suggestion=near and f".{near}")
-            )
+        if out is not None:
+            write_method = _frame_writer_for(out)
         assumptions, draws, weights = read_scenarios(scenarios, bloc)
-        found = what_if(bloc, assumptions, draws=draws, stage=stage)
+        results = what_if(bloc, assumptions, draws=draws, stage=stage)
+        # The file may also ask which ranks a unit can reach if the weights vary within limits.
         if weights is not None:
             from covenant_rules.compat.weights import output, places  # noqa: PLC0415
 
@@ -178,19 +181,32 @@ def what_if_command(  # noqa: PLR0913  (one for each option)
             reachable = places.reachable_places(bloc, limits, stage=stage)
     if out is not None:
         sink = BytesIO()
-        getattr(found.table(), KINDS[kind])(sink)
+        getattr(results.table(), write_method)(sink)
         write_atomically(out, sink.getvalue())
     if format == "json":
-        document = scenarios_data(found) if assumptions else {}
+        document = scenarios_data(results) if assumptions else {}
         if weights is not None:
             document["weights"] = output.reachable_data(reachable)
         screen.write(json_document(document))
         return screen.CLEAN
     language = screen.language_of(lang)
     if assumptions:
-        print_scenarios(screen.output(), found, language)
+        print_scenarios(screen.output(), results, language)
     if weights is not None:
         output.print_reachable(screen.output(), bloc, reachable, language)
-    if bloc.illustrative:
+    if bloc.illustrative:  # its figures are made up, which the reader must be told
         screen.output().print(say("standings.illustrative", language))
     return screen.CLEAN
+
+
+def _frame_writer_for(out: Path) -> str:
+    """Return the name of the method with which a data frame writes *out*; refuse an unknown ending."""
+    kind = out.suffix.removeprefix(".")
+    if kind not in FRAME_WRITERS:
+        kinds = ", ".join(f".{known}" for known in FRAME_WRITERS)
+        nearest = did_you_mean(kind, FRAME_WRITERS)
+        suggestion = nearest and f".{nearest}"
+        raise ReportError(
+            diagnostic(UNSUPPORTED_FILE_TYPE, file=out, kinds=kinds, suggestion=suggestion)
+        )
+    return FRAME_WRITERS[kind]

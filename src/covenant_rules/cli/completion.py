@@ -33,7 +33,7 @@ def schema_command(
         The file to write; without it the schema is printed.
     """
     schema = document_schema(document, installed_rules(), language_of(lang))
-    text = json.dumps(schema, ensure_ascii=False, indent=1, default=_printed) + "\n"
+    text = json.dumps(schema, ensure_ascii=False, indent=1, default=_decimal_as_float) + "\n"
     if out is None:
         write(text)
     else:
@@ -41,8 +41,8 @@ def schema_command(
     return CLEAN
 
 
-def _printed(value: object) -> object:
-    """Return a limit as JSON writes it: the shortest form of the float is the decimal again."""
+def _decimal_as_float(value: object) -> object:
+    """Return a `Decimal` of the schema as a float, which JSON can write and which prints with the same digits."""
     if isinstance(value, Decimal):
         return float(value)
     raise TypeError(type(value).__name__)

@@ -34,12 +34,17 @@ def show_province(province: Path, language: Language) -> Standings:
         print_text("\n".join(conclusion_lines(conclude(standings), language)))
 
     print_text(say("links.demo_intro", language))
+    # The council's folder links the blocs, so they are scored with it.
     council = score(load(province / COUNCIL))
     for member in council.bloc.sources.values():
         print_year("links.demo_member", member)
     print_year("links.demo_council", council)
+
+    # The statistics count over the blocs and the council ("hoi-dong"), for one unit, the province ("tinh").
     counts = score(load(province / COUNTS, sources={**council.bloc.sources, "hoi-dong": council}))
     print_text(counts["tinh"].ledger.text(language))
+
+    # One bloc's next year, with one unit's account of a criterion.
     second_year = score(
         load(province / SECOND_YEAR, sources={"last-year": council.bloc.sources["cum-1"]})
     )

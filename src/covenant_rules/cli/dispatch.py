@@ -1,4 +1,4 @@
-"""From a command line to its command."""
+"""Runs the command that a command line names: through the parser (cyclopts), or by a shortcut for the usual ones."""
 
 from __future__ import annotations
 
@@ -50,7 +50,13 @@ def dispatch(arguments: Sequence[str]) -> int:
 
 
 def parse_usual(words: Sequence[str], known: Options) -> tuple[Path, dict[str, Any]] | None:
-    """Return the one path in *words* and their options; None unless each is known, valid and given once."""
+    """Return the one path in *words* and their options; None unless each is known, valid and given once.
+
+    *known* has for each option its type, or the tuple of its choices.
+
+    >>> parse_usual(["khoi-1", "--lang", "en", "--format=json"], CHECK_OPTIONS)[1]
+    {'lang': 'en', 'format': 'json'}
+    """
     paths = []
     options: dict[str, Any] = {}
     remaining = iter(words)
@@ -61,13 +67,13 @@ def parse_usual(words: Sequence[str], known: Options) -> tuple[Path, dict[str, A
         name, equals, value = word.removeprefix("--").partition("=")
         if not equals:
             value = next(remaining, "")
-        # The parser reads the last two as no value.
+        # The parser reads "none" and "null" as no value, so those are left to it.
         if name in options or value.startswith("-") or value.lower() in ("", "none", "null"):
             return None
-        kind = known.get(name, ())
-        if callable(kind):
-            options[name] = kind(value)
-        elif value in kind:
+        type_or_choices = known.get(name, ())
+        if callable(type_or_choices):
+            options[name] = type_or_choices(value)
+        elif value in type_or_choices:
             options[name] = value
         else:
             return None

@@ -1,4 +1,8 @@
-"""`covenant-rules import`: the scoring table of an office becomes a bloc-year."""
+"""`covenant-rules import`: turns the scoring table of an office into the folder of a bloc-year.
+
+A `Draft` is the covenant that was read from the table, with an account of each row. A row is *open* if it leaves a
+question for a person. The *perfect total* is what a faultless unit scores, and the *highest total* adds every bonus.
+"""
 
 from __future__ import annotations
 
@@ -61,8 +65,10 @@ def import_command(  # noqa: PLR0913  (one for each option)
     rules
         Turn the wording into rules; with --no-rules people enter the points.
     """
-    columns = TableColumns(_column(number_column), _column(text_column), _column(points_column))
-    result = draft(table, tables=_positions(tables), columns=columns, rules=rules)
+    columns = TableColumns(
+        _column_number(number_column), _column_number(text_column), _column_number(points_column)
+    )
+    result = draft(table, tables=_table_numbers(tables), columns=columns, rules=rules)
     if yaml:
         target = out / COVENANT
         data = result.covenant.encode()
@@ -77,19 +83,20 @@ def import_command(  # noqa: PLR0913  (one for each option)
         raise CovenantError(diagnostic(FILE_EXISTS, file=target))
     language = language_of(lang)
     if yaml:
-        create_atomically(
-            out / REGISTRATIONS, result.registrations.encode()
-        )  # named units are kept
+        # If the folder has registrations already, they stay.
+        create_atomically(out / REGISTRATIONS, result.registrations.encode())
         advice = say("drafting.next_yaml", language, out / REGISTRATIONS, out)
     else:
         criteria = scored_criteria(result.definition()["contents"])
         open_count = sum("open" in criterion.get("review", ()) for criterion in criteria)
         advice = say("rule_review.next", language, target, open_count, out, out)
-    write("\n".join([_verdict(result, language), *_summary(result, language), advice, ""]))
+    lines = [_total_sentence(result, language), *_summary_lines(result, language), advice]
+    write("\n".join(lines) + "\n")
     return CLEAN
 
 
-def _positions(option: str | None) -> list[int]:
+def _table_numbers(option: str | None) -> list[int]:
+    """Return the numbers in the option `--tables`, such as `[2, 3]` for "2,3"; none if it is not given."""
     if option is None:
         return []
     if not re.fullmatch(r"[0-9]{1,4}(?:[, ]+[0-9]{1,4})*", option):
@@ -97,7 +104,12 @@ def _positions(option: str | None) -> list[int]:
     return [int(position) for position in re.findall("[0-9]+", option)]
 
 
-def _column(option: str | None) -> int:
+def _column_number(option: str | None) -> int:
+    """Return a column that is given by its number or its letters, counted from 1; 0 if it is not given.
+
+    >>> _column_number("3"), _column_number("c"), _column_number("AA")
+    (3, 3, 27)
+    """
     if option is None:
         return 0
     if re.fullmatch("[1-9][0-9]{0,3}", option):
@@ -110,48 +122,57 @@ def _column(option: str | None) -> int:
     return column
 
 
-def _verdict(result: Draft, language: Language) -> str:
-    perfect = number_text(result.perfect_total, language)
+def _total_sentence(result: Draft, language: Language) -> str:
+    """Return the sentence that compares the total that the table prints with what its rows add up to."""
+    computed = number_text(result.perfect_total, language)
+    # The criteria add up to more than their sections, which hold them to the sections' points.
     if result.surplus and result.printed_total is not None:
-        totals = (result.printed_total, result.perfect_total + result.surplus)
-        return say(
-            "drafting.rows_exceed",
-            language,
-            *(number_text(total, language) for total in totals),
-            perfect,
-        )
+        printed = number_text(result.printed_total, language)
+        sum_of_rows = number_text(result.perfect_total + result.surplus, language)
+        return say("drafting.rows_exceed", language, printed, sum_of_rows, computed)
     if result.printed_total == result.highest_total and result.agrees:
-        perfect = number_text(result.highest_total, language)
+        # The printed total includes any bonus.
+        computed = number_text(result.highest_total, language)
     elif result.highest_total > result.perfect_total:
-        perfect = say("drafting.before_bonus", language, perfect)
+        computed = say("drafting.before_bonus", language, computed)
     if result.printed_total is None:
-        return say("drafting.no_total", language, perfect)
+        return say("drafting.no_total", language, computed)
     key = "drafting.total_agrees" if result.agrees else "drafting.total_differs"
-    return say(key, language, number_text(result.printed_total, language), perfect)
+    return say(key, language, number_text(result.printed_total, language), computed)
 
 
-def _summary(result: Draft, language: Language) -> Iterator[str]:
-    columns = ", ".join(
-        f"{say(f'drafting.column_{role}', language)} {letter}" + (f" “{header}”" if header else "")
-        for role, (letter, header) in result.columns.items()
-    )
-    yield say("drafting.layout", language, ", ".join(map(str, result.tables)), columns)
+def _summary_lines(result: Draft, language: Language) -> Iterator[str]:
+    """Yield what was read: the tables and columns, the rows by their role, the rules, and what needs a person."""
+    columns = []
+    for role, (letter, header) in result.columns.items():
+        column = f"{say(f'drafting.column_{role}', language)} {letter}"
+        columns.append(f"{column} “{header}”" if header else column)
+    tables = ", ".join(map(str, result.tables))
+    yield say("drafting.layout", language, tables, ", ".join(columns))
+
     counts = Counter(row.role for row in result.rows)
     roles = (say(f"drafting.role_{role}", language, counts[role]) for role in Role if counts[role])
     rows_key = key_for_count("drafting.rows", len(result.rows))
     yield say(rows_key, language, len(result.rows), "; ".join(roles))
-    rules = Counter(row.rule for row in result.rows)
-    yield say("drafting.rules", language, *(rules[state] for state in RuleState))
-    if open_rows := [row for row in result.rows if row.questions]:
-        yield say("drafting.open_rows", language, len(open_rows))
-    rows_by_reason: dict[str, list[str]] = {}
-    for row in open_rows:
-        for reason in row.questions:
-            rows_by_reason.setdefault(reason.in_(language), []).append(row.row)
-    for words, rows in rows_by_reason.items():
-        yield f"  {', '.join(rows)}: {words}"
-    if result.once:
+    rule_counts = Counter(row.rule for row in result.rows)
+    yield say("drafting.rules", language, *(rule_counts[state] for state in RuleState))
+
+    yield from _open_row_lines(result, language)
+    if result.once:  # these rows take their points once, since nothing in them says "each"
         yield say("drafting.once", language, ", ".join(result.once))
     for warning in result.diagnostics:
-        if warning.code not in (OPEN_ROW, TOTAL_DIFFERS):  # these were said above
+        if warning.code not in (OPEN_ROW, TOTAL_DIFFERS):  # these have lines of their own
             yield f"{warning.code}: {warning.message(language)}; {warning.help(language)}."
+
+
+def _open_row_lines(result: Draft, language: Language) -> Iterator[str]:
+    """Yield how many rows are open, and then each question with the rows that raise it."""
+    open_rows = [row for row in result.rows if row.questions]
+    if open_rows:
+        yield say("drafting.open_rows", language, len(open_rows))
+    rows_by_question: dict[str, list[str]] = {}
+    for row in open_rows:
+        for question in row.questions:
+            rows_by_question.setdefault(question.in_(language), []).append(row.row)
+    for question_text, rows in rows_by_question.items():
+        yield f"  {', '.join(rows)}: {question_text}"

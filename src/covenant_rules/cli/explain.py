@@ -1,4 +1,8 @@
-"""`covenant-rules explain`: the account of one unit, every point of it."""
+"""`covenant-rules explain`: the account of one unit, which explains each of its points.
+
+*Advice* may follow it: how to gain a point, how to reach a *goal* (a rank, a total or a class), and where points
+were lost.
+"""
 
 from __future__ import annotations
 
@@ -8,9 +12,9 @@ from typing import Annotated, Any, Literal
 from cyclopts import Parameter, validators
 
 from covenant_rules.account.awaited import awaited_data_notes
-from covenant_rules.analysis.gains import compute_gains as find_gains
+from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.analysis.goals import Goal, seek_goal
-from covenant_rules.analysis.reasons import find_loss_reasons as find_reasons
+from covenant_rules.analysis.reasons import find_loss_reasons
 from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import (
@@ -44,6 +48,12 @@ from covenant_rules.text.language import Language, word
 
 WORD = ".docx"
 PAGE = ".html"
+
+UNKNOWN_CRITERION = "E515"
+UNSUPPORTED_FILE_TYPE = "E561"
+NOTES_DO_NOT_APPLY = "E574"
+UNKNOWN_CLASS = "E870"
+NO_AWARDS = "E895"
 
 
 def explain_command(  # noqa: PLR0913  (one argument is one option of the command line)
@@ -97,61 +107,80 @@ def explain_command(  # noqa: PLR0913  (one argument is one option of the comman
         text or markdown for people, json for programs; html is a page of its own, with all advice.
     """
     language = language_of(lang)
-    _check_notes(notes=notes, is_paper=out is not None or format == "html")
-    with opened(
-        Files.of(path, reports=reports), language=language, doubts=format == "html"
-    ) as bloc:
+    is_page = format == "html"
+    if notes and (is_page or out is not None):
+        raise ReportError(diagnostic(NOTES_DO_NOT_APPLY))
+    with opened(Files.of(path, reports=reports), language=language, with_advice=is_page) as bloc:
         standings = score(bloc, stage=stage)
     unit = _known_unit(standings, unit)
-    _check_node(bloc, criterion)
+    _check_criterion(bloc, criterion)
     if out is not None:
         _write_file(out, standings, unit, document_language(lang), path, templates)
         return CLEAN
-    result, goals = standings[unit], list[Goal]()
-    place = result.position.rank
-    if gains and format != "html" and place is not None and place > 1:
-        goals.append(Goal(rank=place - 1))
-    if goal_rank is not None:
-        goals.append(Goal(rank=goal_rank))
-    if goal_total is not None:
-        goals.append(Goal(total=number_from_text(goal_total)))
-    if goal_class is not None:
-        goals.append(Goal(class_id=_class(bloc, goal_class)))
-    sought = [seek_goal(standings, unit, goal) for goal in dict.fromkeys(goals)]
-    if format == "html":
+
+    result = standings[unit]
+    rank = result.position.rank
+    goals = _requested_goals(bloc, goal_rank, goal_total, goal_class)
+    if gains and not is_page and rank is not None and rank > 1:
+        goals.insert(0, Goal(rank=rank - 1))  # `--gains` also shows the way to the next rank
+    plans = [seek_goal(standings, unit, goal) for goal in dict.fromkeys(goals)]
+    if is_page:
         from covenant_rules.output.html.page import Scope, render_page  # noqa: PLC0415  (an extra)
 
-        write(render_page(standings, language, Scope(unit, criterion, sought)).decode())
+        write(render_page(standings, language, Scope(unit, criterion, plans)).decode())
         return CLEAN
+
+    # The advice is collected in both forms: as sections of text, and as data for JSON.
     sections = []
     ledger = result.ledger
     data: dict[str, Any] = ledger.to_dict(notes=notes)
     if gains:
-        found = find_gains(bloc, result.card)
-        sections.append(gains_section(found, result.card))
-        data["gains"] = gains_data(found)
-    if sought:
-        sections += (goal_section(goal, bloc, result.card) for goal in sought)
-        data["goal"] = [goal_data(one) for one in sought]
+        possible_gains = compute_gains(bloc, result.card)
+        sections.append(gains_section(possible_gains, result.card))
+        data["gains"] = gains_data(possible_gains)
+    if plans:
+        sections += (goal_section(plan, bloc, result.card) for plan in plans)
+        data["goal"] = [goal_data(plan) for plan in plans]
     if reasons:
-        cards = {one.card.unit: one.card for one in standings}
-        lost = find_reasons([*cards.values()], unit)
-        sections += reasons_sections(lost, cards)
-        data["reasons"] = reasons_data(lost)
+        cards = {other.card.unit: other.card for other in standings}
+        losses = find_loss_reasons([*cards.values()], unit)
+        sections += reasons_sections(losses, cards)
+        data["reasons"] = reasons_data(losses)
+
     if format == "json":
         write(json_document(data))
     else:
-        account = ledger.text if format == "text" else ledger.markdown
-        told = account(language, criterion, arithmetic=arithmetic, notes=notes)
-        remarks = [word("sentences.arithmetic")] if arithmetic else []
-        remarks += [
-            *ties_by_unit(standings).get(unit, ()),
-            *awaited_data_notes(bloc, [result.card]),
-        ]
-        told += "".join(f"{remark.in_(language)}\n" for remark in remarks)
-        told += render_sections(sections, format, language)
-        write(fitted(told) if format == "text" else told)
+        render_account = ledger.text if format == "text" else ledger.markdown
+        text = render_account(language, criterion, arithmetic=arithmetic, notes=notes)
+        text += _closing_remarks(bloc, standings, unit, language, arithmetic=arithmetic)
+        text += render_sections(sections, format, language)
+        write(fitted(text) if format == "text" else text)
     return CLEAN
+
+
+def _requested_goals(
+    bloc: Bloc, rank: int | None, total: str | None, class_id: str | None
+) -> list[Goal]:
+    """Return a goal for each of the options `--goal-rank`, `--goal-total` and `--goal-class` that is given."""
+    goals = []
+    if rank is not None:
+        goals.append(Goal(rank=rank))
+    if total is not None:
+        goals.append(Goal(total=number_from_text(total)))
+    if class_id is not None:
+        _check_class(bloc, class_id)
+        goals.append(Goal(class_id=class_id))
+    return goals
+
+
+def _closing_remarks(
+    bloc: Bloc, standings: Standings, unit: str, language: Language, *, arithmetic: bool
+) -> str:
+    """Return the lines below an account: on its arithmetic, on the unit's ties, and on data that is still awaited."""
+    remarks = [word("sentences.arithmetic")] if arithmetic else []
+    remarks += ties_by_unit(standings).get(unit, ())
+    remarks += awaited_data_notes(bloc, [standings[unit].card])
+    return "".join(f"{remark.in_(language)}\n" for remark in remarks)
 
 
 def _known_unit(standings: Standings, name: str) -> str:
@@ -163,18 +192,14 @@ def _known_unit(standings: Standings, name: str) -> str:
     return unit
 
 
-def _check_notes(*, notes: bool, is_paper: bool) -> None:
-    """Refuse to leave out the notes that were asked for (E574)."""
-    if notes and is_paper:
-        raise ReportError(diagnostic("E574"))
-
-
-def _check_node(bloc: Bloc, name: str | None) -> None:
-    """Refuse the id of a content or criterion that the covenant does not have (E515)."""
+def _check_criterion(bloc: Bloc, name: str | None) -> None:
+    """Refuse the id of a content or criterion that the covenant does not have."""
     nodes = bloc.covenant.nodes
     if name is not None and name not in nodes and not criteria_of(bloc.covenant, name):
-        near = did_you_mean(name, nodes)
-        raise ReportError(diagnostic("E515", node=name, nodes=", ".join(nodes), suggestion=near))
+        suggestion = did_you_mean(name, nodes)
+        raise ReportError(
+            diagnostic(UNKNOWN_CRITERION, node=name, nodes=", ".join(nodes), suggestion=suggestion)
+        )
 
 
 def _write_file(
@@ -185,8 +210,11 @@ def _write_file(
     folder: Path,
     templates: Path | None,
 ) -> None:
+    """Write the account of *unit* as a page, or as a Word document with the heading of the office in *folder*."""
     if out.suffix.lower() not in (WORD, PAGE):
-        raise ReportError(diagnostic("E561", file=out, kinds=f"{WORD}, {PAGE}", suggestion=WORD))
+        raise ReportError(
+            diagnostic(UNSUPPORTED_FILE_TYPE, file=out, kinds=f"{WORD}, {PAGE}", suggestion=WORD)
+        )
     check_writable(out)
     if out.suffix.lower() == PAGE:
         from covenant_rules.output.html.page import Scope, render_page  # noqa: PLC0415
@@ -204,13 +232,18 @@ def _write_file(
     write(f"{out}\n")
 
 
-def _class(bloc: Bloc, name: str) -> str:
-    """Return *name*, which must be the id of a class of the policy (else E895 or E870)."""
+def _check_class(bloc: Bloc, name: str) -> None:
+    """Refuse *name* unless it is the id of one of the bloc's classes."""
     if bloc.awards is None:
-        raise ReportError(diagnostic("E895"))
-    known = [one.id for one in bloc.awards.classes]
+        raise ReportError(diagnostic(NO_AWARDS))
+    known = [rule.id for rule in bloc.awards.classes]
     if name not in known:
-        names, near = ", ".join(known) or "—", did_you_mean(name, known)
-        what = word("files.what_class")
-        raise ReportError(diagnostic("E870", what=what, name=name, names=names, suggestion=near))
-    return name
+        raise ReportError(
+            diagnostic(
+                UNKNOWN_CLASS,
+                what=word("files.what_class"),
+                name=name,
+                names=", ".join(known) or "—",
+                suggestion=did_you_mean(name, known),
+            )
+        )

@@ -21,7 +21,12 @@ MAX_NAMED = 5
 
 @define
 class Summary:
-    """Counts folders as they pass; *stage* is the one that was asked for."""
+    """Counts the scored folders as they pass, for the closing lines.
+
+    Attributes:
+        stage: the one that the command line asks for, if any.
+        waiting, warned, faulty: the folders that still wait for reports, that have warnings, and that have errors.
+    """
 
     language: Language
     stage: str | None
@@ -32,7 +37,7 @@ class Summary:
     faulty: list[str] = Factory(list)
 
     def follow(self, folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
-        """Yield *folders*, and write to stderr those diagnostics of each that can affect results."""
+        """Yield *folders*; count each, and write to stderr those of its diagnostics that can affect results."""
         for scored in folders:
             problems = [problem for problem in scored.diagnostics if problem.affects_results]
             if problems:
@@ -54,11 +59,12 @@ class Summary:
         lines = [say("folders.scored", self.language, self.folders, self.units)]
         groups = {"waiting": self.waiting, "warned": self.warned, "faulty": self.faulty}
         for key, names in groups.items():
-            count = f"{len(names)} ({_first_names(names)})" if names else "0"
+            count = f"{len(names)} ({_abbreviated(names)})" if names else "0"
             lines.append(say(f"folders.{key}", self.language, count))
         sys.stderr.write(without_control_characters("\n".join(lines) + "\n"))
 
     def _is_waiting(self, scored: ScoredFolder) -> bool:
+        """Say whether a folder waits for reports: it has no units yet, only its mid-year review, or missing figures."""
         if not scored.rows:
             return not scored.errors and any(
                 problem.code == NO_UNITS for problem in scored.diagnostics
@@ -74,23 +80,23 @@ def leader_lines(folders: Iterable[ScoredFolder], language: Language) -> Iterato
         blocs = defaultdict[str | None, list[FolderRow]](list)
         for row in scored.rows:
             blocs[row.bloc].append(row)
-        for bloc, rows in blocs.items():
+        for bloc, rows in blocs.items():  # a folder may hold several named blocs
             name = f"{scored.folder}, {bloc}" if bloc else scored.folder
-            marks = [stage_name(rows[0].stage).in_(language)]
-            if rows[0].themed:
-                marks.append(say("folders.column_themed", language).lower())
-            leaders = [_leader(row, language) for row in rows if row.rank == 1]
-            first = _first_names(leaders) or say("folders.no_leader", language)
-            yield f"{name} ({', '.join(marks)}): {first}\n"
+            remarks = [stage_name(rows[0].stage).in_(language)]
+            if rows[0].themed:  # a campaign on one theme, and not the bloc's regular year
+                remarks.append(say("folders.column_themed", language).lower())
+            leaders = [_name_and_total(row, language) for row in rows if row.rank == 1]
+            first_place = _abbreviated(leaders) or say("folders.no_leader", language)
+            yield f"{name} ({', '.join(remarks)}): {first_place}\n"
 
 
-def _leader(row: FolderRow, language: Language) -> str:
+def _name_and_total(row: FolderRow, language: Language) -> str:
     if row.total is None:
         return row.title
-    decimals = -int(row.total.as_tuple().exponent)
+    decimals = -int(row.total.as_tuple().exponent)  # as many as the `Decimal` has: 2 for 99.50
     return f"{row.title}, {number_text(Fraction(row.total), language, decimals)}"
 
 
-def _first_names(names: Sequence[str]) -> str:
+def _abbreviated(names: Sequence[str]) -> str:
     more = "; …" if len(names) > MAX_NAMED else ""
     return "; ".join(names[:MAX_NAMED]) + more

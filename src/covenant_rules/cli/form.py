@@ -1,10 +1,11 @@
-"""`covenant-rules form`: the workbooks that units fill in."""
+"""`covenant-rules form`: writes the Excel forms that units fill in, blank or *prefilled* with an earlier stage."""
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from pathlib import Path
 
-from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
+from covenant_rules.cli.blocs import installed_rules, scorable_bloc, show_warnings
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiled.bloc import Bloc, resolve_title_to_id
@@ -33,7 +34,8 @@ from covenant_rules.text.stages import (
     stage_key,
 )
 
-KIND = ".xlsx"
+SUFFIX = ".xlsx"
+UNSUPPORTED_FILE_TYPE = "E561"
 NO_UNITS = "W573"
 WOULD_NOT_COUNT = "W542"
 
@@ -65,56 +67,68 @@ def form_command(
     prefill
         Fill in what was reported at this stage, such as self for an appraisal.
     """
+    language = language_of(lang)
     files = Files.of(path, registrations=registrations)
     if prefill is None:
-        bloc = ready(_for_blank_forms(files), language_of(lang))
+        bloc = scorable_bloc(_load_for_blank_forms(files), language)
     else:
-        bloc = _for_prefill(files, prefill, language_of(lang))
-    known = Vocabulary.of(bloc).reporters
-    if not known:
-        show_warnings([diagnostic(NO_UNITS, file=path)], language_of(lang))
+        bloc = _load_for_prefill(files, prefill, language)
+    reporting_units = Vocabulary.of(bloc).reporters
+    if not reporting_units:
+        show_warnings([diagnostic(NO_UNITS, file=path)], language)
     if unit is not None:
-        unit = require_reporting_unit(
-            bloc, resolve_title_to_id(unit, Vocabulary.of(bloc).unit_titles)
+        unit_id = resolve_title_to_id(unit, Vocabulary.of(bloc).unit_titles)
+        unit = require_reporting_unit(bloc, unit_id)
+    _warn_if_overruled(bloc, files, stage, language)
+
+    if out.suffix.lower() == SUFFIX:
+        unit_of_file = {out: unit}  # None stands for all units in one workbook
+    elif out.suffix[1:].isalpha() and not out.is_dir():  # it looks like a file of another type
+        raise ReportError(
+            diagnostic(UNSUPPORTED_FILE_TYPE, file=out, kinds=SUFFIX, suggestion=SUFFIX)
         )
-    reported = bloc
-    if not bloc.reports and stage_key(stage) not in (HALF_YEAR, SELF, FINAL):
-        reported = (
-            inspect_files(files, installed_rules()).bloc or bloc
-        )  # an appraisal on blank forms
-    if deciding := _overruling_stage(reported, stage):
-        warning = diagnostic(WOULD_NOT_COUNT, stage=stage, deciding=deciding)
-        show_warnings([warning], language_of(lang))
-    if out.suffix.lower() == KIND:
-        wanted = {out: unit}
-    elif out.suffix[1:].isalpha() and not out.is_dir():
-        raise ReportError(diagnostic("E561", file=out, kinds=KIND, suggestion=KIND))
     else:
         make_folder(out)
-        stems = file_stems(known)
-        old_forms = (stored_form(out / f"{stem}{KIND}") for stem in stems.values())
-        stages = (old_form.stage for old_form in old_forms if old_form.has_entries)
-        is_shared = any(other and stage_key(other) != stage_key(stage) for other in stages)
-        ending = f"-{stage_in_file_name(stage)}{KIND}" if is_shared else KIND
-        wanted = {
-            out / f"{stems[unit_id]}{ending}": unit_id
-            for unit_id in known
-            if unit in (None, unit_id)
-        }
+        unit_of_file = _files_in_folder(out, reporting_units, unit, stage)
     from covenant_rules.office.xlsx.form import build_forms  # noqa: PLC0415  (Excel is heavy)
 
-    workbooks = build_forms(bloc, wanted.values(), stage, document_language(lang), prefill)
+    workbooks = build_forms(bloc, unit_of_file.values(), stage, document_language(lang), prefill)
     advice = None if prefill is None else word("commands.after_prefill").filled(prefill)
-    with backing_up(language_of(lang), FORMS_MOVED_ASIDE, advice) as backups:
-        for file, data in zip(track_progress(wanted, "writing"), workbooks, strict=True):
+    with backing_up(language, FORMS_MOVED_ASIDE, advice) as backups:
+        for file, data in zip(track_progress(unit_of_file, "writing"), workbooks, strict=True):
             write_over_form(file, data, backups)
             write(f"{file}\n")
     return CLEAN
 
 
+def _files_in_folder(
+    folder: Path, units: Collection[str], only_unit: str | None, stage: str
+) -> dict[Path, str | None]:
+    """Return the form to write in *folder* for each of *units*, or for the *only_unit*, with that unit's id.
+
+    If filled forms of another stage lie there, the new names end in their stage, so that those forms stay.
+    """
+    stems = file_stems(units)
+    old_forms = (stored_form(folder / f"{stem}{SUFFIX}") for stem in stems.values())
+    filled_stages = (old_form.stage for old_form in old_forms if old_form.has_entries)
+    has_other_stage = any(other and stage_key(other) != stage_key(stage) for other in filled_stages)
+    ending = f"-{stage_in_file_name(stage)}{SUFFIX}" if has_other_stage else SUFFIX
+    return {folder / f"{stems[unit]}{ending}": unit for unit in units if only_unit in (None, unit)}
+
+
+def _warn_if_overruled(bloc: Bloc, files: Files, stage: str, language: Language) -> None:
+    """Warn if the figures on forms of *stage* would not count, because a later stage is reported and decides."""
+    is_appraisal = stage_key(stage) not in (HALF_YEAR, SELF, FINAL)
+    if is_appraisal and not bloc.reports:
+        # Blank forms are made without the reports, which are needed here for their stages.
+        bloc = inspect_files(files, installed_rules()).bloc or bloc
+    if deciding := _overruling_stage(bloc, stage):
+        show_warnings([diagnostic(WOULD_NOT_COUNT, stage=stage, deciding=deciding)], language)
+
+
 def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
     """Return the reported stage that would decide without the figures of *stage*, if there is one."""
-    if is_half_year(stage):  # it has papers of its own
+    if is_half_year(stage):  # the mid-year review has papers of its own
         return None
     stages = list(bloc.stages)
     if find_stage(stage, stages) is None:
@@ -122,33 +136,35 @@ def _overruling_stage(bloc: Bloc, stage: str) -> str | None:
     deciding = deciding_stage(stages, bloc.covenant.corrects)
     if deciding is None:  # every command then asks for the stage
         return None
+    # A stage that corrects others builds on their figures.
     counted = [stage_key(deciding), *corrected_stages(deciding, bloc.covenant.corrects)]
     return None if stage_key(stage) in counted else deciding
 
 
-def _for_prefill(files: Files, stage: str, language: Language) -> Bloc:
-    """Return the year with its reports; if it was edited since the forms went out, with what still fits."""
+def _load_for_prefill(files: Files, stage: str, language: Language) -> Bloc:
+    """Return the year with its reports; if its covenant was edited since the forms went out, with what still fits."""
     loaded = inspect_files(files, installed_rules())
     if not loaded.errors or not isinstance(files.reports, Path):
-        return ready(loaded, language)
-    signed = inspect_files(files.without_reports, installed_rules())
-    if signed.bloc is None or signed.errors:
-        return ready(loaded, language)
-    problems = list(signed.diagnostics)
-    bloc, to_check = with_carried_reports(signed.bloc, files.reports, stage, problems)
-    ready(Loaded(bloc, tuple(problems)), language)
-    # A longer list would be cut short, and no later command can name these answers.
-    for start in range(0, len(to_check), MOST_LINES):
-        show_warnings(to_check[start : start + MOST_LINES], language)
+        return scorable_bloc(loaded, language)
+    without_reports = inspect_files(files.without_reports, installed_rules())
+    if without_reports.bloc is None or without_reports.errors:
+        return scorable_bloc(loaded, language)  # it raises, since not only the reports are wrong
+
+    problems = list(without_reports.diagnostics)
+    bloc, answers_to_check = with_carried_reports(
+        without_reports.bloc, files.reports, stage, problems
+    )
+    scorable_bloc(Loaded(bloc, tuple(problems)), language)  # shows the warnings, or raises
+    # They are shown in portions: a longer list would be cut short, and no later command can name these answers.
+    for start in range(0, len(answers_to_check), MOST_LINES):
+        show_warnings(answers_to_check[start : start + MOST_LINES], language)
     return bloc
 
 
-def _for_blank_forms(files: Files) -> Loaded:
-    """Return the year. Whatever is wrong with its reports does not matter, but they may name its units."""
-    signed = inspect_files(files.without_reports, installed_rules())
-    if signed.bloc is None or signed.bloc.registrations:
-        return signed
-    reported = inspect_files(files, installed_rules())
-    if reported.errors:
-        return signed
-    return reported
+def _load_for_blank_forms(files: Files) -> Loaded:
+    """Return the year without its reports, unless only they name its units and they have no errors."""
+    without_reports = inspect_files(files.without_reports, installed_rules())
+    if without_reports.bloc is None or without_reports.bloc.registrations:
+        return without_reports
+    with_reports = inspect_files(files, installed_rules())
+    return without_reports if with_reports.errors else with_reports

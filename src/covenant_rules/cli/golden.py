@@ -1,4 +1,4 @@
-"""`covenant-rules golden`: cases by which other software tests itself."""
+"""`covenant-rules golden`: writes test cases for other software, each a made-up bloc with its exact results."""
 
 from __future__ import annotations
 
@@ -11,6 +11,8 @@ from covenant_rules.analysis.golden import golden_cases
 from covenant_rules.cli.blocs import opened
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, language_of
+from covenant_rules.compiled.bloc import Bloc
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.files.year_files import Files
 from covenant_rules.output.atomic_write import check_writable, write_atomically
 from covenant_rules.output.data.reports_csv import report_value_text
@@ -31,19 +33,27 @@ def golden_command(path: Folder, *, out: Path, lang: Lang = None) -> int:
     """
     check_writable(out)
     with opened(Files.of(path).without_reports, language=language_of(lang)) as bloc:
-        covenant, cases = bloc.covenant, []
+        covenant = bloc.covenant
+        cases = []
         # A case states all its figures, so none may come from another year.
         unlinked = evolve(bloc, links=evolve(bloc.links, figures={}))
         for case, about in golden_cases(unlinked):
-            evidence: dict[str, dict[str, str]] = {}
-            for report in case.reports:
-                kinds = {k: covenant.measures[k.partition("@")[0]].quantity for k in report.values}
-                evidence[report.unit] = {
-                    k: report_value_text(v, kinds[k]) for k, v in report.values.items()
-                }
+            evidence = _figures_as_text(case, covenant)
             answers = score(case).to_dict()["units"]
             cases.append({"about": to_plain_data(about), "evidence": evidence, "units": answers})
     document = {"covenant": covenant.id, "edition": covenant.edition, "cases": cases}
     write_atomically(out, json_document(document).encode())
     sys.stderr.write(say("commands.written_2", language_of(lang), out) + "\n")
     return CLEAN
+
+
+def _figures_as_text(case: Bloc, covenant: Covenant) -> dict[str, dict[str, str]]:
+    """Return the figures of *case*, by unit and measure, as a file of reports writes them."""
+    figures_by_unit = {}
+    for report in case.reports:
+        figures = {}
+        for key, value in report.values.items():
+            measure = covenant.measures[key.partition("@")[0]]  # a period may follow: `late@h1`
+            figures[key] = report_value_text(value, measure.quantity)
+        figures_by_unit[report.unit] = figures
+    return figures_by_unit

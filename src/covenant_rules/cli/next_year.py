@@ -1,4 +1,8 @@
-"""`covenant-rules next-year`: the folder of next year, started from this one."""
+"""`covenant-rules next-year`: writes the folder of next year, started from this one.
+
+The new year takes results from *sources*, which its `links.yaml` finds by their paths from the new folder `out`.
+The old year (`bloc`, in `folder`) becomes the source `last-year`. A *notice* tells the user what to check.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,8 @@ from covenant_rules.files.links.movements import running_movements
 from covenant_rules.files.links.sources import NO_REPORTS, lacks_reports
 from covenant_rules.files.links.structuring import LAST_YEAR
 from covenant_rules.files.next_office import elects_other_officers, without_signers
-from covenant_rules.files.next_year import next_path, next_year
+from covenant_rules.files.next_values import next_path
+from covenant_rules.files.next_year import next_year
 from covenant_rules.files.office import find_office_file
 from covenant_rules.files.year_files import LINKS, WORKBOOK, Files, is_workbook
 from covenant_rules.model.links import Links
@@ -61,48 +66,80 @@ def next_year_command(
     sources = parts["links"]["sources"] if parts["links"] else {}
     if LAST_YEAR in sources:
         sources[LAST_YEAR]["path"] = _path_from(out, folder)
-        # Where the stage is in doubt, ask now: the new folder would not load.
-        chosen = choose_stage(bloc, stage or bloc.deciding_stage)
-        if stage or chosen in corrections_of_final(bloc.stages, bloc.covenant.corrects):
-            sources[LAST_YEAR]["stage"] = chosen
+        _set_stage(sources[LAST_YEAR], bloc, stage)
     notices = [*review_lines(bloc, parts, language), say("links.next_steps", language)]
-    file = WORKBOOK if is_workbook(files.covenant) else LINKS
-    notices += _give_paths(sources, bloc, folder, out, file, language)
+    as_workbook = is_workbook(files.covenant)
+    links_file = WORKBOOK if as_workbook else LINKS
+    notices += _set_other_paths(sources, bloc, folder, out, links_file, language)
 
-    documents = {f"{name}.yaml": values for name, values in parts.items() if values is not None}
-    if is_workbook(files.covenant):
-        from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
-
-        contents = {WORKBOOK: bloc_workbook(documents, installed_rules(), document_language(lang))}
-    else:
-        contents = {
-            name: to_yaml_text(values, limit=MAX_UNIT_VALUES).encode()
-            for name, values in documents.items()
-        }
+    contents = _file_contents(parts, lang, as_workbook=as_workbook)
     if office := find_office_file(folder):
-        contents[office.name] = read_data(office, str(office))
-        if offices(bloc) and elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
-            emptied = without_signers(contents[office.name])
-            notices.append(say("links.other_officers", language, office.name))
-            if emptied != contents[office.name]:
-                notices.append(say("links.signers_emptied", language))
-            contents[office.name] = emptied
+        contents[office.name], office_notices = _next_office(office, bloc, stage, language)
+        notices += office_notices
     make_folder(out)
     for name, content in contents.items():
         write_atomically(out / name, content)
         write(f"{out / name}\n")
     for notice in notices:
         write(fitted(notice + "\n"))
-    warnings += _warnings(bloc, is_linked=LAST_YEAR in sources)
+    warnings += _warnings_of_old_year(bloc, is_linked=LAST_YEAR in sources)
     if warnings:
         show(warnings, language)
     return CLEAN
 
 
-def _give_paths(
-    sources: dict[str, Any], bloc: Bloc, folder: Path, out: Path, file: str, language: Language
+def _set_stage(last_year: dict[str, Any], bloc: Bloc, requested: str | None) -> None:
+    """Write a `stage` into the source *last_year* if one is *requested*, or if a correction of `final` decided."""
+    # This raises where the stage is unclear, which is better now than when the new folder does not load.
+    chosen = choose_stage(bloc, requested or bloc.deciding_stage)
+    if requested or chosen in corrections_of_final(bloc.stages, bloc.covenant.corrects):
+        last_year["stage"] = chosen
+
+
+def _file_contents(
+    parts: dict[str, Any], lang: Language | None, *, as_workbook: bool
+) -> dict[str, bytes]:
+    """Return the new year's files by name: one workbook, or a YAML file for each of its *parts*."""
+    documents = {f"{name}.yaml": values for name, values in parts.items() if values is not None}
+    if as_workbook:
+        from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
+
+        return {WORKBOOK: bloc_workbook(documents, installed_rules(), document_language(lang))}
+    return {
+        name: to_yaml_text(values, limit=MAX_UNIT_VALUES).encode()
+        for name, values in documents.items()
+    }
+
+
+def _next_office(
+    office: Path, bloc: Bloc, stage: str | None, language: Language
+) -> tuple[bytes, list[str]]:
+    """Return next year's `office.yaml` and notices on it; its signers are emptied if others were elected."""
+    content = read_data(office, str(office))
+    if not offices(bloc):  # the bloc elects nobody
+        return content, []
+    if not elects_other_officers(score(bloc, stage=stage or bloc.deciding_stage)):
+        return content, []
+    emptied = without_signers(content)
+    notices = [say("links.other_officers", language, office.name)]
+    if emptied != content:
+        notices.append(say("links.signers_emptied", language))
+    return emptied, notices
+
+
+def _set_other_paths(
+    sources: dict[str, Any],
+    bloc: Bloc,
+    folder: Path,
+    out: Path,
+    links_file: str,
+    language: Language,
 ) -> list[str]:
-    """Give the new year's other *sources* their paths from *out*, and return a notice for each."""
+    """Write paths into the *sources* other than last year, and return a notice for each.
+
+    A campaign that is still running keeps its folder. Any other source gets its old path with the next year in it;
+    if that path names no year, the user is asked to fill it in.
+    """
     notices = []
     for name in sorted(running_movements(bloc) & sources.keys()):
         sources[name]["path"] = _same_path(bloc, name, folder, out)
@@ -115,11 +152,12 @@ def _give_paths(
             notice = "links.moved_path" if exists else "links.awaited_path"
             notices.append(say(notice, language, name, moved))
         else:
-            notices.append(say("links.needs_path", language, file, name))
+            notices.append(say("links.needs_path", language, links_file, name))
     return notices
 
 
-def _warnings(bloc: Bloc, *, is_linked: bool) -> Iterator[Diagnostic]:
+def _warnings_of_old_year(bloc: Bloc, *, is_linked: bool) -> Iterator[Diagnostic]:
+    """Warn of what the old year cannot pass on: results without reports, and awards without a first day."""
     if is_linked and lacks_reports(bloc):
         yield diagnostic(NO_REPORTS, source=LAST_YEAR)
     if bloc.awards is not None and bloc.covenant.year.first is None:
@@ -133,13 +171,14 @@ def _same_path(bloc: Bloc, source: str, folder: Path, out: Path) -> str:
 
 
 def _moved_path(bloc: Bloc, source: str, folder: Path, out: Path) -> str | None:
-    """Return the path of a source a year on, where the folders are named by their years."""
+    """Return the path from *out* to a source a year on, such as `../cum-1/2018`; None if its path names no year."""
     old = _same_path(bloc, source, folder, out)
     new = next_path(old, bloc)
     return None if new == old else _path_from(out, out / new)
 
 
 def _path_from(start: Path, target: Path) -> str:
+    """Return the path from the folder *start* to *target*, with forward slashes; relative if it can be."""
     try:
         return Path(os.path.relpath(target.resolve(), start.resolve())).as_posix()
     except ValueError:  # on another drive of Windows

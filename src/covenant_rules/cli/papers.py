@@ -1,19 +1,23 @@
-"""`covenant-rules papers` and `templates`: the papers of a year, and the Word files that they come from."""
+"""`covenant-rules papers` and `templates`: the papers of a year, and the Word files that they come from.
+
+Several folders give the papers of a province. Among them may be *movements*: campaigns on one theme, whose
+covenants say `themed` and have dates and stages of their own. A bloc's *deciding* stage is the one that counts.
+"""
 
 from __future__ import annotations
 
 import gc
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import cycle
 from pathlib import Path
 from typing import Annotated
 
-from attrs import evolve
+from attrs import evolve, frozen
 from cyclopts import Parameter
 
-from covenant_rules.cli.blocs import installed_rules, ready
+from covenant_rules.cli.blocs import installed_rules, scorable_bloc
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, show, write
 from covenant_rules.compiled.bloc import Bloc
@@ -92,62 +96,38 @@ def papers_command(  # noqa: PLR0913  (each is an option of the command)
     # The command shows the warnings itself, in its own language.
     logging.getLogger(paper_writers.__module__).addHandler(logging.NullHandler())
 
-    def loaded(folder: Path, other_reports: Path | None = None) -> Bloc:
-        files = Files.of(folder, reports=other_reports)
-        snapshot = FileHashes.of(files)
-        bloc = ready(inspect_files(files, installed_rules(), doubts=False), language_of(lang))
-        snapshot.check()
-        return bloc
-
-    def scored(folder: Path, bloc: Bloc, wanted: str | None, beside: list[Bloc]) -> Standings:
-        part = period
-        if others and bloc.covenant.themed:
-            part = None
-            wanted = _stage_of_movement(bloc, wanted, beside)
-        standings = score(bloc, stage=_stage_of(bloc, wanted, folder), period=part)
-        if not only.startswith("giao"):  # the covenant holds no results
-            _warn_of_gaps(standings, folder, language_of(lang))
-        return standings
-
-    blocs = [loaded(path, reports), *map(loaded, others)]
+    language = language_of(lang)
+    is_province = bool(others)
+    # The signed covenant (giao ước) holds no results, so missing figures do not matter to it.
+    needs_results = not only.startswith("giao")
+    scorer = _Scorer(language, period, is_province, needs_results)
+    folders = (path, *others)
+    blocs = [_load(path, language, reports), *(_load(folder, language) for folder in others)]
     years = [
-        scored(folder, bloc, stage, blocs)
-        for folder, bloc in zip((path, *others), blocs, strict=True)
+        scorer.standings(folder, bloc, stage, blocs)
+        for folder, bloc in zip(folders, blocs, strict=True)
     ]
-    earlier = []
-    for folder, year in zip(previous, _compared_years(years, len(previous)), strict=False):
-        last_year = loaded(folder)
-        earlier.append(scored(folder, last_year, _stage_before(last_year, year.stage), []))
-    compared: Standings | list[Standings] | None = earlier or None
-    if len(earlier) == 1:
-        compared = earlier[0]
+    previous_years = scorer.previous_years(previous, years)
+
     labels = []
-    if others:
-        for folder, year in zip((path, *others), years, strict=True):
-            labels.append(_label(folder, year.bloc, document_language(lang)))
+    if is_province:
+        for folder, year in zip(folders, years, strict=True):
+            labels.append(_bloc_label(folder, year.bloc, document_language(lang)))
+    elif not office:  # a bloc's office.yaml serves only its own papers
+        office = find_office_file(path)
     notices = Notices()
-    files = paper_writers(
-        years if others else years[0],
+    writers = paper_writers(
+        years if is_province else years[0],
         labels=labels,
         notices=notices,
-        office=office if office or others else find_office_file(path),
-        previous=compared,
+        office=office,
+        previous=previous_years,
         templates=templates,
         language=document_language(lang),
     )
-    names = [name for name in files if name.startswith(only)]
-    if not names:
-        raise ReportError(unknown_name_diagnostic(UNKNOWN_PAPER, None, name=only, names=files))
-    make_folder(out)
-    # A refusal comes before the first new file.
-    names.sort(key=lambda name: not (out / name).exists())
-    with backing_up(language_of(lang)) as backups:
-        for name in track_progress(names, "writing"):
-            _write(out / name, files[name](), backups, replace=replace)
-            # A document is full of cycles, and commands seldom collect. Only new objects are visited.
-            gc.collect(0)
+    _write_papers(writers, out, only, language, replace=replace)
     if warnings := notices.take():
-        show(warnings, language_of(lang))
+        show(warnings, language)
     return CLEAN
 
 
@@ -169,18 +149,67 @@ def templates_command(*, out: Path, replace: bool = False, lang: Lang = None) ->
     with backing_up(language_of(lang)) as backups:
         for name in template_builder.TEMPLATES:
             template = template_builder.default_template(name, document_language(lang))
-            _write(out / f"{name}.docx", template, backups, replace=replace)
+            _write_unless_different(out / f"{name}.docx", template, backups, replace=replace)
     return CLEAN
 
 
+def _load(folder: Path, language: Language, reports: Path | None = None) -> Bloc:
+    """Load the bloc-year in *folder*, with these *reports* if given, and show its warnings."""
+    files = Files.of(folder, reports=reports)
+    hashes = FileHashes.of(files)
+    bloc = scorable_bloc(inspect_files(files, installed_rules(), doubts=False), language)
+    hashes.check()
+    return bloc
+
+
+@frozen
+class _Scorer:
+    """Scores the bloc-years of one command; with *needs_results* it also warns of missing figures."""
+
+    language: Language
+    period: str | None
+    is_province: bool
+    needs_results: bool
+
+    def standings(
+        self, folder: Path, bloc: Bloc, stage: str | None, blocs: list[Bloc]
+    ) -> Standings:
+        """Score *bloc* at *stage*, or else at its deciding one; *blocs* are all those in the same papers."""
+        period = self.period
+        if self.is_province and bloc.covenant.themed:  # a movement has a calendar of its own
+            period = None
+            stage = _stage_of_movement(bloc, stage, blocs)
+        standings = score(bloc, stage=_stage_of(bloc, stage, folder), period=period)
+        if self.needs_results:
+            _warn_of_gaps(standings, folder, self.language)
+        return standings
+
+    def previous_years(
+        self, folders: Sequence[Path], years: list[Standings]
+    ) -> Standings | list[Standings] | None:
+        """Score the earlier years in *folders*, to compare with *years*: None, one alone, or a list of several."""
+        scored = []
+        for folder, year in zip(folders, _compared_years(years, len(folders)), strict=False):
+            last_year = _load(folder, self.language)
+            scored.append(
+                self.standings(folder, last_year, _stage_before(last_year, year.stage), [])
+            )
+        if len(scored) == 1:
+            return scored[0]
+        return scored or None
+
+
 def _compared_years(years: list[Standings], count: int) -> Iterator[Standings]:
-    """Return the year that follows each of *count* earlier ones; a movement needs none."""
+    """Return, in order, those of *years* with which *count* earlier years are compared.
+
+    Unless every year has an earlier one, the movements are taken to have none.
+    """
     if count != len(years):
         years = [year for year in years if not year.covenant.themed] or years
-    return cycle(years)  # a province has one for each of its blocs
+    return cycle(years)  # one folder of a province has an earlier year for each of its blocs
 
 
-def _label(folder: Path, bloc: Bloc, language: Language) -> str:
+def _bloc_label(folder: Path, bloc: Bloc, language: Language) -> str:
     """Return the name of the office in *folder*, or else the folder as it was typed."""
     with suppress(SpecError):  # a fault there stops the bloc's own papers, and not the province's
         name = read_office(find_office_file(folder), bloc).name
@@ -199,17 +228,21 @@ def _stage_of(bloc: Bloc, wanted: str | None, folder: Path) -> str:
 
 
 def _stage_of_movement(movement: Bloc, wanted: str | None, blocs: list[Bloc]) -> str | None:
-    """Return the stage of a movement in the papers of *blocs*; None stands for its latest one."""
+    """Return the stage of a movement in papers of *blocs* at the *wanted* stage; None stands for its deciding one."""
     if wanted is None or find_stage(wanted, movement.stages) is None:
         return None  # it has its own calendar, and may be over at mid-year
     year = next((bloc.covenant for bloc in blocs if not bloc.covenant.themed), None)
+    # The stages of a movement that began earlier are not those of this year, whatever their names.
     if year is not None and began_before(movement.covenant, year):
         return movement.deciding_stage or wanted
     return wanted
 
 
 def _stage_before(last_year: Bloc, stage: str) -> str:
-    """Return the stage of *last_year* with which this year's *stage* is compared."""
+    """Return the stage of *last_year* to compare with this year's *stage*.
+
+    A year's end is compared with whichever stage decided last year; otherwise both have the same stage.
+    """
     deciding = last_year.deciding_stage
     if deciding is None or is_half_year(deciding) or is_half_year(stage):
         return stage
@@ -217,7 +250,8 @@ def _stage_before(last_year: Bloc, stage: str) -> str:
 
 
 def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> None:
-    # Help does not wait for the wording.
+    """Warn if a year has no reports at all, or units whose results still wait for figures."""
+    # Imported here, so that `--help` does not wait for them.
     from covenant_rules.output.wording.half_year import quoted_titles, year_end_criteria  # noqa: PLC0415
     from covenant_rules.output.wording.tables import standings_by_bloc  # noqa: PLC0415
 
@@ -226,7 +260,7 @@ def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> Non
         return
     pending = 0
     for name, bloc in standings_by_bloc(standings).items():
-        # A review of progress needs no more figures, but a column may have been forgotten.
+        # A mid-year review leaves some criteria to the year's end. They are named, in case one was forgotten.
         if criteria := year_end_criteria(bloc):
             line = say("overview.review_only", language, name or folder, quoted_titles(criteria))
             sys.stderr.write(without_control_characters(line) + "\n")
@@ -236,8 +270,30 @@ def _warn_of_gaps(standings: Standings, folder: Path, language: Language) -> Non
         show([diagnostic(MISSING_FIGURES, folder=folder, count=pending)], language)
 
 
-def _write(path: Path, data: bytes, backups: Backups, *, replace: bool) -> None:
-    """Write a file, unless that would lose what somebody typed into its blanks."""
+def _write_papers(
+    writers: Mapping[str, Callable[[], bytes]],
+    out: Path,
+    prefix: str,
+    language: Language,
+    *,
+    replace: bool,
+) -> None:
+    """Write into the folder *out* the papers whose file names begin with *prefix*."""
+    names = [name for name in writers if name.startswith(prefix)]
+    if not names:
+        raise ReportError(unknown_name_diagnostic(UNKNOWN_PAPER, None, name=prefix, names=writers))
+    make_folder(out)
+    # Existing files come first, so that a refusal to replace one comes before any new file.
+    names.sort(key=lambda name: not (out / name).exists())
+    with backing_up(language) as backups:
+        for name in track_progress(names, "writing"):
+            _write_unless_different(out / name, writers[name](), backups, replace=replace)
+            # A document is full of reference cycles, and commands seldom collect. Only new objects are visited.
+            gc.collect(0)
+
+
+def _write_unless_different(path: Path, data: bytes, backups: Backups, *, replace: bool) -> None:
+    """Write a file. Without *replace*, refuse if a different one is there, into which somebody may have typed."""
     if not replace and path.is_file() and path.read_bytes() != data:
         raise ReportError(diagnostic(WOULD_REPLACE, file=path))
     write_document(path, data, backups)

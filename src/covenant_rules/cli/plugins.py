@@ -1,4 +1,9 @@
-"""`covenant-rules plugins`: what is installed, what it supplies, whether it keeps the laws; and a new one."""
+"""`covenant-rules plugins`: lists, shows, checks and diagnoses the installed sectors, and creates a new one.
+
+A plugin's `proved` is the outcome of loading it and checking all its rules: a `status`, the `sector` if it loaded,
+and the `reasons` (diagnostics) for whatever did not. The *conformance kit* is the set of tests that every sector
+must pass. A *fingerprint* is the hash of a rule or ready definition, which shows when it changes.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +12,7 @@ import sys
 from importlib.resources import files
 from pathlib import Path
 from string import Template
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 from cyclopts import App, Parameter
 
@@ -18,7 +23,7 @@ from covenant_rules.cli.screen import CLEAN, ERRORS, fitted, language_of, output
 from covenant_rules.formula.words import describe_formula
 from covenant_rules.output.atomic_write import make_folder
 from covenant_rules.output.data.standings import json_document, to_plain_data
-from covenant_rules.rules.loading import PluginStatus, find_entry_points
+from covenant_rules.rules.loading import Plugin, PluginStatus, find_entry_points
 from covenant_rules.rules.rule import Rule
 from covenant_rules.rules.sector import API, IDENTIFIER, LoadedSector
 from covenant_rules.text.diagnostics import (
@@ -31,6 +36,15 @@ from covenant_rules.text.diagnostics import (
     render,
 )
 from covenant_rules.text.language import Language, Text, say, word
+
+if TYPE_CHECKING:
+    from covenant_rules.testing.kit import Conformance
+
+INVALID_ID = "P101"
+FOLDER_EXISTS = "P150"
+UNKNOWN_SECTOR = "P151"
+KIT_FAILS = "P152"
+KIT_NOT_INSTALLED = "P153"
 
 plugins = App(
     name="plugins",
@@ -53,42 +67,43 @@ def list_command(*, as_json: Json = False, lang: Lang = None) -> int:
 
     Example: covenant-rules plugins list
     """
-    found, language = installed_rules(strict=False).plugins, language_of(lang)
+    installed = installed_rules(strict=False).plugins
+    language = language_of(lang)
     if as_json:
-        _print_json(
-            [
-                {
-                    "sector": plugin.sector,
-                    "package": plugin.origin.package,
-                    "version": plugin.origin.version,
-                    "api": API,
-                    "rules": plugin.rules,
-                    "status": plugin.proved.status,
-                    "reasons": [
-                        {**to_plain_data(Text.each(why.message)), "code": why.code}
-                        for why in plugin.proved.reasons
-                    ],
-                }
-                for plugin in found
-            ]
-        )
+        _print_json([_plugin_data(plugin) for plugin in installed])
         return CLEAN
     from covenant_rules.output.terminal.printing import print_lines, print_table  # noqa: PLC0415  (only readers wait for it)
 
     keys = ("sector", "package", "version", "rules", "status")
     heads = [word(f"commands.head_{key}") for key in keys]
     rows = []
-    for plugin in found:
+    for plugin in installed:
         rules = "–" if plugin.proved.sector is None else str(plugin.rules)
         origin = plugin.origin
         status = str(plugin.proved.status)
         rows.append([plugin.sector, origin.package, origin.version, rules, status])
     print_table(output(), language, heads, rows)
-    for plugin in found:
-        for why in plugin.proved.reasons:
-            told = f"{plugin.sector}: {why.code} {why.message(language)}"
-            print_lines(output(), language, Text.same(told))
+    for plugin in installed:
+        for reason in plugin.proved.reasons:
+            line = f"{plugin.sector}: {reason.code} {reason.message(language)}"
+            print_lines(output(), language, Text.same(line))
     return CLEAN
+
+
+def _plugin_data(plugin: Plugin) -> dict[str, Any]:
+    """Return a plugin's entry in the JSON of `plugins list`; its reasons are in both languages."""
+    return {
+        "sector": plugin.sector,
+        "package": plugin.origin.package,
+        "version": plugin.origin.version,
+        "api": API,
+        "rules": plugin.rules,
+        "status": plugin.proved.status,
+        "reasons": [
+            {**to_plain_data(Text.each(reason.message)), "code": reason.code}
+            for reason in plugin.proved.reasons
+        ],
+    }
 
 
 @plugins.command(name="show")
@@ -97,40 +112,57 @@ def show_command(name: str, *, as_json: Json = False, lang: Lang = None) -> int:
 
     Example: covenant-rules plugins show core
     """
-    registry, language = installed_rules(strict=False), language_of(lang)
-    failed = [why for p in registry.plugins if p.sector == name for why in p.proved.reasons]
+    registry = installed_rules(strict=False)
+    language = language_of(lang)
+    faults = [
+        reason
+        for plugin in registry.plugins
+        if plugin.sector == name
+        for reason in plugin.proved.reasons
+    ]
     sector = registry.sector(name)
-    if failed or sector is None:
+    if faults:
+        raise PluginError(faults)
+    if sector is None:
         known = [plugin.sector for plugin in registry.plugins]
-        near = did_you_mean(name, known)
-        missing = diagnostic("P151", sector=name, sectors=", ".join(known), suggestion=near)
-        raise PluginError(failed or [missing])
-    if as_json:
-        _print_json(
-            {
-                "sector": sector.id,
-                "package": sector.origin.package,
-                "version": sector.origin.version,
-                "rules": [_rule_data(rule) for rule in sector.rules.values()],
-                "measures": {m.id: m.title for m in sector.measures.values()},
-                "profiles": {p.id: len(p.slots) for p in sector.profiles.values()},
-                "ready": {
-                    ready.id: {
-                        "kind": ready.kind,
-                        "title": ready.title,
-                        "source": ready.source.text,
-                        "settings": ready.settings,
-                    }
-                    for ready in sector.ready.values()
-                },
-            }
+        suggestion = did_you_mean(name, known)
+        raise PluginError(
+            [
+                diagnostic(
+                    UNKNOWN_SECTOR, sector=name, sectors=", ".join(known), suggestion=suggestion
+                )
+            ]
         )
+    if as_json:
+        _print_json(_sector_data(sector))
     else:
         write(fitted("\n".join(_sector_lines(sector, language)).rstrip() + "\n"))
     return CLEAN
 
 
+def _sector_data(sector: LoadedSector) -> dict[str, Any]:
+    """Return the JSON of `plugins show`."""
+    return {
+        "sector": sector.id,
+        "package": sector.origin.package,
+        "version": sector.origin.version,
+        "rules": [_rule_data(rule) for rule in sector.rules.values()],
+        "measures": {measure.id: measure.title for measure in sector.measures.values()},
+        "profiles": {profile.id: len(profile.slots) for profile in sector.profiles.values()},
+        "ready": {
+            ready.id: {
+                "kind": ready.kind,
+                "title": ready.title,
+                "source": ready.source.text,
+                "settings": ready.settings,
+            }
+            for ready in sector.ready.values()
+        },
+    }
+
+
 def _rule_data(rule: Rule) -> dict[str, Any]:
+    """Return a rule's entry in the JSON of `plugins show`."""
     formulas = rule.reading.formulas.values()
     return {
         "id": rule.id,
@@ -149,7 +181,9 @@ def _rule_data(rule: Rule) -> dict[str, Any]:
 
 
 def _sector_lines(sector: LoadedSector, language: Language) -> list[str]:
-    origin, title = sector.origin, sector.title.in_(language)
+    """Return the text of `plugins show`: a heading, the rules, the ready definitions, the measures and the profiles."""
+    origin = sector.origin
+    title = sector.title.in_(language)
     lines = [f"{sector.id} {origin.version} ({origin.package}): {title}"]
     for rule in sector.rules.values():
         lines += ["", *rule_lines(rule, language)]
@@ -178,44 +212,66 @@ def check_command(
         from covenant_rules.testing import kit  # noqa: PLC0415  (an extra)
         from covenant_rules.testing.subject import ConformanceFailure, subject  # noqa: PLC0415
     except ModuleNotFoundError as error:
-        raise PluginError(diagnostic("P153", advice=install_extra_advice("testing"))) from error
-    here, language = str(Path.cwd()), language_of(lang)
-    if (
-        here not in sys.path
-    ):  # a plugin that is being written is found in its own folder, as by pytest
-        sys.path.insert(0, here)
-    overwritten = []
+        raise PluginError(
+            diagnostic(KIT_NOT_INSTALLED, advice=install_extra_advice("testing"))
+        ) from error
+    working_folder = str(Path.cwd())
+    language = language_of(lang)
+    # A plugin that is being written is found in its own folder, as by pytest.
+    if working_folder not in sys.path:
+        sys.path.insert(0, working_folder)
+    overwritten = []  # the definitions whose stored fingerprints `--commit` replaced
     try:
         if commit:
             overwritten = kit.commit(subject(name))
-        found = kit.run_conformance_checks(name)
+        report = kit.run_conformance_checks(name)
     except ConformanceFailure as error:
-        if isinstance(error.__cause__, CovenantError):  # told with its places, not retold in a line
+        if isinstance(error.__cause__, CovenantError):  # its own diagnostics point at their places
             raise PluginError(error.__cause__.diagnostics) from error
-        reasons = [diagnostic("P152", reason=line[:500]) for line in str(error).splitlines()]
+        reasons = [diagnostic(KIT_FAILS, reason=line[:500]) for line in str(error).splitlines()]
         raise PluginError(reasons) from error
-    warnings = _rule_warnings(found.subject.sector)
     if as_json:
-        outcomes = [
-            {"check": o.check.code, "rule": o.rule.id, "verdict": o.verdict, "message": o.message}
-            for o in found.outcomes
-        ]
-        warned = [{"rule": rule, **warning.to_dict()} for warning, rule in warnings.items()]
-        told = {"sector": name, "passed": found.passed, "closing": found.closing()}
-        _print_json(told | {"outcomes": outcomes, "overwritten": overwritten, "warnings": warned})
+        _print_json(_report_data(name, report, overwritten))
     else:
-        for definition in overwritten:
-            write(say("ready.overwritten", language, definition) + "\n")
-        failures = " ".join(outcome.message for outcome in found.outcomes if outcome.is_bad)
-        for warning in warnings:
-            if warning.message("en") not in failures:  # some warnings fail a check
-                write(render(warning, language) + "\n\n")
-        for one in found.outcomes:
-            if one.is_bad:
-                title = one.check.title.in_(language)
-                write(f"{one.name} ({title}): {one.message or one.verdict}\n")
-        write(found.closing(language) + "\n")
-    return CLEAN if found.passed else ERRORS
+        _print_report(report, overwritten, language)
+    return CLEAN if report.passed else ERRORS
+
+
+def _report_data(name: str, report: Conformance, overwritten: list[str]) -> dict[str, Any]:
+    """Return the JSON of `plugins check` for the sector *name*."""
+    warnings = _rule_warnings(report.subject.sector)
+    return {
+        "sector": name,
+        "passed": report.passed,
+        "closing": report.closing(),
+        "outcomes": [
+            {
+                "check": outcome.check.code,
+                "rule": outcome.rule.id,
+                "verdict": outcome.verdict,
+                "message": outcome.message,
+            }
+            for outcome in report.outcomes
+        ],
+        "overwritten": overwritten,
+        "warnings": [{"rule": rule, **warning.to_dict()} for warning, rule in warnings.items()],
+    }
+
+
+def _print_report(report: Conformance, overwritten: list[str], language: Language) -> None:
+    """Print the definitions whose fingerprints were *overwritten*, the warnings, the failures and the outcome."""
+    warnings = _rule_warnings(report.subject.sector)
+    for definition in overwritten:
+        write(say("ready.overwritten", language, definition) + "\n")
+    failures = [outcome for outcome in report.outcomes if outcome.is_bad]
+    failure_text = " ".join(failure.message for failure in failures)
+    for warning in warnings:
+        if warning.message("en") not in failure_text:  # else a failed check quotes it below
+            write(render(warning, language) + "\n\n")
+    for failure in failures:
+        title = failure.check.title.in_(language)
+        write(f"{failure.name} ({title}): {failure.message or failure.verdict}\n")
+    write(report.closing(language) + "\n")
 
 
 def _rule_warnings(sector: LoadedSector) -> dict[Diagnostic, str]:
@@ -231,34 +287,35 @@ def doctor_command(name: str, *, as_json: Json = False, lang: Lang = None) -> in
     Example: covenant-rules plugins doctor police
     """
     language = language_of(lang)
-    claims, broken = find_entry_points()
-    plugin = next((p for p in installed_rules(strict=False).plugins if p.sector == name), None)
-    reasons = [
-        why for one in (broken if plugin is None else [plugin]) for why in one.proved.reasons
-    ]
-    found: dict[str, Any] = {
+    entry_points, broken_packages = find_entry_points()
+    installed = installed_rules(strict=False).plugins
+    plugin = next((candidate for candidate in installed if candidate.sector == name), None)
+    # If no plugin has that name, it may be in one of the packages whose entry points cannot be read.
+    suspects = broken_packages if plugin is None else [plugin]
+    reasons = [reason for suspect in suspects for reason in suspect.proved.reasons]
+    diagnosis: dict[str, Any] = {
         "sector": name,
         "python": sys.executable,
         "environment": sys.prefix,
         "entry_points": [
-            f"{claim.name} = {claim.target}" for claim in claims if claim.name == name
+            f"{entry.name} = {entry.target}" for entry in entry_points if entry.name == name
         ],
         "package": None if plugin is None else plugin.origin.package,
         "version": None if plugin is None else plugin.origin.version,
         "status": "not installed" if plugin is None else str(plugin.proved.status),
         "engine_api": API,
-        "reasons": [why.message(language) for why in reasons],
+        "reasons": [reason.message(language) for reason in reasons],
         "did_you_mean": None,
-        "places": [f"{why.span.file}:{why.span.within}" for why in reasons if why.span],
+        "places": [f"{reason.span.file}:{reason.span.within}" for reason in reasons if reason.span],
     }
     if plugin is None:
-        found["did_you_mean"] = did_you_mean(name, [claim.name for claim in claims])
+        diagnosis["did_you_mean"] = did_you_mean(name, [entry.name for entry in entry_points])
     if as_json:
-        _print_json(found)
+        _print_json(diagnosis)
     else:
-        for key, value in found.items():
-            shown = "; ".join(value) if isinstance(value, list) else value
-            write(f"{key}: {'—' if shown in (None, '') else shown}\n")
+        for key, value in diagnosis.items():
+            text = "; ".join(value) if isinstance(value, list) else value
+            write(f"{key}: {'—' if text in (None, '') else text}\n")
     return CLEAN if plugin is not None and plugin.proved.status is PluginStatus.LOADED else ERRORS
 
 
@@ -268,21 +325,23 @@ def new_command(name: str, *, into: Path = Path(), as_json: Json = False, lang: 
 
     Example: covenant-rules plugins new tourism
     """
-    folder, language = scaffold(name, into), language_of(lang)
+    folder = scaffold(name, into)
+    language = language_of(lang)
+    # The first check stores the fingerprints, and shows that the new package passes.
     command = [sys.executable, "-m", "covenant_rules", "plugins", "check", name, "--commit"]
-    done = subprocess.run(  # noqa: S603  (our own command, in a process that has not met the module)
+    check = subprocess.run(  # noqa: S603  (our own command, in a process that has not met the module)
         [*command, "--lang", "en" if as_json else language],
         cwd=folder,
         capture_output=True,
         text=True,
         check=False,
     )
-    closing = (done.stdout or done.stderr).strip()
+    closing = (check.stdout or check.stderr).strip()
     if as_json:
-        _print_json({"folder": str(folder), "kit": closing, "passed": done.returncode == 0})
+        _print_json({"folder": str(folder), "kit": closing, "passed": check.returncode == 0})
     else:
         write(f"{say('commands.written', language, folder)}\n{closing}\n")
-    return done.returncode
+    return check.returncode
 
 
 # The templates of a new plugin, and where each goes.
@@ -305,11 +364,11 @@ def scaffold(name: str, parent: Path) -> Path:
         WriteError: *parent* cannot be made.
     """
     if not IDENTIFIER.fullmatch(name) or name == "core":
-        raise CovenantError(diagnostic("P101", name=name))
+        raise CovenantError(diagnostic(INVALID_ID, name=name))
     folder = parent / f"covenant-rules-{name.replace('_', '-')}"
     make_folder(parent)
     if folder.exists():
-        raise CovenantError(diagnostic("P150", folder=folder))
+        raise CovenantError(diagnostic(FOLDER_EXISTS, folder=folder))
     words = {"name": name, "dist": folder.name, "title": name.replace("_", " ").capitalize()}
     for source, target in TEMPLATES.items():
         template = files("covenant_rules.cli").joinpath("templates", f"{source}.tmpl")

@@ -39,7 +39,7 @@ class _Bars:
         self.display: Progress | None = None
 
     def follow(self, items: Iterable[T], step: str, total: int | None) -> Iterator[T]:
-        """Yield *items*, with a bar once they take long."""
+        """Yield *items*; once they take long, show a bar with the title of *step* until the loop ends."""
         next_refresh = max(self.quiet_until, monotonic() + REFRESH_SECONDS)
         task = None
         try:
@@ -63,6 +63,7 @@ class _Bars:
             self.display = None
 
     def _open(self) -> Progress:
+        """Return the display of the bars, which is started on first use."""
         from rich.console import Console  # noqa: PLC0415
         from rich.progress import Progress  # noqa: PLC0415
 
@@ -78,6 +79,7 @@ class _Bars:
         return self.display
 
     def _remove(self, task: TaskID) -> None:
+        """Remove the bar of a finished loop; with the last one, the whole display goes."""
         if self.display is not None and len(self.display.tasks) > 1:
             self.display.remove_task(task)
         else:

@@ -23,13 +23,13 @@ def show_with_proofs(
     language: Language,
     format: Literal["text", "json"],  # noqa: A002
 ) -> int:
-    """Show the *problems* that `check` found and the proof of each covenant; return the exit code."""
+    """Show the *problems* that `check` found and the proof of each covenant; return the exit code.
+
+    A proof is None for a covenant that does not load, and `refuted` if one of its claims is false.
+    """
     proofs = dict(_proofs(paths, registry))
     if format == "json":
-        documents = [
-            {"path": str(path), **({"verdict": None} if proof is None else proof.to_dict())}
-            for path, proof in proofs.items()
-        ]
+        documents = [_proof_data(path, proof) for path, proof in proofs.items()]
         diagnostics = [problem.to_dict() for problem in problems]
         write(json_document({"diagnostics": diagnostics, "proofs": documents}))
     else:
@@ -37,7 +37,7 @@ def show_with_proofs(
             show_remarks(problems, language)  # "No errors" would stand oddly before a refutation.
         else:
             show(problems, language)
-        texts = (_text(path, proof, language) for path, proof in proofs.items())
+        texts = (_proof_text(path, proof, language) for path, proof in proofs.items())
         write("\n".join(map(fitted, texts)))
     has_errors = any(problem.severity is Severity.ERROR for problem in problems)
     is_refuted = any(proof is not None and proof.refuted for proof in proofs.values())
@@ -55,6 +55,12 @@ def _proofs(paths: Sequence[Path], registry: Registry) -> Iterator[tuple[Path, P
             yield path, prove(bloc)
 
 
-def _text(path: Path, proof: Proof | None, language: Language) -> str:
+def _proof_data(path: Path, proof: Proof | None) -> dict[str, object]:
+    if proof is None:
+        return {"path": str(path), "verdict": None}
+    return {"path": str(path), **proof.to_dict()}
+
+
+def _proof_text(path: Path, proof: Proof | None, language: Language) -> str:
     text = say("proofs.not_loaded", language) if proof is None else proof.text(language)
     return f"{path}\n{text}\n"

@@ -1,4 +1,9 @@
-"""The page of a ready definition in `covenant-rules rules`: what a form would say of it, and how to write it."""
+"""The text that `covenant-rules rules` prints of a *ready definition*, which a sector ships for covenants to use.
+
+It is a criterion, a condition, a quota, or a whole covenant (a *scorecard*). It has a `source` in some regulation,
+`settings` that a covenant gives under `with`, and worked `cases`. An `optional` setting adds a line if it is given.
+A criterion that is an *indicator* also takes the *shared* settings that all indicators have, such as `target`.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +33,7 @@ from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, say, word
 from covenant_rules.wording.methods import Method
 
+# The key under which a file names each kind.
 NAMED_AS = {
     Kind.CRITERION: "use: ",
     Kind.CONDITION: "holds: ",
@@ -38,15 +44,15 @@ USUAL_POINTS = 10
 
 
 def ready_heading(ready: Ready, language: Language, until: date | None = None) -> str:
-    """Return how a file names a ready definition, with its title and how it stands."""
+    """Return the line `use: ID  Title (kind)`, with the day on which it ends, or else the text that succeeds it."""
     remarks = [word(f"ready.{ready.kind}")]
     until = ready.source.until or until
     if until is not None:
         remarks.append(word("ready.until").filled(day_text(until)))
     elif ready.source.successor is not None:
         remarks.append(word("ready.successor").filled(str(ready.source.successor)))
-    standing = Text.joined("; ", remarks).in_(language)
-    return f"{NAMED_AS[ready.kind]}{ready.id}  {ready.title.in_(language)} ({standing})"
+    status = Text.joined("; ", remarks).in_(language)
+    return f"{NAMED_AS[ready.kind]}{ready.id}  {ready.title.in_(language)} ({status})"
 
 
 def target_lines(ready: Ready, registry: Registry, language: Language) -> Iterator[str]:
@@ -61,12 +67,15 @@ def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator
     if ready.kind is not Kind.CRITERION or not ready.cases:
         return
     case = ready.cases[0]
+    # The points are those of its source, or else of the case, or else a round number.
     points = case.get("points", USUAL_POINTS) if ready.points is None else ready.points
     covenant = _covenant_of(ready, points, case.get("with"), registry)
     if covenant is None:
         return
-    example = {"points": points, **({"with": case["with"]} if case.get("with") else {})}
-    yield "  " + say("ready.on_the_form", language, _flow(example))
+    example = {"points": points}
+    if case.get("with"):
+        example["with"] = case["with"]
+    yield "  " + say("ready.on_the_form", language, _inline_yaml(example))
     (criterion,) = covenant.criteria
     yield from (f"    {text}" for text in Method(criterion, covenant, language).texts())
     if covenant.measures:
@@ -75,13 +84,15 @@ def form_lines(ready: Ready, registry: Registry, language: Language) -> Iterator
         title = measure.title.in_(language)
         quantity = measure.quantity
         values = ", ".join(quantity.names) or quantity.name.in_(language)
-        has_scale = quantity.unit is Unit.MONEY and title.endswith(")")  # such as "(triệu đồng)"
-        yield f"    {measure.id}  {title}" if has_scale else f"    {measure.id}  {title} ({values})"
+        # A title that ends in "(triệu đồng)", million đồng, states its unit itself.
+        has_unit = quantity.unit is Unit.MONEY and title.endswith(")")
+        yield f"    {measure.id}  {title}" if has_unit else f"    {measure.id}  {title} ({values})"
 
 
 def _covenant_of(
     ready: Ready, points: Fraction, settings: Mapping[str, object] | None, registry: Registry
 ) -> Covenant | None:
+    """Return a compiled covenant with *ready* as its only criterion; None if that has errors."""
     criterion = model.Criterion("1", ready.title, points, use=ready, with_=settings)
     try:
         return load(single_criterion_covenant(criterion, {}, registry), registry=registry).covenant
@@ -96,7 +107,7 @@ def ready_lines(
     until = None if registry is None else last_day_in_force(ready, registry)
     yield ready_heading(ready, language, until)
     yield from (f"  {note.in_(language)}" for note in ready.notes)
-    if ready.kind is Kind.SCORECARD:
+    if ready.kind is Kind.SCORECARD:  # too long to print, so the command that writes it is shown
         yield f"  covenant-rules sheet {ready.id} --out covenant.xlsx"
         return
     if registry is not None:
@@ -106,44 +117,50 @@ def ready_lines(
     if ready.points is not None:
         yield f"  points: {exact_text(ready.points)}"
     yield from _setting_lines(ready, language)
-    if not in_words:
+    if not in_words:  # the definition is then shown as its author wrote it
         for key, value in ready.definition.items():
             items = value if isinstance(value, list) else [value]
-            yield from (f"  {key}: {_flow(item)}" for item in items)
+            yield from (f"  {key}: {_inline_yaml(item)}" for item in items)
     for case in ready.cases:
-        given = {key: value for key, value in case.items() if key != "gives"}
-        yield f"  {say('ready.example', language, _flow(given), _flow(case['gives']))}"
+        inputs = {key: value for key, value in case.items() if key != "gives"}
+        yield "  " + say(
+            "ready.example", language, _inline_yaml(inputs), _inline_yaml(case["gives"])
+        )
 
 
 def _setting_lines(ready: Ready, language: Language) -> Iterator[str]:
-    """Yield its own settings, and then those that every indicator has."""
+    """Yield a line for each of its own settings, and then, for an indicator, for each other shared one."""
     indicator = indicator_of(ready)
-    own = () if is_scored_from_indicator(ready, {}) else ready.settings
-    for name in own:
-        if name in ready.defaults:
-            text = f"  with: {name} = {_flow(ready.defaults[name])}"
-        elif name in ready.optional and name == indicators.EACH:
-            text = f"  with: {name}"
-        elif name in ready.optional:
-            text = (
-                f"  with: {name} ({say('ready.optional', language, _flow(ready.optional[name]))})"
-            )
-        elif _is_replaced_by_target(ready, name):
-            text = f"  with: {name} ({say('ready.required_or_target', language)})"
-        else:
-            text = f"  with: {name} ({say('ready.required', language)})"
+    # A criterion that is scored from its indicator even without settings has only the shared ones.
+    own_settings = () if is_scored_from_indicator(ready, {}) else ready.settings
+    for name in own_settings:
+        text = f"  with: {name}{_default_or_need(ready, name, language)}"
         is_shared = indicator is not None and name in indicators.SETTINGS
         yield f"{text}: {say(f'ready.about_{name}', language)}" if is_shared else text
     if indicator is None:
         return
+    # A criterion with an `each` of its own does not take the shared settings of a bonus.
     has_own_bonus = indicators.EACH in ready.optional and not indicator.is_declared
     for name in indicators.SETTINGS:
-        if name in own or (has_own_bonus and name in indicators.BONUS_SETTINGS):
+        if name in own_settings or (has_own_bonus and name in indicators.BONUS_SETTINGS):
             continue
         text = f"  with: {name}"
         if name in indicator.defaults:
-            text += f" = {_flow(indicator.defaults[name])}"
+            text += f" = {_inline_yaml(indicator.defaults[name])}"
         yield f"{text}: {say(f'ready.about_{name}', language)}"
+
+
+def _default_or_need(ready: Ready, setting: str, language: Language) -> str:
+    """Return what follows the name of a *setting*: its default, the line that it adds, or that it is required."""
+    if setting in ready.defaults:
+        return f" = {_inline_yaml(ready.defaults[setting])}"
+    if setting in ready.optional and setting == indicators.EACH:
+        return ""
+    if setting in ready.optional:
+        return f" ({say('ready.optional', language, _inline_yaml(ready.optional[setting]))})"
+    if _is_replaced_by_target(ready, setting):
+        return f" ({say('ready.required_or_target', language)})"
+    return f" ({say('ready.required', language)})"
 
 
 def _is_replaced_by_target(ready: Ready, setting: str) -> bool:
@@ -153,5 +170,6 @@ def _is_replaced_by_target(ready: Ready, setting: str) -> bool:
     return setting not in with_indicator_lines(ready, {indicators.TARGET: ""}).settings
 
 
-def _flow(value: object) -> str:
+def _inline_yaml(value: object) -> str:
+    """Return *value* as YAML on one line, such as `{target: 90}`, without the `...` that ends a document."""
     return to_yaml_text(value, flow=True).removesuffix("...\n").strip()

@@ -1,4 +1,8 @@
-"""`record`, `verify` and `keygen`: decisions that can be proved years later."""
+"""`covenant-rules record`, `verify` and `keygen`: write, check and sign the records of decisions.
+
+Records may form a *chain*, in which each holds the hash of the one before it. To *verify* a record is to check its
+hashes and signature, and to compute its results again. A `Verdicts` collects what is found of one file.
+"""
 
 from __future__ import annotations
 
@@ -31,8 +35,13 @@ from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import diagnostic, render_diagnostics
 from covenant_rules.text.language import Language, word
 
-_ONE_PLACE = Group(validator=LimitedChoice(1, 1))
-_ONE_BEFORE = Group(validator=LimitedChoice(0, 1))
+BAD_SOURCE_OPTION = "E471"
+WOULD_OVERWRITE_PREVIOUS = "E708"
+NO_RECORDS = "E716"
+KEY_EXISTS = "E725"
+
+_ONE_PLACE = Group(validator=LimitedChoice(1, 1))  # exactly one of --out and --chain
+_ONE_BEFORE = Group(validator=LimitedChoice(0, 1))  # at most one of --chain and --previous
 
 
 def record_command(  # noqa: PLR0913  (one for each option)
@@ -65,27 +74,28 @@ def record_command(  # noqa: PLR0913  (one for each option)
     sign
         A private key, made by keygen, to sign the record with.
     """
-    before = None if previous is None else read_record(previous)
+    previous_record = None if previous is None else read_record(previous)
     if previous is not None and out is not None and out.resolve() == previous.resolve():
-        raise RecordError(diagnostic("E708", file=out))
-    pem = None if sign is None else read_record_bytes(sign)
+        raise RecordError(diagnostic(WOULD_OVERWRITE_PREVIOUS, file=out))
+    private_key = None if sign is None else read_record_bytes(sign)
     files = Files.of(path, registrations=registrations, reports=reports)
     with opened(files, language=screen.language_of(lang)) as bloc:
-        found = make_record(bloc, installed_rules(), stage=stage, at=at, previous=before)
+        record = make_record(bloc, installed_rules(), stage=stage, at=at, previous=previous_record)
     if bloc.awards is not None:
         show_warnings(conclude(score(bloc, stage=stage)).warnings, screen.language_of(lang))
 
-    def seal(record: Record) -> Record:
-        if pem is None:
-            return record
-        return evolve(record, signature=signing.sign(record.hash, pem, str(sign)))
+    def with_signature(unsigned: Record) -> Record:
+        if private_key is None:
+            return unsigned
+        return evolve(unsigned, signature=signing.sign(unsigned.hash, private_key, str(sign)))
 
     if chain is not None:
-        out, found = append_record(chain, found, seal)
+        # Its place in the chain changes its hash, so it is signed only once that is known.
+        out, record = append_record(chain, record, with_signature)
     elif out is not None:
-        found = seal(found)
-        write_atomically(out, serialize_record(found))
-    screen.write(f"{out}: {found.hash}\n")
+        record = with_signature(record)
+        write_atomically(out, serialize_record(record))
+    screen.write(f"{out}: {record.hash}\n")
     return screen.CLEAN
 
 
@@ -120,52 +130,66 @@ def verify_command(
     language = screen.language_of(lang)
     sources = dict(map(_named_path, source))
     signer = None if key is None else signing.public_key(read_record_bytes(key), str(key))
-    given = () if previous is None else _records(previous)
-    asked = [file for one in (path, *later) for file in _records(one)]
-    found = [Verdicts.of(file) for file in (*given, *asked)]
-    known = [(one.name, one.record) for one in found if one.record is not None]
-    # One record may be checked alone, or after the one before it; a chain is there from its beginning.
-    is_chain = (previous or path).is_dir() or (previous is None and len(found) > 1)
-    if is_chain and len(known) == len(found):
-        found[0].problems += filter(None, [missing_start_error(known)])
+    previous_files = () if previous is None else _record_files(previous)
+    files = [file for argument in (path, *later) for file in _record_files(argument)]
+    chain = [Verdicts.of(file) for file in (*previous_files, *files)]
+    # One record may be checked alone, or after the one before it; a folder or a list must start at the beginning.
+    is_whole_chain = (previous or path).is_dir() or (previous is None and len(chain) > 1)
+    _check_links(chain, is_whole_chain=is_whole_chain)
+
+    # Only the last record is compared with its sources, which may have been corrected since the earlier ones.
     registry = installed_rules()
-    for number, one in enumerate(found):
-        if one.record is None:
+    last = chain[-1]
+    for verdicts in chain[len(previous_files) :]:
+        if verdicts.record is not None:
+            verdicts.check(verdicts.record, registry, signer, sources if verdicts is last else None)
+    if not alone:
+        last.compare_nearby_sources(registry)
+
+    _print_verdicts(chain, len(previous_files), language)
+    return screen.ERRORS if any(verdicts.problems for verdicts in chain) else screen.CLEAN
+
+
+def _check_links(chain: list[Verdicts], *, is_whole_chain: bool) -> None:
+    """Add a problem to each record that does not follow the one before it, and where a whole chain lacks its start."""
+    intact = [(entry.name, entry.record) for entry in chain if entry.record is not None]
+    if len(intact) < len(chain):
+        return  # a damaged record has no hash to compare with
+    if is_whole_chain and (error := missing_start_error(intact)):
+        chain[0].problems.append(error)
+    for position, verdicts in enumerate(chain):
+        error = broken_link_error(intact, position)
+        if error is not None:
+            verdicts.problems.append(error)
+
+
+def _print_verdicts(chain: list[Verdicts], previous_count: int, language: Language) -> None:
+    """Print what was found of each record. The first *previous_count*, of `--previous`, appear only with a problem."""
+    for position, verdicts in enumerate(chain):
+        if position < previous_count and not verdicts.problems:
             continue
-        link = broken_link_error(known, number) if len(known) == len(found) else None
-        one.problems += [] if link is None else [link]
-        if number >= len(given):
-            one.check(one.record, registry, signer, sources if one is found[-1] else None)
-    if not alone:  # earlier records of a chain may rest on sources that were corrected since
-        found[-1].compare_nearby_sources(registry)
-    for number, one in enumerate(found):
-        before = found[number - 1].name if number else None
-        if one.problems or number >= len(given):
-            for problem in render_diagnostics(one.problems, language):
-                sys.stderr.write(problem + "\n\n")
-            screen.write("".join(f"{line}\n" for line in one.lines(before, language)))
-    return screen.ERRORS if any(one.problems for one in found) else screen.CLEAN
+        for problem in render_diagnostics(verdicts.problems, language):
+            sys.stderr.write(problem + "\n\n")
+        name_before = chain[position - 1].name if position else None
+        screen.write("".join(f"{line}\n" for line in verdicts.lines(name_before, language)))
 
 
 def _named_path(text: str) -> tuple[str, Path]:
+    """Return the name and the path in an option `--source NAME=PATH`."""
     name, _, path = text.partition("=")
     if not path:
-        raise RecordError(diagnostic("E471", text=text))
+        raise RecordError(diagnostic(BAD_SOURCE_OPTION, text=text))
     return name, Path(path)
 
 
-def _say(key: str, language: Language, *values: object) -> None:
-    screen.write(word(f"commands.{key}").in_(language).format(*values) + "\n")
-
-
-def _records(path: Path) -> tuple[Path, ...]:
+def _record_files(path: Path) -> tuple[Path, ...]:
     """Return the record *path*, or those of the chain in the folder *path*."""
     if not path.is_dir():
         return (path,)
-    found = records_of(path)
-    if not found:
-        raise RecordError(diagnostic("E716", folder=path))
-    return found
+    files = records_of(path)
+    if not files:
+        raise RecordError(diagnostic(NO_RECORDS, folder=path))
+    return files
 
 
 def keygen_command(*, out: Path, lang: options.Lang = None) -> int:
@@ -179,13 +203,13 @@ def keygen_command(*, out: Path, lang: options.Lang = None) -> int:
         The file of the private key; bloc.pem puts the public key in bloc.pub.pem.
     """
     language = screen.language_of(lang)
-    # It may have no name, such as `..`.
-    public = out.parent / f"{out.stem}.pub{out.suffix or '.pem'}"
-    pair = signing.new_keys()
-    for file in (public, out):
+    # `with_name` would fail for a path without a name, such as `.`.
+    public_file = out.parent / f"{out.stem}.pub{out.suffix or '.pem'}"
+    private_key, public_key = signing.new_keys()
+    for file in (public_file, out):
         if file.exists():
-            raise RecordError(diagnostic("E725", file=file))
-    write_atomically(out, pair[0], mode=0o600)
-    write_atomically(public, pair[1])
-    _say("keys", language, out, public)
+            raise RecordError(diagnostic(KEY_EXISTS, file=file))
+    write_atomically(out, private_key, mode=0o600)  # only its owner may read it
+    write_atomically(public_file, public_key)
+    screen.write(word("commands.keys").in_(language).format(out, public_file) + "\n")
     return screen.CLEAN

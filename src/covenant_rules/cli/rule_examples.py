@@ -46,8 +46,8 @@ class ExampleCase:
             return say("examples.always", language, points)
         figures = []
         for name, value in self.figures.items():
-            shown = value if isinstance(value, str) else number_text(Fraction(value), language)
-            figures.append(f"{name} = {shown}")
+            text = value if isinstance(value, str) else number_text(Fraction(value), language)
+            figures.append(f"{name} = {text}")
         return say("examples.earns", language, ", ".join(figures), points)
 
 
@@ -65,6 +65,7 @@ class RuleExample:
 
     def rule_yaml(self) -> Iterator[str]:
         """Yield the lines of YAML that name the rule, its settings and its figures."""
+        # A scoring line is written as the criterion's `rule`; any other kind stands under `bonus`, say.
         key = "rule" if self.effect is Effect.AWARD else self.effect
         yield f"{key}: {stable_rule_name(self.rule)}"
         if self.settings:
@@ -92,6 +93,7 @@ class RuleExample:
         return rule_in_words(covenant, criterion.id, language=language).splitlines()
 
     def _criterion_yaml(self, language: Language) -> Iterator[str]:
+        """Yield the YAML of a criterion of 10 points with this rule; a bonus, penalty or veto follows full points."""
         yield 'id: "1.1"'
         yield f"title: {self.rule.title.in_(language)}"
         yield "points: 10"
@@ -106,6 +108,7 @@ class RuleExample:
 
 
 def _list_item(lines: Iterator[str]) -> Iterator[str]:
+    """Yield *lines* as one item of a YAML list: the first after a dash, and the others indented."""
     yield f"- {next(lines)}"
     yield from (f"  {line}" for line in lines)
 

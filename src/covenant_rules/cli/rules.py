@@ -1,4 +1,9 @@
-"""`covenant-rules rules`: which rules a covenant may name, and what each of them takes and does."""
+"""`covenant-rules rules`: which rules a covenant may name, and what each of them takes and does.
+
+Sectors also ship *ready definitions*, such as whole criteria. An id begins with its sector, as `core.stepped` does.
+A rule's parameters are its *evidence* (`from`) and its settings (`with`). Its `reading` holds its formulas.
+A sector with an `until`, or a ready definition whose regulation ends or was replaced, is listed last.
+"""
 
 from __future__ import annotations
 
@@ -51,9 +56,10 @@ def rules_command(name: str | None = None, *more: str, lang: Lang = None) -> int
     """
     language = language_of(lang)
     registry = installed_rules()
-    if name is not None and not more and _ID.fullmatch(name):
+    if name is not None and not more and _ID.fullmatch(name):  # one word with a dot is an id
         _show_one(name, registry, language)
         return CLEAN
+    # `proved` loads a plugin and checks its rules; what fails is left out, and reported below.
     sectors = [plugin.proved.sector for plugin in registry.plugins if plugin.proved.sector]
     if name is None:
         _list_all(sectors, registry, language)
@@ -67,6 +73,7 @@ def rules_command(name: str | None = None, *more: str, lang: Lang = None) -> int
 
 
 def _show_one(name: str, registry: Registry, language: Language) -> None:
+    """Write the page of the ready definition *name*, or of the rule; both, if they share that id."""
     owner = registry.sector(name.partition(".")[0])
     ready = None if owner is None else owner.ready.get(name)
     if owner is not None and ready is not None:
@@ -85,6 +92,7 @@ def _show_one(name: str, registry: Registry, language: Language) -> None:
 
 
 def _show_example(example: RuleExample, language: Language) -> None:
+    """Write an example of a rule: its YAML, the words that a covenant prints for it, and its results."""
     # The YAML is not fitted to the terminal, so that it can be copied.
     write("\n" + "\n".join(example.yaml(language)) + "\n\n")
     lines = [
@@ -124,45 +132,55 @@ def _rule_entry(rule: Rule, language: Language) -> str:
 def _search(
     query: str, sectors: Sequence[LoadedSector], registry: Registry, language: Language
 ) -> None:
-    """Write the ready definitions and then the rules whose title or id has the words of *query*.
+    """Write the ready definitions and then the rules that match the words of *query*.
 
     Raises:
         UnknownRuleError: there is none.
     """
-    ready = [one for sector in sectors for one in sector.ready.values()]
-    by_title = [one for one in ready if _is_found(query, one.id, one.title)]
-    # A secretary may know only the body, or the text.
-    of_sectors = {sector.id for sector in sectors if _is_found(query, sector.id, sector.title)}
-    by_source = [
-        one
-        for one in ready
-        if one.id.partition(".")[0] in of_sectors or has_words(one.source.instrument, query)
-    ]
-    found = sorted(
-        dict.fromkeys([*by_title, *by_source]),
-        key=lambda one: is_expiring_or_superseded(one, registry),
-    )
+    definitions = _matching_ready(query, sectors, registry)
     sectors = sorted(sectors, key=lambda sector: sector.until is not None)
     every_rule = (rule for sector in sectors for rule in sector.rules.values())
-    rules = [rule for rule in every_rule if _is_found(query, rule.id, rule.title)]
-    if not found and not rules:
-        meant = did_you_mean(query, {rule_id.partition(".")[2] for rule_id in registry.rules})
-        raise UnknownRuleError(diagnostic(NOTHING_FOUND, words=query, suggestion=meant))
-    is_brief = len(found) > MOST_IN_FULL
-    for one in found:
-        heading = ready_heading(one, language, last_day_in_force(one, registry))
-        lines = [heading, *target_lines(one, registry, language)]
+    rules = [rule for rule in every_rule if _matches(query, rule.id, rule.title)]
+    if not definitions and not rules:
+        names_without_sector = {rule_id.partition(".")[2] for rule_id in registry.rules}
+        suggestion = did_you_mean(query, names_without_sector)
+        raise UnknownRuleError(diagnostic(NOTHING_FOUND, words=query, suggestion=suggestion))
+
+    is_brief = len(definitions) > MOST_IN_FULL
+    for ready in definitions:
+        heading = ready_heading(ready, language, last_day_in_force(ready, registry))
+        lines = [heading, *target_lines(ready, registry, language)]
         if not is_brief:
-            lines += [*form_lines(one, registry, language), ""]
+            lines += [*form_lines(ready, registry, language), ""]
         write(fitted("\n".join(lines) + "\n"))
     if rules:
         write(say("ready.rules_found", language) + "\n")
     for rule in rules:
         write(f"  {stable_rule_name(rule)}: {rule.title.in_(language)}\n")
-    write(f"\n{say('ready.page_hint', language, (found or rules)[0].id)}\n")
+    first_match = (definitions or rules)[0]
+    write(f"\n{say('ready.page_hint', language, first_match.id)}\n")
 
 
-def _is_found(query: str, name: str, title: Text) -> bool:
+def _matching_ready(query: str, sectors: Sequence[LoadedSector], registry: Registry) -> list[Ready]:
+    """Return the ready definitions that match *query*: by their own title or id first, and outdated ones last."""
+    definitions = [ready for sector in sectors for ready in sector.ready.values()]
+    by_title = [ready for ready in definitions if _matches(query, ready.id, ready.title)]
+    # A secretary may know only the sector, or the regulation that a criterion comes from.
+    matching_sectors = {sector.id for sector in sectors if _matches(query, sector.id, sector.title)}
+    by_source = [
+        ready
+        for ready in definitions
+        if ready.id.partition(".")[0] in matching_sectors
+        or has_words(ready.source.instrument, query)
+    ]
+    return sorted(
+        dict.fromkeys([*by_title, *by_source]),
+        key=lambda ready: is_expiring_or_superseded(ready, registry),
+    )
+
+
+def _matches(query: str, name: str, title: Text) -> bool:
+    """Say whether the words of *query* are in the Vietnamese title, or in the English title with the id *name*."""
     return any(has_words(text, query) for text in (title.vi, f"{title.en} {name}"))
 
 
@@ -177,23 +195,24 @@ def formula_lines(rule: Rule, language: Language) -> Iterator[str]:
     yield f"{edition_name(rule)}  {rule.title.in_(language)}  {rule.fingerprint}"
     for parameter in (*rule.evidence, *rule.settings):
         key = "from" if parameter.is_evidence else "with"
-        yield f"  {key}: {parameter.name} ({_values(parameter, rule, language)})"
-    for words in rule.reading.formulas:  # one for each choice of words
-        chosen = f"{', '.join(words)}: " if words else ""
-        yield f"  {chosen}{_in_clauses(rule, words, language)}"
+        yield f"  {key}: {parameter.name} ({_allowed_values(parameter, rule, language)})"
+    # If some settings choose among words, the rule has a formula for each combination of them.
+    for choices in rule.reading.formulas:
+        label = f"{', '.join(choices)}: " if choices else ""
+        yield f"  {label}{_formula_in_words(rule, choices, language)}"
 
 
-def _in_clauses(rule: Rule, chosen: tuple[str, ...], language: Language) -> str:
-    """Return a rule as papers word it, with the names of its parameters for figures and numbers."""
+def _formula_in_words(rule: Rule, choices: tuple[str, ...], language: Language) -> str:
+    """Return the rule's formula for these *choices* as papers word it, with parameters' names in place of numbers."""
 
-    def named_table(node: Node) -> Node:
+    def table_as_name(node: Node) -> Node:
+        # A table that is a setting has no rows until a covenant gives them, so a description stands for it.
         if isinstance(node, Apply) and node.op is Op.TABLE and isinstance(node.data, str):
-            return Symbol(
-                f"‹{describe_formula(node, language)}›", ANY
-            )  # only a covenant gives its rows
+            return Symbol(f"‹{describe_formula(node, language)}›", ANY)
         return node
 
-    formula = simplify_formula(rewrite(rule.reading.formulas[chosen], named_table))
+    formula = simplify_formula(rewrite(rule.reading.formulas[choices], table_as_name))
+    # The wording is made for a line of a covenant, so the rule is dressed as a scoring line without values.
     clause = LineClause(clause_of_rule(formula), {}, None, is_stated=True)
     titles = {POINTS_SETTING: say("clauses.the_standard", language)}
     names = {symbol: titles.get(symbol.name, symbol.name) for symbol in symbols(formula)}
@@ -212,20 +231,23 @@ def _workbook_names(rule: Rule, language: Language) -> Iterator[str]:
         yield "  " + say("commands.in_workbook", language, pairs)
 
 
-def _values(parameter: Parameter, rule: Rule, language: Language) -> str:
+def _allowed_values(parameter: Parameter, rule: Rule, language: Language) -> str:
     """Return which values a parameter takes: words, the shape of a table, or a unit with its limits."""
     if parameter.choices:
         return " | ".join(parameter.choices)
     if parameter.table is not None:
-        over = parameter.table.evidence or [one.name for one in rule.evidence]
-        return say(f"commands.table_{parameter.table.shape}", language, ", ".join(over))
+        # A table is looked up by the evidence that it names, or else by all.
+        looked_up_by = parameter.table.evidence or [evidence.name for evidence in rule.evidence]
+        return say(f"commands.table_{parameter.table.shape}", language, ", ".join(looked_up_by))
     limits = _limits(parameter.quantity, language)
     if parameter.like is None:
         return ", ".join((parameter.quantity.name.in_(language), *limits))
+    # It has the unit of another parameter, as a target has that of its result.
     return ", ".join((say("commands.like", language, parameter.like), *limits))
 
 
 def _limits(quantity: Quantity, language: Language) -> Iterator[str]:
+    """Yield the levels of *quantity* in order, or its range; nothing if it is unlimited."""
     if quantity.names:
         yield " < ".join(quantity.names)
     elif (quantity.low, quantity.high) != (None, None):

@@ -1,4 +1,8 @@
-"""`covenant-rules score`: the standings of a bloc-year, on the screen or in a file."""
+"""`covenant-rules score`: the standings of a bloc-year, on the screen or in a file.
+
+A `Format` writes standings in one way. It may be `printed` by `--format`, be `official` (Vietnamese by default),
+and need the classes and awards, which its `concludes` says.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from typing import Literal, cast
 from attrs import evolve
 
 from covenant_rules.cli import screen
-from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
+from covenant_rules.cli.blocs import installed_rules, scorable_bloc, show_warnings
 from covenant_rules.compiler.covenant.lints import check_results
 from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.folder_search import Folder, folders_under
@@ -25,7 +29,8 @@ from covenant_rules.scoring.standing import Standings
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.language import Language, say
 
-SIGNED = ("docx", "xlsx")  # their writers take the office too
+SIGNED_FORMATS = ("docx", "xlsx")  # their writers take the office too
+NOT_FOR_MANY_FOLDERS = "E595"
 
 
 def _known_format(name: str, language: Language) -> Format:
@@ -34,13 +39,13 @@ def _known_format(name: str, language: Language) -> Format:
     Raises:
         CycloptsError: no format of that name is printed.
     """
-    found = format_of(name)
-    if found is None or not found.printed:
+    output_format = format_of(name)
+    if output_format is None or not output_format.printed:
         from cyclopts import CycloptsError  # noqa: PLC0415  (this command also runs without the parser)
 
         choices = say("commands.formats", language, ", ".join(format_names(filed=False)))
         raise CycloptsError(msg=f'Invalid value "{name}" for --format. {choices}')
-    return found
+    return output_format
 
 
 def _check_is_csv(out: Path | None, language: Language) -> None:
@@ -72,12 +77,15 @@ def _folders_inside(path: Path) -> list[Folder]:
 def _refused_options(
     path: Path, printed_format: str, out: Path | None, **of_one_bloc: object
 ) -> list[Diagnostic]:
-    """Return an error for each given option that makes no sense for the folder of folders *path*."""
+    """Return an error for each given option that makes no sense for the folder of folders *path*.
+
+    These are all options *of_one_bloc*, and most formats: beside `--out`, all but the default.
+    """
     options = [f"--{name}" for name, value in of_one_bloc.items() if value is not None]
     formats = ("table", "csv", "json") if out is None else ("table",)
     if printed_format not in formats:
         options.append(f"--format {printed_format}")
-    return [diagnostic("E595", option=option, folder=path) for option in options]
+    return [diagnostic(NOT_FOR_MANY_FOLDERS, option=option, folder=path) for option in options]
 
 
 def score_command(  # noqa: PLR0913  (each is an option of the command)
@@ -123,7 +131,7 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         Language: vi or en.
     """
     language = screen.language_of(lang)
-    shown = _known_format(format, language)
+    printed_format = _known_format(format, language)
     if bom:
         _check_is_csv(out, language)
     _check_jobs(jobs, language)
@@ -139,25 +147,27 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
         return score_many(
             folders, stage=stage, printed_format=format, out=out, bom=bom, jobs=jobs, lang=lang
         )
-    write = None if out is None else _writing(out, path, lang, bom=bom)
+
+    write_file = None if out is None else _file_writer(out, path, lang, bom=bom)
     files = Files.of(path, registrations=registrations, reports=reports)
-    seen = FileHashes.of(files)
-    concludes = shown.concludes or out is not None
+    hashes = FileHashes.of(files)
+    concludes = printed_format.concludes or out is not None
     loaded = inspect_files(files, installed_rules(), concludes=concludes)
-    bloc = ready(loaded, language)
+    bloc = scorable_bloc(loaded, language)
     standings = score(bloc, stage=stage, period=period)
-    if write is not None and loaded.places is not None and period is None:
-        # Files tell what results say of the covenant.
+    if write_file is not None and loaded.places is not None and period is None:
+        # A file of the whole year also gets the warnings on the covenant that only its results reveal.
         warnings = (*bloc.warnings, *check_results(bloc, loaded.places))
         standings = evolve(standings, bloc=evolve(bloc, warnings=warnings))
-    seen.check()
-    if write is not None:
-        write(standings)
-    drawn = shown.writer()(standings, language)
-    if isinstance(drawn, str):
-        screen.write(drawn)
-    else:
-        screen.output().print(drawn)
+    hashes.check()
+
+    if write_file is not None:
+        write_file(standings)
+    rendered = printed_format.writer()(standings, language)
+    if isinstance(rendered, str):
+        screen.write(rendered)
+    else:  # a table, which the console lays out
+        screen.output().print(rendered)
     if concludes and standings.bloc.awards is not None:
         from covenant_rules.awards.conclude import conclude  # noqa: PLC0415  (a table of points needs no awards)
 
@@ -165,12 +175,13 @@ def score_command(  # noqa: PLR0913  (each is an option of the command)
     return screen.CLEAN
 
 
-def _writing(
-    path: Path, folder: Path, asked: Literal["vi", "en"] | None, *, bom: bool
+def _file_writer(
+    path: Path, folder: Path, lang: Literal["vi", "en"] | None, *, bom: bool
 ) -> Callable[[Standings], None]:
-    """Return what writes standings to *path*, whole or not at all, and says so on stderr.
+    """Return a function that writes standings to *path*, whole or not at all, and says so on stderr.
 
-    That it can be written is looked at here, so that nobody waits for a result that has no place to go.
+    The path is checked now, so that nobody waits for a result that has no place to go. Papers that are signed take
+    their heading from the `office.yaml` in *folder*.
 
     Raises:
         ReportError: the name ends in nothing that is known.
@@ -178,21 +189,21 @@ def _writing(
         WriteError: the folder is missing, read-only or full.
     """
     kind = path.suffix.removeprefix(".").lower()
-    found = require_file_format(kind, path)
+    file_format = require_file_format(kind, path)
     check_writable(path)
-    found.writer()  # a missing package is told before the scoring
-    language = screen.document_language(asked) if found.official else screen.language_of(asked)
+    file_format.writer()  # imports the writer, so that a missing package shows before the scoring
+    language = screen.document_language(lang) if file_format.official else screen.language_of(lang)
 
     def write(standings: Standings) -> None:
-        if kind in SIGNED:
+        if kind in SIGNED_FORMATS:
             from covenant_rules.files.office import find_office_file, read_office  # noqa: PLC0415
 
             office = read_office(find_office_file(folder), standings.bloc)
-            data = cast("Callable[..., bytes]", found.writer())(standings, language, office)
+            data = cast("Callable[..., bytes]", file_format.writer())(standings, language, office)
         else:
-            data = found.file(standings, language)
-        with screen.backing_up(screen.language_of(asked)) as backups:
+            data = file_format.file(standings, language)
+        with screen.backing_up(screen.language_of(lang)) as backups:
             write_document(path, BOM_UTF8 + data if bom else data, backups)
-        sys.stderr.write(say("commands.written_2", screen.language_of(asked), path) + "\n")
+        sys.stderr.write(say("commands.written_2", screen.language_of(lang), path) + "\n")
 
     return write

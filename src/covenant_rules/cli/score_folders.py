@@ -30,6 +30,10 @@ from covenant_rules.text.progress import track_progress
 TEXT_FORMATS = FrozenDict(csv=csv_pieces, json=json_pieces)
 SUFFIXES = (".xlsx", ".csv", ".json")
 
+UNSUPPORTED_FILE_TYPE = "E561"
+WORKER_LOST = "E593"
+NOTHING_SCORED = "E594"
+
 
 def score_many(
     folders: Sequence[Folder],
@@ -45,11 +49,14 @@ def score_many(
     language = screen.language_of(lang)
     if out is not None:
         if out.suffix.lower() not in SUFFIXES:
-            raise ReportError(diagnostic("E561", file=out, kinds=", ".join(SUFFIXES)))
+            raise ReportError(
+                diagnostic(UNSUPPORTED_FILE_TYPE, file=out, kinds=", ".join(SUFFIXES))
+            )
         check_writable(out)
     summary = Summary(language, stage)
     try:
         with _scoring(folders, stage, jobs or usable_cores()) as results:
+            # These are lazy: each folder is scored, counted and reported as the writer below takes it.
             scored = summary.follow(
                 track_progress(warn_of_copies(results), "folders", len(folders))
             )
@@ -63,7 +70,7 @@ def score_many(
         sys.stderr.write(say("folders.interrupted", language) + "\n")
         raise
     except BrokenExecutor as error:
-        raise CovenantError(diagnostic("E593")) from error
+        raise CovenantError(diagnostic(WORKER_LOST)) from error
     summary.show()
     if out is not None:
         sys.stderr.write(say("commands.written_2", language, out) + "\n")
@@ -74,6 +81,7 @@ def score_many(
 def _scoring(
     folders: Sequence[Folder], stage: str | None, jobs: int
 ) -> Iterator[Iterator[ScoredFolder]]:
+    """Yield the results of *folders*, in order, while up to *jobs* processes score them; one job needs no workers."""
     task = partial(_score_quietly, stage=stage)
     workers = min(jobs, len(folders))
     if workers == 1:
@@ -96,17 +104,18 @@ def _unless_empty(folders: Iterable[ScoredFolder]) -> Iterator[ScoredFolder]:
             has_rows = True
         yield scored
     if not has_rows:
-        raise ReportError(diagnostic("E594"))
+        raise ReportError(diagnostic(NOTHING_SCORED))
 
 
 def _print(folders: Iterable[ScoredFolder], printed_format: str, language: Language) -> None:
+    """Print the table of all units as CSV or JSON, or else only the leaders of each bloc."""
     pieces: Iterable[str]
     if printed_format in TEXT_FORMATS:
         pieces = TEXT_FORMATS[printed_format](folders)
     else:
         pieces = leader_lines(folders, language)
     if sys.stdout.isatty():
-        pieces = list(pieces)  # the progress bar would break their lines
+        pieces = list(pieces)  # all are scored first, since the progress bar would break the lines
     for piece in pieces:
         screen.write(piece)
 
@@ -120,6 +129,7 @@ def _write_workbook(folders: Iterable[ScoredFolder], out: Path, lang: Language |
 
 
 def _write_text(folders: Iterable[ScoredFolder], out: Path, *, bom: bool) -> None:
+    """Write the CSV or JSON file *out*; it is collected in a temporary file, and so replaced only when complete."""
     pieces = TEXT_FORMATS[out.suffix.lower().removeprefix(".")](folders)
     try:
         # The system removes this file even if the command is killed.

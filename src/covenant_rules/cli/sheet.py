@@ -1,12 +1,17 @@
-"""`covenant-rules sheet`: the covenant as a workbook, and back."""
+"""`covenant-rules sheet`: converts a bloc-year from YAML files to one workbook, and back.
+
+A loaded bloc has the YAML `texts` of its parts by file name, also if it was read from a workbook. A *moved* number
+is one that, in an edited workbook, has passed to another criterion.
+"""
 
 from __future__ import annotations
 
 from pathlib import Path
 
-from covenant_rules.cli.blocs import installed_rules, ready, show_warnings
+from covenant_rules.cli.blocs import installed_rules, scorable_bloc, show_warnings
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
+from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
 from covenant_rules.files.changed_files import FileHashes
 from covenant_rules.files.definition import definition
@@ -31,7 +36,10 @@ from covenant_rules.rules.registry import Registry
 from covenant_rules.text.diagnostics import CovenantError, ReportError, diagnostic
 from covenant_rules.text.language import Language, say
 
-KINDS = (".xlsx", ".yaml")
+XLSX = ".xlsx"
+SUFFIXES = (XLSX, ".yaml")
+UNSUPPORTED_FILE_TYPE = "E561"
+FILE_EXISTS = "E942"
 NO_SUCH_PART = "E948"
 # A folder would read these files as something else than the covenant.
 OTHER_FILES = (REGISTRATIONS, AWARDS, LINKS, "reports.xlsx")
@@ -51,58 +59,75 @@ def sheet_command(path: Folder, *, out: Path, replace: bool = False, lang: Lang 
     replace
         Replace files that are already there; edited ones are moved to ban-cu.
     """
-    if out.suffix.lower() not in KINDS:
-        kinds = ", ".join(KINDS)
-        raise ReportError(diagnostic("E561", file=out, kinds=kinds, suggestion=KINDS[0]))
-    rules = installed_rules()
-    files = _files(path, rules)
-    seen = FileHashes.of(files)
-    loaded = inspect_files(files, rules, doubts=False)
-    bloc = ready(loaded, language_of(lang))
+    if out.suffix.lower() not in SUFFIXES:
+        kinds = ", ".join(SUFFIXES)
+        raise ReportError(diagnostic(UNSUPPORTED_FILE_TYPE, file=out, kinds=kinds, suggestion=XLSX))
+    language = language_of(lang)
+    registry = installed_rules()
+    files = _files_or_scorecard(path, registry)
+    hashes = FileHashes.of(files)
+    loaded = inspect_files(files, registry, doubts=False)
+    bloc = scorable_bloc(loaded, language)
     if loaded.places is not None and loaded.places.moved:
-        _warn_of_reports(path, rules, loaded, language_of(lang))
+        _warn_of_moved_numbers(path, registry, loaded, language)
+
+    # The name of the file says which part it gets; any name but those of the other parts means the covenant.
     texts = bloc.texts
     part = out.name.lower()  # Windows and macOS find a file in any case
     if part in OTHER_FILES and part not in texts:
         names = ", ".join([WORKBOOK, *texts])
         raise ReportError(diagnostic(NO_SUCH_PART, file=out, part=part, names=names))
-    if out.suffix.lower() == KINDS[0]:
-        from covenant_rules.office.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
-        from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
-
-        parts = {
-            name: to_plain_values(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
-            for name, text in texts.items()
-        }
-        if AWARDS in parts:
-            parts[AWARDS] = definition(bloc)["awards"]  # a workbook finds its rows by id
-        elif is_workbook(files.covenant):
-            source = Path(str(files.covenant))
-            parts[AWARDS] = read_award_settings(source.read_bytes(), str(source))
-        data = bloc_workbook(parts, rules, document_language(lang))
+    to_workbook = out.suffix.lower() == XLSX
+    if to_workbook:
+        data = _workbook_of(bloc, files, registry, document_language(lang))
     else:
         data = texts.get(part, texts[COVENANT]).encode()
+
     if replace and out.is_file():
-        seen.check()  # an edit that was saved meanwhile is not in the new file
-        _replace(out, data, language_of(lang))
+        hashes.check()  # an edit that was saved meanwhile is not in the new file
+        _replace(out, data, language)
     elif not create_atomically(out, data):
-        raise CovenantError(diagnostic("E942", file=out))
+        raise CovenantError(diagnostic(FILE_EXISTS, file=out))
     write(f"{out}\n")
-    if LINKS in texts and part != LINKS:
-        notice = "paths_start_here" if out.suffix.lower() == KINDS[0] else "stays_beside"
-        write(say(f"links.{notice}", language_of(lang)) + "\n")
+    if LINKS in texts and part != LINKS:  # the user must know where the links now stand
+        notice = "paths_start_here" if to_workbook else "stays_beside"
+        write(say(f"links.{notice}", language) + "\n")
     return CLEAN
 
 
-def _warn_of_reports(path: Path, registry: Registry, signed: Loaded, language: Language) -> None:
+def _workbook_of(bloc: Bloc, files: Files, registry: Registry, language: Language) -> bytes:
+    """Return a workbook with all parts of *bloc*, which was loaded from *files*."""
+    from covenant_rules.office.covenant_xlsx.reader import read_award_settings  # noqa: PLC0415
+    from covenant_rules.office.xlsx.covenant import bloc_workbook  # noqa: PLC0415  (Excel is heavy)
+
+    parts = {
+        name: to_plain_values(parse_yaml(text, name, limit=MAX_UNIT_VALUES).value)
+        for name, text in bloc.texts.items()
+    }
+    if AWARDS in parts:
+        # The definition has ids in place of names, and a workbook finds its rows by id.
+        parts[AWARDS] = definition(bloc)["awards"]
+    elif is_workbook(files.covenant):  # it has no awards yet, but may have settings for them
+        source = Path(str(files.covenant))
+        parts[AWARDS] = read_award_settings(source.read_bytes(), str(source))
+    return bloc_workbook(parts, registry, language)
+
+
+def _warn_of_moved_numbers(
+    path: Path, registry: Registry, without_reports: Loaded, language: Language
+) -> None:
     """Name the rows of reports that use a moved number, since the new file will not know that it moved."""
-    found = inspect_files(Files.of(path), registry, doubts=False).diagnostics
-    moved = [one for one in found if one.code == NUMBER_MOVED and one not in signed.diagnostics]
-    show_warnings(moved, language)
+    with_reports = inspect_files(Files.of(path), registry, doubts=False)
+    warnings = [
+        problem
+        for problem in with_reports.diagnostics
+        if problem.code == NUMBER_MOVED and problem not in without_reports.diagnostics
+    ]
+    show_warnings(warnings, language)
 
 
 def _replace(file: Path, data: bytes, language: Language) -> None:
-    """Write over *file*, which is kept: it may hold remarks that are not carried over."""
+    """Write over *file*, and say where its backup is: it may hold remarks that are not carried over."""
     backups = Backups()
     try:
         write_keeping_old(file, data, backups)
@@ -111,8 +136,8 @@ def _replace(file: Path, data: bytes, language: Language) -> None:
             write(say("worksheets.old_file", language, str(backups.folder)) + "\n")
 
 
-def _files(path: Path, registry: Registry) -> Files:
-    """Return the files at *path*; where there are none, it may name a sector's scorecard."""
+def _files_or_scorecard(path: Path, registry: Registry) -> Files:
+    """Return the files at *path*. If it does not exist, it may be `SECTOR.NAME`, a covenant that a sector ships."""
     name = str(path)
     sector = None if path.exists() else registry.sector(name.partition(".")[0])
     if sector is None:

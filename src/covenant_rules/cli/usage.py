@@ -14,6 +14,7 @@ def usage_message(error: exceptions.CycloptsError, language: Language) -> str:
 
 
 def _cause(error: exceptions.CycloptsError, language: Language) -> str:
+    """Return the sentence for this kind of misuse, with the command, option or words that it is about."""
     name = error.argument.name if error.argument else ""
     unused = " ".join(error.unused_tokens or ())
     match error:

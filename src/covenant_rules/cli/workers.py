@@ -66,6 +66,7 @@ class _Pool(Executor):
         self._threads = ThreadPoolExecutor(count)
 
     def start_worker(self) -> None:
+        """Start one more process, with a pipe to it, and list it as idle."""
         context = multiprocessing.get_context("spawn")
         try:
             pipe, workers_end = context.Pipe()
@@ -88,6 +89,11 @@ class _Pool(Executor):
             worker.join()
 
     def _run(self, task: Callable[[], T]) -> T:
+        """Send *task* to an idle worker, and wait for its result or its exception.
+
+        Raises:
+            BrokenExecutor: the worker has died, which its `sentinel` shows by becoming ready.
+        """
         worker = self._idle.get()
         pipe = self.workers[worker]
         try:
@@ -134,6 +140,7 @@ def _work(pipe: Connection) -> None:
 
 
 def _prepare_worker() -> None:
+    """Set this process up as a worker: it ignores Ctrl-C, seldom collects garbage, and ends with the command."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the command answers Ctrl-C for all
     gc.set_threshold(COLLECTOR_THRESHOLD)
     atexit.register(gc.freeze)  # the command would wait for a last, useless collection

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping
 from hashlib import file_digest, sha256
 from pathlib import Path
 from stat import S_ISREG
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -14,10 +13,8 @@ from covenant_rules.compiler.documents.problems import MAX_READ_BYTES
 from covenant_rules.files.year_files import Files
 from covenant_rules.text.diagnostics import Span, SpecError, diagnostic
 
-if TYPE_CHECKING:
-    pass
-
-SMALL = 2**18  # bytes; `file_digest` fills a buffer of this size for every file
+# A file up to this size is read at once, since `file_digest` fills a buffer of this size for every file.
+SMALL_FILE_BYTES = 2**18
 
 
 @frozen
@@ -31,7 +28,7 @@ class FileHashes:
     @classmethod
     def of(cls, *files: Files, others: tuple[Path, ...] = ()) -> FileHashes:
         """Hash *files* before they are read."""
-        paths = (*others, *(path for one in files for path in _paths(one)))
+        paths = (*others, *(path for year in files for path in _paths(year)))
         return cls(files, others, {path: file_fingerprint(path) for path in paths})
 
     def check(self) -> None:
@@ -49,18 +46,19 @@ class FileHashes:
 
 
 def _paths(files: Files) -> Iterator[Path]:
+    """Yield the files of a bloc-year that lie on the disk; a folder, as of reports, gives its entries."""
     for path in (files.covenant, files.registrations, files.reports, files.awards, files.links):
         if isinstance(path, Path):
             yield from sorted(path.iterdir()) if path.is_dir() else (path,)
 
 
 def file_fingerprint(path: Path) -> str:
-    """Return the hash of a file, or the size and time of a huge one; "" if it cannot be read."""
+    """Return the hash of a file; its size and time if it is huge or no regular file; "" if it cannot be read."""
     try:
         state = path.stat()
         if not S_ISREG(state.st_mode) or state.st_size > MAX_READ_BYTES:
             return f"{state.st_size} {state.st_mtime_ns}"
-        if state.st_size <= SMALL:
+        if state.st_size <= SMALL_FILE_BYTES:
             return sha256(path.read_bytes()).hexdigest()
         with path.open("rb") as stream:
             return file_digest(stream, "sha256").hexdigest()

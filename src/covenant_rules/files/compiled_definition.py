@@ -1,4 +1,9 @@
-"""The covenant and registrations of a bloc-year, compiled once and kept for later loads of the same texts."""
+"""Compiles the *definition* of a bloc-year, its covenant and registrations, and caches it for later loads.
+
+A *part* is one file of the year: a path, a `Given` (content in memory) or a parsed `Document`. A *scope* collects
+the measures that the parts declare. Functions add what is wrong to the list `diagnostics` of the running load, and
+the text of each part that they read to `texts`, by its file name.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +89,7 @@ class EarlyAwards:
 
     @classmethod
     def of(
-        cls, part: Path | Given | Document | None, scope: LineScope, found: list[Diagnostic]
+        cls, part: Path | Given | Document | None, scope: LineScope, diagnostics: list[Diagnostic]
     ) -> EarlyAwards:
         """Parse the awards, and declare in *scope* the measures that their ready conditions need."""
         problems: list[Diagnostic] = []
@@ -92,14 +97,16 @@ class EarlyAwards:
         document = read_document(AWARDS, part, problems, texts)
         if document is None:
             return cls(None, problems, texts)
-        before = (len(scope.measures), len(scope.computed), len(scope.ready))
-        expanded = expand_awards(document, evolve(scope, problems=Problems(document.places, found)))
-        after = (len(scope.measures), len(scope.computed), len(scope.ready))
-        return cls(expanded, problems, texts, after != before)
+        # The copy of the scope shares its dicts, which grow if the awards use a sector's definitions.
+        sizes_before = (len(scope.measures), len(scope.computed), len(scope.ready))
+        awards_scope = evolve(scope, problems=Problems(document.places, diagnostics))
+        expanded = expand_awards(document, awards_scope)
+        sizes_after = (len(scope.measures), len(scope.computed), len(scope.ready))
+        return cls(expanded, problems, texts, takes_from_sectors=sizes_after != sizes_before)
 
-    def take(self, found: list[Diagnostic], texts: dict[str, str]) -> Document | None:
+    def take(self, diagnostics: list[Diagnostic], texts: dict[str, str]) -> Document | None:
         """Return the parsed awards, and add their diagnostics and text to those of a load."""
-        found += self.problems
+        diagnostics += self.problems
         texts |= self.texts
         return self.document
 
@@ -108,34 +115,41 @@ RECENT_DEFINITIONS: DefinitionCache[CompiledDefinition] = DefinitionCache()
 
 
 def recent_definition(
-    files: Files, registry: Registry, found: list[Diagnostic]
+    files: Files, registry: Registry, diagnostics: list[Diagnostic]
 ) -> CompiledDefinition | None:
     """Return the compiled covenant and registrations, from the cache if the same texts were compiled lately."""
-    # A covenant keeps its formulas, and those of a replay follow earlier semantics.
-    key = None if is_replay() or errors_among(found) else _key_of_definition(files)
+    # A replay recomputes a record as its release did, so it must share no formulas with other loads.
+    may_use_cache = not is_replay() and not errors_among(diagnostics)
+    key = _key_of_definition(files) if may_use_cache else None
     if key is None:
-        return _compile_definition(files, registry, found)
+        return _compile_definition(files, registry, diagnostics)
     definition = RECENT_DEFINITIONS.get(key, registry)
     if definition is not None:
-        found += definition.problems
+        diagnostics += definition.problems
         return definition
-    definition = _compile_definition(files, registry, found)
-    # A file may have changed while it was read.
-    if definition is not None and not errors_among(found) and key == _key_of_definition(files):
+
+    definition = _compile_definition(files, registry, diagnostics)
+    if definition is None or errors_among(diagnostics):
+        return definition
+    if key == _key_of_definition(files):  # else a file changed while it was read
         definition = evolve(definition, covenant=_with_known_formulas(definition, registry))
         texts = (*definition.texts.values(), *definition.awards.texts.values())
-        RECENT_DEFINITIONS.put(key, registry, definition, sum(map(len, texts)))
+        RECENT_DEFINITIONS.put(key, registry, definition, characters=sum(map(len, texts)))
     return definition
 
 
 def _with_known_formulas(definition: CompiledDefinition, registry: Registry) -> Covenant:
-    """Return the covenant of a new *definition*, sharing what was prepared for other signers of the same text."""
+    """Return the covenant of a new *definition*, reusing the objects of a cached one with the same covenant text.
+
+    Those objects keep the formulas that were prepared for them, so other registrations need not pay for that again.
+    """
     covenant = definition.covenant
     text = definition.texts[COVENANT]
     earlier = RECENT_DEFINITIONS.latest(lambda other: other.texts[COVENANT] == text, registry)
     if earlier is None or earlier.covenant.contents != covenant.contents:
         return covenant
-    # Equality leaves out some words and checks of a measure, so only those of the text and of sectors are trusted.
+    # Equal measures may still differ in words and checks. So the whole covenant is reused only if both have the
+    # same measures, all from the text and from sectors; otherwise only its contents are.
     has_own_measures = definition.may_add_measures or earlier.may_add_measures
     if has_own_measures or _names_in(earlier.covenant) != _names_in(covenant):
         return evolve(covenant, contents=earlier.covenant.contents)
@@ -143,21 +157,20 @@ def _with_known_formulas(definition: CompiledDefinition, registry: Registry) -> 
 
 
 def _names_in(covenant: Covenant) -> tuple[str, ...]:
-    """Return the ids among which the awards may have added some of a sector."""
+    """Return the ids of the measures and ready definitions, to which the awards may have added some of a sector."""
     return (*covenant.measures, *covenant.computed, *covenant.ready)
 
 
 def _key_of_definition(files: Files) -> Hashable | None:
-    """Return the names and contents of the parts that `_compile_definition` reads; None if one has no key."""
+    """Return the cache key: the names and contents of the parts to compile; None if some part cannot be a key."""
     key: list[Hashable] = [str(files.links), files.links_folder]  # a workbook may hold links too
     key.append(files.scorecard)
     for part in (files.covenant, files.registrations, files.spare, files.awards):
         if part is None:
             key.append(None)
         elif isinstance(part, Path):
-            key.append(
-                (part, str(part), file_fingerprint(part))
-            )  # Windows ignores case in a `Path`
+            # The path stands as text too, since Windows ignores case when it compares a `Path`.
+            key.append((part, str(part), file_fingerprint(part)))
         elif isinstance(part, Given) and (content := value_key(part.content)) is not None:
             key.append((part.name, content))
         else:
@@ -166,43 +179,53 @@ def _key_of_definition(files: Files) -> Hashable | None:
 
 
 def _compile_definition(
-    files: Files, registry: Registry, found: list[Diagnostic]
+    files: Files, registry: Registry, diagnostics: list[Diagnostic]
 ) -> CompiledDefinition | None:
     """Compile the covenant and the registrations, and read the awards; None if there is no covenant."""
-    earlier = len(found)
+    count_before = len(diagnostics)
     texts: dict[str, str] = {}
-    opened = open_workbook(files, found)
-    old_questions = take_old_questions(found)
-    document = read_document(COVENANT, opened.covenant, found, texts)
-    problems = Problems(document.places if document else Places(str(opened.covenant), ()), found)
-    read = None if document is None else read_covenant(document, registry, problems)
-    units, signed = _registrations(opened.registrations, read, found, texts)
-    if document is None or read is None:
+    parts = open_workbook(files, diagnostics)
+    old_questions = take_old_questions(diagnostics)
+    document = read_document(COVENANT, parts.covenant, diagnostics, texts)
+    places = document.places if document else Places(str(parts.covenant), ())
+    problems = Problems(places, diagnostics)
+    covenant_and_scope = None if document is None else read_covenant(document, registry, problems)
+    # The registrations are read even without a covenant, for their own errors.
+    units, units_document = _read_registrations(
+        parts.registrations, covenant_and_scope, diagnostics, texts
+    )
+    if document is None or covenant_and_scope is None:
         return None
-    covenant, scope = read
-    awards = EarlyAwards.of(None if errors_among(found) else opened.awards, scope, found)
-    for beside in (signed, awards.document):
-        found += check_file_beside(beside, document.places)
-    text = [] if signed is None else [signed.text]
-    covenant = _with_later_measures(covenant, scope, _digest(document.text, *text))
+
+    covenant, scope = covenant_and_scope
+    awards = EarlyAwards.of(None if errors_among(diagnostics) else parts.awards, scope, diagnostics)
+    # These files may still name criteria by numbers that have since changed in the workbook.
+    for other_document in (units_document, awards.document):
+        diagnostics += check_file_beside(other_document, document.places)
+    hashed_texts = [document.text]
+    if units_document is not None:
+        hashed_texts.append(units_document.text)
+    covenant = _with_later_measures(covenant, scope, _digest(*hashed_texts))
+
     check_standard_points(covenant, problems)
-    if not errors_among(found):
+    if not errors_among(diagnostics):
         check_plugins(scope, files.scorecard)
-        found += check_targets(covenant, units, document, signed)
+        diagnostics += check_targets(covenant, units, document, units_document)
         covenant = _with_review(covenant, document, problems)
-    declares_measures = signed is not None and ("measures",) in signed.places.values
+
+    declares_measures = units_document is not None and ("measures",) in units_document.places.values
     return CompiledDefinition(
         covenant,
         units,
         awards,
-        has_awards=opened.awards is not None,
+        has_awards=parts.awards is not None,
         places=document.places,
         used=frozenset(scope.used),
         may_add_measures=declares_measures or any(unit.slots for unit in units),
         texts=texts,
-        links=opened.links if isinstance(opened.links, Document) else None,
-        links_folder=opened.links_folder,
-        problems=tuple(found[earlier:]),
+        links=parts.links if isinstance(parts.links, Document) else None,
+        links_folder=parts.links_folder,
+        problems=tuple(diagnostics[count_before:]),
         old_questions=old_questions,
     )
 
@@ -226,41 +249,41 @@ def read_covenant(
     return None if covenant is None else (evolve(covenant, digest=_digest(document.text)), scope)
 
 
-def _registrations(
-    path: Path | Given | Document | None,
-    read: tuple[Covenant, LineScope] | None,
-    found: list[Diagnostic],
+def _read_registrations(
+    part: Path | Given | Document | None,
+    covenant_and_scope: tuple[Covenant, LineScope] | None,
+    diagnostics: list[Diagnostic],
     texts: dict[str, str],
 ) -> tuple[tuple[Registration, ...], Document | None]:
-    """Return the registrations in a file and its document; without a covenant only the shape is looked at."""
-    if isinstance(path, Given) and isinstance(path.content, list | tuple):
-        # A plain list signs the covenant that it is loaded with.
-        covenant_id = "unknown" if read is None else read[0].id
-        path = evolve(path, content={"covenant": covenant_id, "units": path.content})
-    document = read_document(REGISTRATIONS, path, found, texts)
+    """Return the compiled registrations and their document; without a covenant, only keys and types are checked."""
+    if isinstance(part, Given) and isinstance(part.content, list | tuple):
+        # A plain list of units signs the covenant that it is loaded with.
+        covenant_id = "unknown" if covenant_and_scope is None else covenant_and_scope[0].id
+        part = evolve(part, content={"covenant": covenant_id, "units": part.content})
+    document = read_document(REGISTRATIONS, part, diagnostics, texts)
     if document is None:
         return (), None
-    problems = Problems(document.places, found)
+    problems = Problems(document.places, diagnostics)
     shape = structure(document, Registrations, problems)
-    if shape is None or read is None:
+    if shape is None or covenant_and_scope is None:
         return (), document
-    covenant, scope = read
+    covenant, scope = covenant_and_scope
     scope = evolve(scope, problems=problems)
     declare_measures(shape.measures, scope)  # those that only slots need
     return compile_registrations(shape, covenant, scope), document
 
 
 def _with_review(covenant: Covenant, document: Document, problems: Problems) -> Covenant:
-    """Compare the rules with the office's words for them, if the covenant has any."""
+    """Return *covenant* after comparing its rules with the office's own words for them, if it has any."""
     places = problems.places
-    if not any(
-        criterion.wording
-        or re.search(r"\d ?(?:điểm|đ)\b", criterion.title.vi)
-        or (*places.nodes[criterion.id], "review") in places.values
-        for criterion in covenant.criteria
-    ):
-        return covenant
-    return office_input.review_rules(covenant, document, problems)
+    for criterion in covenant.criteria:
+        if (
+            criterion.wording
+            or re.search(r"\d ?(?:điểm|đ)\b", criterion.title.vi)  # such as "2 điểm" (2 points)
+            or (*places.nodes[criterion.id], "review") in places.values  # it has the key `review`
+        ):
+            return office_input.review_rules(covenant, document, problems)
+    return covenant
 
 
 def _with_later_measures(covenant: Covenant, scope: LineScope, digest: str) -> Covenant:

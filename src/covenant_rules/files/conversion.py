@@ -1,4 +1,4 @@
-"""Between the objects of the model, dicts and YAML."""
+"""Converts between the objects of `covenant_rules.model`, plain dicts and YAML."""
 
 from __future__ import annotations
 
@@ -63,7 +63,10 @@ def read(kind: type[T], source: Bloc | Mapping[str, object] | bytes | str | Path
 
 
 def _hooks_for_programs(converter: Converter) -> None:
-    """Give settings and sources as dicts, lists and text; whether one stood in quotes no longer shows."""
+    """Make *converter* read links too, and give the free-form `with` and `from` as plain dicts, lists and text.
+
+    The loader's own values also know whether a text stood in quotes; a program does not get that.
+    """
     register_links_hooks(converter)
     converter.register_structure_hook(Free, lambda value, _: python_values(value))
 

@@ -43,7 +43,7 @@ def definition(bloc: Bloc) -> dict[str, Any]:
 
 
 def _add_titles(nodes: list[dict[str, Any]], titles: Mapping[str, Text]) -> None:
-    """Give each ready criterion its title, which the file may leave out and programs rely on."""
+    """Write its title into each criterion that lacks one. A ready criterion may, but programs rely on the title."""
     for node in nodes:
         if "title" not in node and node["id"] in titles:
             title = titles[node["id"]]

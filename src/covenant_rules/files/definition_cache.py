@@ -1,4 +1,8 @@
-"""The definitions that were compiled lately, since a program loads the same covenant with ever new reports."""
+"""A cache of compiled covenants with their registrations (*definitions*), since programs load them again and again.
+
+A definition holds only for a registry whose plugins supply the same rules as when it was compiled.
+A *newcomer* is an entry that has been asked for only once; one that was asked for again *recurs*.
+"""
 
 from __future__ import annotations
 
@@ -25,12 +29,15 @@ Definition = TypeVar("Definition")
 
 @define
 class _Entry(Generic[Definition]):
+    """A cached definition. It is None for a dropped newcomer, whose key stays to show whether it recurs."""
+
     definition: Definition | None
     registry: Registry
     characters: int
     recurs: bool
 
     def holds_for(self, registry: Registry) -> bool:
+        """Say whether compiling with *registry* would give this same definition."""
         # Registries are equal if their plugins have the same names and versions, whatever these hold.
         if self.registry != registry:
             return False
@@ -61,7 +68,7 @@ class DefinitionCache(Generic[Definition]):
             if entry is None:
                 return None
             entry.recurs = True
-            self._entries[key, registry] = entry
+            self._entries[key, registry] = entry  # now last in the dict, as the most recently used
         return entry.definition if entry.holds_for(registry) else None
 
     def latest(
@@ -90,7 +97,8 @@ class DefinitionCache(Generic[Definition]):
                 self._drop_newcomers()
             total = sum(entry.characters for entry in entries.values())
             while len(entries) > MAX_DEFINITIONS or total > MAX_CHARACTERS:
-                total -= entries.pop(next(iter(entries))).characters
+                least_recent = next(iter(entries))
+                total -= entries.pop(least_recent).characters
 
     def drop_newcomers(self) -> None:
         """Keep only what a full cache keeps, for a caller who knows that it loads each covenant once."""
@@ -98,6 +106,7 @@ class DefinitionCache(Generic[Definition]):
             self._drop_newcomers()
 
     def _drop_newcomers(self) -> None:
+        """Drop the definitions of all newcomers but the latest few; the caller holds the lock."""
         newcomers = [entry for entry in self._entries.values() if not entry.recurs]
         for entry in newcomers[:-MAX_NEWCOMERS]:
             entry.definition = None
@@ -110,16 +119,17 @@ class DefinitionCache(Generic[Definition]):
 
 def _supplies_the_same(earlier: Plugin, plugin: Plugin) -> bool:
     """Say whether *plugin* can stand in for an *earlier* one of the same name and version."""
-    if plugin is earlier or not _was_asked(earlier):
+    # A plugin that was never loaded gave the definition nothing.
+    if plugin is earlier or not _was_loaded(earlier):
         return True
     old = earlier.outcome.sector
     new = plugin.outcome.sector
-    if old is None or new is None:
+    if old is None or new is None:  # one did not load, so both must have failed alike
         return earlier.outcome == plugin.outcome
     return old is new or _is_same_sector(old, new)
 
 
-def _was_asked(plugin: Plugin) -> bool:
+def _was_loaded(plugin: Plugin) -> bool:
     """Say whether the cached `outcome` of *plugin* is set; reading it in the usual way would import the package."""
     try:
         object.__getattribute__(plugin, "outcome")
@@ -141,6 +151,7 @@ def _key_without_rules(sector: LoadedSector) -> Hashable | None:
 
 
 def _are_same_rules(old: Mapping[str, Rule], new: Mapping[str, Rule]) -> bool:
+    """Say whether both have the very same rule objects, under the same names and in the same order."""
     try:
         return list(old) == list(new) and all(old[name] is new[name] for name in old)
     except CovenantError:  # a faulty rule of a lazy sector, which only its users are told of

@@ -18,7 +18,7 @@ from attrs import define
 from covenant_rules.text.diagnostics import Diagnostic, diagnostic
 from covenant_rules.text.language import Text
 
-BACKUPS = "ban-cu"
+BACKUPS = "ban-cu"  # "old versions"
 MOVED_ASIDE = "W635"
 
 
@@ -68,25 +68,27 @@ class Backups:
             OSError: it cannot be kept.
         """
         self.folder = self.folder or _new_folder(file.parent / BACKUPS)
-        kept = self.folder / file.name
+        backup = self.folder / file.name
         try:
-            _link_or_move(file, kept)
+            _link_or_move(file, backup)
             yield
         except OSError:
-            self._put_back(kept, file)
+            self._put_back(backup, file)
             raise
         finally:
-            self.count += kept.exists()
+            if backup.exists():
+                self.count += 1
 
-    def _put_back(self, kept: Path, file: Path) -> None:
-        with suppress(OSError):  # what cannot be tidied up stays kept, and is told
+    def _put_back(self, backup: Path, file: Path) -> None:
+        """Undo the backup of *file*, and remove the folders of backups if that leaves them empty."""
+        with suppress(OSError):  # a backup that cannot be tidied up stays, and `notices` names it
             if file.exists():
-                kept.unlink(missing_ok=True)
+                backup.unlink(missing_ok=True)
             else:
-                kept.rename(file)
-            kept.parent.rmdir()
+                backup.rename(file)
+            backup.parent.rmdir()
             self.folder = None
-            kept.parent.parent.rmdir()
+            backup.parent.parent.rmdir()
 
     def notices(self, code: str = MOVED_ASIDE, advice: Text | None = None) -> list[Diagnostic]:
         """Return the warning that says where files went, if any did; *advice* replaces its usual help."""
@@ -97,14 +99,16 @@ class Backups:
         return [diagnostic(code, count=self.count, folder=self.folder, own_help=advice)]
 
 
-def _link_or_move(file: Path, kept: Path) -> None:
+def _link_or_move(file: Path, backup: Path) -> None:
+    """Make *backup* a hard link to *file*, so that its name is never without a file; failing that, move it there."""
     try:
-        os.link(file, kept)  # so that the name is never without a file
+        os.link(file, backup)
     except OSError:
-        file.rename(kept)
+        file.rename(backup)
 
 
 def _new_folder(parent: Path) -> Path:
+    """Create the folder `1` in *parent*, or the next free number, and return it."""
     parent.mkdir(exist_ok=True)
     number = 1
     while True:

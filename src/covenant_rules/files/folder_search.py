@@ -1,4 +1,8 @@
-"""The search of a folder of folders. It follows no symbolic link, so it can neither leave nor circle."""
+"""Finds the bloc-years in a folder of folders. It follows no symbolic link, so it can neither leave nor circle.
+
+A *missed place* is a path where a bloc-year may have been overlooked, such as an unopened archive.
+Its *obstacle* is the diagnostic that says why. A place without an obstacle is to be loaded.
+"""
 
 from __future__ import annotations
 
@@ -62,12 +66,15 @@ def folders_under(root: Path) -> list[Folder]:
     and the root's own folders that gave nothing. If there is no folder to load, the root is returned
     too, so that loading it names the missing covenant.
     """
-    found = _search(root) if root.is_dir() else {}
-    if all(obstacle and obstacle.severity is Severity.WARNING for obstacle in found.values()):
-        found[root] = None
-    names = {path: path_text(path.relative_to(root)) for path in found}
-    ordered = sorted(found, key=lambda path: [_alphabetical(part) for part in path.parts])
-    return [Folder(path, names[path], found[path]) for path in ordered]
+    obstacles = _search(root) if root.is_dir() else {}
+    has_only_warnings = all(
+        obstacle and obstacle.severity is Severity.WARNING for obstacle in obstacles.values()
+    )
+    if has_only_warnings:
+        obstacles[root] = None
+    names = {path: path_text(path.relative_to(root)) for path in obstacles}
+    ordered = sorted(obstacles, key=lambda path: [_alphabetical(part) for part in path.parts])
+    return [Folder(path, names[path], obstacles[path]) for path in ordered]
 
 
 def covenant_beside(file: Path) -> Path:
@@ -81,7 +88,7 @@ def path_text(path: Path) -> str:
 
 
 def _search(root: Path) -> dict[Path, Diagnostic | None]:
-    """Return each place that `folders_under` lists, with its obstacle."""
+    """Return the bloc-years and the missed places under *root*, each with its obstacle or None."""
     years: set[Path] = set()
     missed: dict[Path, Diagnostic | None] = {}
     top_folders: list[Path] = []
@@ -107,12 +114,13 @@ def _search(root: Path) -> dict[Path, Diagnostic | None]:
         except OSError as error:
             missed[place] = diagnostic("E590", folder=place, reason=system_reason(error))
 
-    found = _with_missed_places(years, missed)
-    if found and root not in found:
-        fruitful = {place for path in found for place in (path, *path.parents)}
-        for folder in set(top_folders) - fruitful:
-            found[folder] = diagnostic(NOTHING_FOUND, folder=folder)
-    return found
+    obstacles = _with_missed_places(years, missed)
+    if obstacles and root not in obstacles:
+        # The root is a folder of folders, so each of its own folders should have given something.
+        with_finds = {place for path in obstacles for place in (path, *path.parents)}
+        for folder in set(top_folders) - with_finds:
+            obstacles[folder] = diagnostic(NOTHING_FOUND, folder=folder)
+    return obstacles
 
 
 def _with_missed_places(
@@ -120,12 +128,12 @@ def _with_missed_places(
 ) -> dict[Path, Diagnostic | None]:
     """Return the *years*, and those *missed* places that lie neither in a year nor around one."""
     around_years = {parent for year in years for parent in year.parents}
-    found: dict[Path, Diagnostic | None] = dict.fromkeys(years)
+    obstacles: dict[Path, Diagnostic | None] = dict.fromkeys(years)
     for path in sorted(missed):
         # What lies inside a year, such as its folder of reports, is that year's own affair.
-        if path not in around_years and found.keys().isdisjoint(path.parents):
-            found[path] = missed[path]
-    return found
+        if path not in around_years and obstacles.keys().isdisjoint(path.parents):
+            obstacles[path] = missed[path]
+    return obstacles
 
 
 def _unopened_archives(place: Path, folders: list[str], files: list[str]) -> Iterator[Path]:
@@ -143,7 +151,7 @@ def _unopened_archives(place: Path, folders: list[str], files: list[str]) -> Ite
 def _alphabetical(name: str) -> tuple[list[str | int], str]:
     """Return a key for the order of a Vietnamese list: Đà Nẵng before Hà Nội, and cum-2 before cum-10."""
     letters = normalize("NFD", name.casefold()).translate(_ALPHABET)
-    pieces = re.split("([0-9]+)", letters)
+    pieces = re.split("([0-9]+)", letters)  # texts and numbers take turns: "cum-", "10", ""
     return [int(piece) if index % 2 else piece for index, piece in enumerate(pieces)], name
 
 
@@ -160,6 +168,7 @@ def _holds_reports(path: Path) -> bool:
 def _walk(
     root: Path, on_error: Callable[[OSError], None] | None = None
 ) -> Iterator[tuple[Path, list[str], list[str]]]:
+    """Yield each folder with the names of its folders and files, as `os.walk` does, but skip backups and `__MACOSX`."""
     for place, folders, files in os.walk(root, onerror=on_error):
         folders[:] = [name for name in folders if name not in _SKIPPED]
         yield Path(place), folders, files

@@ -1,6 +1,7 @@
-"""JSON Schema of the files, for editors: it says of shapes what the loader says.
+"""Builds the JSON Schema of the YAML files, with which editors complete and check them.
 
-The shapes give the keys and types, the registry the rules with what each asks of the line that names it.
+A *shape* is a class of `covenant_rules.model`; it gives the keys and their types. The registry gives the rules, with
+the settings (`with`) and the evidence (`from`) that each asks for. *Definitions* are the entries of `$defs`.
 What only a proof or another file can tell, such as a table that leaves a value out or a measure that
 nobody declared, is left to `check`. Numbers are exact (`Decimal`) in the schema too.
 """
@@ -68,8 +69,8 @@ Schema = dict[str, Any]
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 NUMBER: Schema = {"type": "number"}
 SCALAR: Schema = {"type": ["string", "number", "boolean"]}
-# As `Quantity.read` takes them, in letters of either size.
-_LETTERS = ("".join(f"[{c}{c.upper()}]" if c.isalpha() else c for c in one) for one in ANSWERS)
+# The words for yes and no that `Quantity.read` takes, in either case: "no" becomes `[nN][oO]`.
+_LETTERS = ("".join(f"[{c}{c.upper()}]" if c.isalpha() else c for c in text) for text in ANSWERS)
 _ANSWER: Schema = {**SCALAR, "pattern": f"^({'|'.join(_LETTERS)})$", "minimum": 0, "maximum": 1}
 # A target or a step may be typed as a figure is, such as `4,5 tỷ` or `1%`.
 _TYPED: Schema = {"type": "string", "pattern": "^-?[0-9]"}
@@ -81,7 +82,7 @@ def _ref(name: str) -> Schema:
 
 
 def one_object(properties: Mapping[str, Schema], required: Iterable[str] | None = None) -> Schema:
-    """Return the schema of a mapping with these keys and no others, all *required* unless it says which."""
+    """Return the schema of a mapping with these keys and no others; by default all of them are *required*."""
     return {
         "type": "object",
         "properties": dict(properties),
@@ -98,14 +99,17 @@ def document_schema(document: FileName, registry: Registry, language: Language) 
     accepts, and underlines keys, types and words that it refuses; the rest is told by `check`.
     """
     writer = Writer(language, {})
-    root = writer.of(_WHOLE[document])
+    root = writer.of(_SHAPE_OF_FILE[document])
     definitions = dict(writer.definitions)
-    if document != "links":
-        definitions |= _conditions(language) if document == "awards" else _rules(registry, language)
-    for shape, named in _NAMING.items():
+    if document == "awards":
+        definitions |= _condition_definitions(language)
+    elif document != "links":
+        definitions |= _rule_definitions(registry, language)
+    # Wherever a rule is named, the `with` and `from` beside it must be those of that rule.
+    for shape, keys in _KEYS_THAT_NAME_A_RULE.items():
         if shape in definitions:
-            asked = [_asked(rule, named) for rule in registry.rules.values()]
-            definitions[shape] |= {"allOf": asked}
+            requirements = [_requirements_of(rule, keys) for rule in registry.rules.values()]
+            definitions[shape] |= {"allOf": requirements}
     return {
         "$schema": DIALECT,
         "$id": f"https://covenant-rules.example/schema/v1/{document}.schema.json",
@@ -117,7 +121,7 @@ def document_schema(document: FileName, registry: Registry, language: Language) 
 
 # Shapes
 
-_WHOLE = {
+_SHAPE_OF_FILE = {
     "covenant": shapes.Covenant,
     "registrations": shapes.Registrations,
     "awards": Awards,
@@ -131,6 +135,7 @@ _PUBLISHED_NAMES = {
     Source: "linked_year",
 }
 _TEXT: Schema = {**SCALAR, "minLength": 1, "pattern": r"\S"}
+# The types whose schemas are given here, and not derived from their fields.
 _LEAVES: Mapping[Any, Schema] = {
     **dict.fromkeys((str, Share, Band, Base, Places, Portion), _TEXT),
     Condition: _ref("condition"),
@@ -149,7 +154,8 @@ _LEAVES: Mapping[Any, Schema] = {
     Names: {"anyOf": [_TEXT, {"type": "array", "items": _TEXT}]},
 }
 
-_MARKS: Mapping[str, Schema] = {
+# What the remark in an annotated type, such as `Annotated[Fraction, "above zero"]`, adds to its schema.
+_CONSTRAINTS: Mapping[str, Schema] = {
     "not empty": {"minItems": 1},
     "above zero": {"exclusiveMinimum": 0},
     "not below zero": {"minimum": 0},
@@ -166,53 +172,59 @@ class Writer:
     definitions: dict[str, Schema]
 
     def of(self, kind: Any) -> Schema:
-        """Return the schema of a type, with a definition for every class on the way."""
-        inner = [arg for arg in get_args(kind) if arg is not type(None)]
+        """Return the schema of the type *kind*. A shape gives a reference, and is added to `definitions`."""
+        arguments = [argument for argument in get_args(kind) if argument is not type(None)]
         if kind in _LEAVES:
             return _LEAVES[kind]
-        if kind is Text:
+        if kind is Text:  # one text, or a mapping with at least one language
             both = {"vi": _LEAVES[str], "en": _LEAVES[str]}
             return {"anyOf": [_LEAVES[str], *(one_object(both, [language]) for language in both)]}
-        if "or its name" in getattr(kind, "__metadata__", ()):
+        if "or its name" in getattr(kind, "__metadata__", ()):  # an id, for which a title may stand
             return {"type": self.of(Id)["type"]}
-        if get_origin(kind) is Annotated:
-            return self.of(inner[0]) | _MARKS.get(kind.__metadata__[0], {})
-        if type(None) in get_args(kind):
-            return self.of(inner[0])
+        if get_origin(kind) is Annotated:  # such as `Annotated[Fraction, "above zero"]`
+            return self.of(arguments[0]) | _CONSTRAINTS.get(kind.__metadata__[0], {})
+        if type(None) in get_args(kind):  # `X | None`
+            return self.of(arguments[0])
         if get_origin(kind) is tuple:
-            return {"type": "array", "items": self.of(inner[0])}
+            return {"type": "array", "items": self.of(arguments[0])}
         if get_origin(kind) in (dict, Mapping):
-            return {"type": "object", "additionalProperties": self.of(inner[1])}
-        if issubclass(kind, Enum):
+            return {"type": "object", "additionalProperties": self.of(arguments[1])}
+        if issubclass(kind, Enum):  # no file may write the unit `any`
             return {"enum": [member.value for member in kind if member is not Unit.ANY]}
         name = _PUBLISHED_NAMES.get(kind) or kind.__name__.removesuffix("Rule").lower()
         if name not in self.definitions:
-            self.definitions[name] = {}  # a shape may hold itself
-            self.definitions[name].update(self._object(kind, name))
+            self.definitions[name] = {}  # entered first, since a shape may hold itself
+            self.definitions[name].update(self._shape_schema(kind, name))
         return _ref(name)
 
-    def _object(self, kind: type, name: str) -> Schema:
-        attrs.resolve_types(kind)
-        caps = {f"limits_{cap}": text for cap, text in words("caps").items()}
-        fields, said, found = fields_by_key(kind), {**words("caps"), **caps, **words("keys")}, {}
-        for key, one in fields.items():
-            found[key] = self.of(one.type) | REFINED.get((kind, key), {})
-            text = said.get(f"{name}_{key}") or said.get(f"any_{key}")
-            if text is not None:
-                found[key] = found[key] | {"description": text.in_(self.language)}
-            if isinstance(one.default, int | str) and one.default != "":
-                found[key] = found[key] | {"default": one.default}
-        required = [key for key, one in fields.items() if one.default is attrs.NOTHING]
-        return one_object(found, required) | EXTRA.get(kind, {})
+    def _shape_schema(self, shape: type, name: str) -> Schema:
+        """Return the definition *name* of a *shape*: each key with its type, description and default."""
+        attrs.resolve_types(shape)
+        # The catalogue describes a key as `SHAPE_KEY`, or as `any_KEY` for all shapes that have it.
+        limits = {f"limits_{cap}": text for cap, text in words("caps").items()}
+        descriptions = {**words("caps"), **limits, **words("keys")}
+        fields = fields_by_key(shape)
+        properties = {}
+        for key, field in fields.items():
+            schema = self.of(field.type) | _EXTRA_FOR_KEY.get((shape, key), {})
+            description = descriptions.get(f"{name}_{key}") or descriptions.get(f"any_{key}")
+            if description is not None:
+                schema["description"] = description.in_(self.language)
+            if isinstance(field.default, int | str) and field.default != "":
+                schema["default"] = field.default
+            properties[key] = schema
+        required = [key for key, field in fields.items() if field.default is attrs.NOTHING]
+        return one_object(properties, required) | _EXTRA_FOR_SHAPE.get(shape, {})
 
 
 def one_of(*names: str) -> Schema:
-    """Return that exactly one of these keys is written."""
+    """Return the schema that requires exactly one of these keys."""
     return {"oneOf": [{"required": [name]} for name in names]}
 
 
 _EVIDENCE: Schema = {"type": "object", "additionalProperties": _ref("source")}
-EXTRA: Mapping[type, Schema] = {
+# Which keys of a shape go together.
+_EXTRA_FOR_SHAPE: Mapping[type, Schema] = {
     shapes.Criterion: {
         "oneOf": [
             *one_of("rule", "registered", "graded", "like", "criteria", "use", "indicator")[
@@ -247,7 +259,8 @@ _PRECISION = [
 ]
 _MEASURES: Schema = {"propertyNames": {"pattern": f"^{MEASURE_ID}$"}}
 _TARGETS: Schema = {"type": "object", "additionalProperties": SCALAR}
-REFINED: Mapping[tuple[type, str], Schema] = {
+# What the loader asks of a key beyond its type.
+_EXTRA_FOR_KEY: Mapping[tuple[type, str], Schema] = {
     (shapes.Covenant, "measures"): _MEASURES,
     (shapes.Registrations, "measures"): _MEASURES,
     (shapes.Measure, "merge"): {"enum": list(MERGES)},
@@ -266,71 +279,81 @@ REFINED: Mapping[tuple[type, str], Schema] = {
 # Conditions of awards
 
 
-def _conditions(language: Language) -> dict[str, Schema]:
-    """Return the definitions of a condition of a unit and of a person: one kind with what it asks for."""
-    of_unit, both = _ref("condition"), (*NAMED_CONDITIONS, "earlier")
-    leader: Schema = {"enum": [True, False, "true", "false"]}
-    of_people = {**{kind: {} for kind in both}, "leader": leader, "unit": of_unit}
+def _condition_definitions(language: Language) -> dict[str, Schema]:
+    """Return the definitions of a condition on a unit, and of one on a person, which may ask about their unit."""
+    shared_kinds = (*NAMED_CONDITIONS, "earlier")
+    # The empty schema allows any value.
+    of_units: dict[str, Schema] = {kind: {} for kind in (*shared_kinds, *MEASURED_CONDITIONS)}
+    of_people: dict[str, Schema] = {kind: {} for kind in shared_kinds}
+    of_people["leader"] = {"enum": [True, False, "true", "false"]}
+    of_people["unit"] = _ref("condition")
     return {
-        "condition": _one_kind(
-            {kind: {} for kind in (*both, *MEASURED_CONDITIONS)}, of_unit, language
-        ),
-        "person_condition": _one_kind(of_people, _ref("person_condition"), language),
+        "condition": _condition_schema(of_units, _ref("condition"), language),
+        "person_condition": _condition_schema(of_people, _ref("person_condition"), language),
     }
 
 
-def _one_kind(kinds: Mapping[str, Schema], inner: Schema, language: Language) -> Schema:
+def _condition_schema(kinds: Mapping[str, Schema], inner: Schema, language: Language) -> Schema:
+    """Return the schema of a mapping with one key: one of *kinds*, or `not`, `any` or `all` of *inner* conditions."""
     several = {"type": "array", "minItems": 1, "items": inner}
     kinds = {**kinds, "not": inner, "any": several, "all": several}
-    said = {kind: {"description": word(f"keys.condition_{kind}").in_(language)} for kind in kinds}
-    found = {kind: schema | said[kind] for kind, schema in kinds.items()}
-    return one_object(found, ()) | {"minProperties": 1, "maxProperties": 1}
+    properties = {
+        kind: schema | {"description": word(f"keys.condition_{kind}").in_(language)}
+        for kind, schema in kinds.items()
+    }
+    return one_object(properties, required=()) | {"minProperties": 1, "maxProperties": 1}
 
 
 # Rules
 
-# Under which keys a shape names a rule.
-_NAMING = {"line": tuple(map(str, Effect)), "criterion": ("rule",), "filling": ("rule",)}
+_KEYS_THAT_NAME_A_RULE = {
+    "line": tuple(map(str, Effect)),
+    "criterion": ("rule",),
+    "filling": ("rule",),
+}
 
 
-def _rules(registry: Registry, language: Language) -> dict[str, Schema]:
-    """Return the definitions of what rules of a registry, and its measures, are called and ask for."""
+def _rule_definitions(registry: Registry, language: Language) -> dict[str, Schema]:
+    """Return the definitions of the names of rules and measures, and of each rule's `with` and `from`."""
     rules = registry.rules.values()
-    editions = "|".join(re.escape(rule.id) for rule in rules)
-    known = [{"const": rule.id, "description": rule.title.in_(language)} for rule in rules]
-    former = [{"const": name, "deprecated": True} for rule in rules for name in rule.formerly]
+    current_names = [{"const": rule.id, "description": rule.title.in_(language)} for rule in rules]
+    former_names = [{"const": name, "deprecated": True} for rule in rules for name in rule.formerly]
+    any_rule = "|".join(re.escape(rule.id) for rule in rules)
+    name_with_edition: Schema = {"type": "string", "pattern": f"^({any_rule})@[0-9]+$"}
     measures = [
         {"const": measure.id, "description": measure.title.in_(language)}
         for measure in registry.measures.values()
     ]
-    own: Schema = {"type": "string", "pattern": f"^({editions})@[0-9]+$"}
     return {
-        "rule": {"anyOf": [*known, *former, own]},
+        "rule": {"anyOf": [*current_names, *former_names, name_with_edition]},
         "measure_id": {"anyOf": [*measures, SCALAR]},  # a covenant may declare its own
         "source": _SOURCE,
         "tie_breaker": _TIE_BREAKER,
         **{f"with.{rule.id}": settings_object(rule, language) for rule in rules},
-        **{f"from.{rule.id}": _sources(rule, language) for rule in rules},
+        **{f"from.{rule.id}": _evidence_object(rule, language) for rule in rules},
     }
 
 
-def _asked(rule: Rule, named: Sequence[str]) -> Schema:
-    """Return that `with` and `from` are what *rule* asks for where one of the keys *named* has it."""
+def _requirements_of(rule: Rule, naming_keys: Sequence[str]) -> Schema:
+    """Return the schema that says: if one of the *naming_keys* names *rule*, `with` and `from` must fit that rule."""
     names = "|".join(re.escape(name) for name in (rule.id, *rule.formerly))
-    name = {"pattern": f"^({names})(@[0-9]+)?$"}
-    asks = {"with": any(p.default is None for p in rule.settings), "from": bool(rule.evidence)}
+    name = {"pattern": f"^({names})(@[0-9]+)?$"}  # with or without an edition
+    is_required = {
+        "with": any(setting.default is None for setting in rule.settings),
+        "from": bool(rule.evidence),
+    }
     return {
-        "if": {"anyOf": [{"properties": {key: name}, "required": [key]} for key in named]},
+        "if": {"anyOf": [{"properties": {key: name}, "required": [key]} for key in naming_keys]},
         "then": {
-            "properties": {key: _ref(f"{key}.{rule.id}") for key in asks},
-            "required": [key for key, asked in asks.items() if asked],
+            "properties": {key: _ref(f"{key}.{rule.id}") for key in is_required},
+            "required": [key for key in is_required if is_required[key]],
         },
     }
 
 
 _TIE_BREAKER: Schema = {
     "anyOf": [
-        {"enum": [what for what in TIE_BREAKERS if what != "points"]},
+        {"enum": [kind for kind in TIE_BREAKERS if kind != "points"]},
         one_object(dict.fromkeys((*TIE_BREAKERS, *MEASURE_TIE_BREAKERS), SCALAR), ())
         | {"minProperties": 1, "maxProperties": 1},
     ]
@@ -360,22 +383,25 @@ _SOURCE: Schema = {
 }
 
 
-def _sources(rule: Rule, language: Language) -> Schema:
-    """Return the schema of `from:` for *rule*: a source for each piece of evidence."""
-    said = {"description": rule.title.in_(language)}
-    if rule.takes_every_evidence:
-        return {"type": "object", "minProperties": 1, "additionalProperties": _INNER, **said}
-    names = {p.name: p.quantity.name.in_(language) for p in rule.evidence}
-    return one_object({name: _INNER | {"description": text} for name, text in names.items()}) | said
+def _evidence_object(rule: Rule, language: Language) -> Schema:
+    """Return the schema of `from:` for *rule*: a measure, or a computation of measures, for each piece of evidence."""
+    description = {"description": rule.title.in_(language)}
+    if rule.takes_every_evidence:  # any number of figures, under any names
+        return {"type": "object", "minProperties": 1, "additionalProperties": _INNER, **description}
+    properties = {
+        evidence.name: _INNER | {"description": evidence.quantity.name.in_(language)}
+        for evidence in rule.evidence
+    }
+    return one_object(properties) | description
 
 
 def settings_object(rule: Rule, language: Language) -> Schema:
     """Return the JSON Schema of `with:` for *rule*, described in *language*."""
-    settings = {p.name: _setting(p, rule, language) for p in rule.settings}
+    settings = {setting.name: _setting_schema(setting, rule, language) for setting in rule.settings}
     required = [
-        p.name
-        for p in rule.settings
-        if p.default is None and not is_left_to_the_bloc(rule.id, p.name)
+        setting.name
+        for setting in rule.settings
+        if setting.default is None and not is_left_to_the_bloc(rule.id, setting.name)
     ]
     return one_object(settings, required) | {"description": rule.title.in_(language)}
 
@@ -383,40 +409,47 @@ def settings_object(rule: Rule, language: Language) -> Schema:
 _FIGURE: Schema = one_object({"from": {"anyOf": [{"type": "string"}, _OF_BLOC]}})
 
 
-def _setting(parameter: Parameter, rule: Rule, language: Language) -> Schema:
+def _setting_schema(parameter: Parameter, rule: Rule, language: Language) -> Schema:
+    """Return the schema of one setting: a choice of words, a table, or a value.
+
+    In place of a value a file may write `registered`, or take a figure with `{from: MEASURE}`.
+    """
     if parameter.kind is ParameterKind.CHOICE:
         return {"enum": list(parameter.choices)}
     if parameter.table is not None:
         return _TABLES[parameter.table.shape]
-    other: Schema = {"const": REGISTERED}
+    as_word: Schema = {"const": REGISTERED}
     quantity = parameter.quantity
+    # It may be measured like another parameter, as a target is like its result.
     if parameter.like is not None:
         quantity = intersect_quantities(quantity, rule.quantity_of(parameter.like)) or quantity
-        if quantity.unit is Unit.ANY:  # written like its measure: a date, a level or yes/no
-            other = {"type": ["string", "boolean"]}
-    forms = [_value(quantity, language), other, _FIGURE]
-    if parameter.name in (*TARGET_NAMES, "per", "step") and quantity.unit not in UNITS_IN_WORDS:
-        forms.append(_TYPED)
+        if quantity.unit is Unit.ANY:  # only the measure tells: it may be a date, a level or yes/no
+            as_word = {"type": ["string", "boolean"]}
+    forms = [_value_schema(quantity, language), as_word, _FIGURE]
+    is_target_or_step = parameter.name in (*TARGET_NAMES, "per", "step")
+    if is_target_or_step and quantity.unit not in UNITS_IN_WORDS:
+        forms.append(_TYPED)  # a number with its unit, such as `4,5 tỷ` or `1%`
     return {"anyOf": forms}
 
 
-def _value(quantity: Quantity, language: Language) -> Schema:
+def _value_schema(quantity: Quantity, language: Language) -> Schema:
     """Return the schema of one value as it is written in the unit of *quantity*."""
     match quantity.unit:
         case Unit.YES_NO:
-            found = dict(_ANSWER)
+            schema = dict(_ANSWER)
         case Unit.LEVEL if quantity.names:
-            found = {"enum": list(quantity.names)}
+            schema = {"enum": list(quantity.names)}
         case Unit.LEVEL:
-            found = {"type": "string"}
+            schema = {"type": "string"}
         case Unit.DATE:
-            found = dict(_DAY)
+            schema = dict(_DAY)
         case _:
             ends = {"minimum": quantity.low, "maximum": quantity.high}
             limits = {key: _decimal(end) for key, end in ends.items() if end is not None}
-            found = NUMBER | limits
-    said = {} if quantity.unit is Unit.ANY else {"description": quantity.name.in_(language)}
-    return found | said
+            schema = NUMBER | limits
+    if quantity.unit is not Unit.ANY:
+        schema["description"] = quantity.name.in_(language)
+    return schema
 
 
 def _decimal(value: Fraction) -> int | Decimal:

@@ -1,7 +1,10 @@
 """Loading a bloc-year: `load`, `check` and `with_frame`.
 
 `year_files.py` finds the files, and `year_parts.py` parses them. `compiled_definition.py` compiles the covenant and
-the registrations. The steps of `loading_steps.py` then add links, awards and reports.
+the registrations, which together are the *definition*. The steps of `loading_steps.py` then add links (results of
+other years), awards and reports. Each adds what is wrong to the one list `diagnostics` of the load.
+
+A *part* is one file of the year, or what a program gives in its place. A bloc keeps the `texts` of its parts.
 """
 
 from __future__ import annotations
@@ -172,7 +175,7 @@ def check(
     These are the diagnostics of `covenant-rules check`. Invalid input raises nothing.
 
     >>> from covenant_rules import check
-    >>> [found.code for found in check({"covenant": "an-binh"})][:2]
+    >>> [problem.code for problem in check({"covenant": "an-binh"})][:2]
     ['E202', 'E202']
     """
     files = _files(path, registrations, reports, awards, links, sources)
@@ -190,26 +193,34 @@ def inspect_files(
     """
     require_type(registry, Registry, "registry")
     try:
-        loaded = _inspected(files, registry, Findings(), concludes=concludes, doubts=doubts)
-    except TooManyError as error:
+        loaded = _run_steps(files, registry, Findings(), concludes=concludes, doubts=doubts)
+    except TooManyError as error:  # `Findings` is a list that stops the load when it has too many
         return Loaded(None, error.diagnostics)
-    if loaded.bloc is not None and not loaded.errors and _is_all_text(files, loaded.bloc):
-        mark_as_loaded(loaded.bloc, registry)
+    if loaded.bloc is not None and not loaded.errors and _follows_from_texts(files, loaded.bloc):
+        mark_as_loaded(loaded.bloc, registry)  # so that a record need not load those texts again
     return loaded
 
 
-def _inspected(
-    files: Files, registry: Registry, found: list[Diagnostic], *, concludes: bool, doubts: bool
+def _run_steps(
+    files: Files,
+    registry: Registry,
+    diagnostics: list[Diagnostic],
+    *,
+    concludes: bool,
+    doubts: bool,
 ) -> Loaded:
-    """Compile the covenant and registrations, and take the bloc through the steps of loading."""
-    check_file_names(files, found)
-    definition = recent_definition(files, registry, found)
+    """Compile the covenant and registrations, and take the bloc through the steps of loading until one finds an error.
+
+    *concludes* asks for the awards, and *doubts* for advice on the covenant.
+    """
+    check_file_names(files, diagnostics)
+    definition = recent_definition(files, registry, diagnostics)
     if definition is None:
         if files.reports is not None:
-            # The reports are still read, for their own errors.
-            deque(read_reports(files.reports, None, found, {}), maxlen=0)
-        return Loaded(None, in_file_order(found))
-    if files.links is None:
+            # There is no covenant, but the reports are still read to their end, for their own errors.
+            deque(read_reports(files.reports, None, diagnostics, {}), maxlen=0)
+        return Loaded(None, in_file_order(diagnostics))
+    if files.links is None:  # a workbook may hold the links
         files = evolve(files, links=definition.links, links_folder=definition.links_folder)
 
     texts = dict(definition.texts)
@@ -217,26 +228,27 @@ def _inspected(
         files,
         definition,
         registry,
-        found,
+        diagnostics,
         texts,
         source_finder=partial(source_finder, files, registry),
         concludes=concludes or definition.awards.takes_from_sectors,
-        doubts=doubts,
+        wants_advice=doubts,
         has_registrations=bool(definition.registrations),
     )
     bloc = Bloc(definition.covenant, definition.registrations)
     for step in _STEPS:
-        if errors_among(found):
+        if errors_among(diagnostics):
             break
         bloc = step(bloc, loading)
 
-    ordered = in_file_order(without_advice_to_round(without_needless_targets(found, bloc)))
-    warnings = tuple(d for d in ordered if d.severity is Severity.WARNING)
-    # Nobody else has this bloc yet, and a copy would lose the links that were settled to check it.
-    for alike in (bloc, stand_in(bloc)):
-        object.__setattr__(alike, "warnings", warnings)
-        object.__setattr__(alike, "_report_warnings", loading.report_warnings)
-        object.__setattr__(alike, "texts", FrozenDict(texts))
+    ordered = in_file_order(without_advice_to_round(without_needless_targets(diagnostics, bloc)))
+    warnings = tuple(problem for problem in ordered if problem.severity is Severity.WARNING)
+    # The frozen bloc is completed in place, with the stand-in that its cached results refer to. Nobody else has
+    # it yet, and a copy would lose the links that were settled to check it.
+    for instance in (bloc, stand_in(bloc)):
+        object.__setattr__(instance, "warnings", warnings)
+        object.__setattr__(instance, "_report_warnings", loading.report_warnings)
+        object.__setattr__(instance, "texts", FrozenDict(texts))
     return Loaded(bloc, ordered, definition.places, loading.award_places)
 
 
@@ -244,18 +256,19 @@ def all_diagnostics(loaded: Loaded) -> tuple[Diagnostic, ...]:
     """Return the diagnostics of loading, and those that only the results show."""
     if loaded.bloc is None or loaded.places is None or loaded.errors:
         return loaded.diagnostics
-    found = [*loaded.diagnostics, *lints.check_results(loaded.bloc, loaded.places)]
+    diagnostics = [*loaded.diagnostics, *lints.check_results(loaded.bloc, loaded.places)]
     if loaded.awards is not None:
         from covenant_rules.compiler.policy.builder import lint_limits  # noqa: PLC0415
 
-        lint_limits(loaded.bloc, Problems(loaded.awards, found))
-    return in_file_order(found)
+        lint_limits(loaded.bloc, Problems(loaded.awards, diagnostics))
+    return in_file_order(diagnostics)
 
 
 def source_finder(files: Files, registry: Registry) -> SourceFinder:
     """Return the finder that loads the years that the links of *files* name."""
     from covenant_rules.files.links.sources import SourceFinder  # noqa: PLC0415  (few years have links)
 
+    # The linked years, and those that they link in turn, share one dict, so that each is loaded once.
     visited = {} if files.visited is None else files.visited
 
     def load_folder(path: Path, concludes: bool) -> Bloc:  # noqa: FBT001
@@ -275,21 +288,27 @@ def _files(
     sources: Mapping[str, GivenSource] | None,
 ) -> Files:
     """Return the parts of a bloc-year, whichever way each is given."""
-    signed = given_part("registrations", registrations)
-    reported = given_part("reports", reports)
+    units_part = given_part("registrations", registrations)
+    reports_part = given_part("reports", reports)
     if path is None:
         raise TypeError("`path` is None; wanted is a folder, or the covenant itself")
-    if isinstance(path, Ready):
-        files = evolve(scorecard_files(path), registrations=signed, reports=reported)
+    if isinstance(path, Ready):  # a whole covenant that a sector ships
+        files = evolve(scorecard_files(path), registrations=units_part, reports=reports_part)
     else:
-        files = Files.of(given_part("covenant", path), registrations=signed, reports=reported)
+        files = Files.of(
+            given_part("covenant", path), registrations=units_part, reports=reports_part
+        )
     if awards is not None:
         files = evolve(files, awards=given_part("awards", awards))
     return evolve(files, links=given_part("links", links) or files.links, sources=sources or {})
 
 
-def _is_all_text(files: Files, bloc: Bloc) -> bool:
-    """Say whether the texts of *bloc* are all that was read, just as it was. A file's name may say more."""
+def _follows_from_texts(files: Files, bloc: Bloc) -> bool:
+    """Say whether the `texts` of *bloc* are all that was read, unchanged, so that they would load as the same bloc.
+
+    Links read other years, and a workbook is only converted to text. Reports count only as `reports.csv`, since
+    another file name may itself say something.
+    """
     parts = (files.covenant, files.registrations, files.spare, files.awards)
     if files.links or any(isinstance(part, Document) or is_workbook(part) for part in parts):
         return False
@@ -323,34 +342,41 @@ def with_frame(bloc: Bloc, frame: Frame | Iterable[object]) -> Bloc:
     2  b  90.00
     """
     require_type(bloc, Bloc, "bloc")
-    found = Findings()
-    cells = frame_cells(frame, "frame", bloc, found)
-    return with_cells(bloc, cells, found, outdated=frozenset(bloc._report_warnings))  # noqa: SLF001
+    diagnostics = Findings()
+    cells = frame_cells(frame, "frame", bloc, diagnostics)
+    warnings_of_old_reports = frozenset(bloc._report_warnings)  # noqa: SLF001
+    return with_cells(bloc, cells, diagnostics, outdated=warnings_of_old_reports)
 
 
 def with_cells(
-    bloc: Bloc, cells: Iterable[Cell], found: list[Diagnostic], outdated: Container[Diagnostic] = ()
+    bloc: Bloc,
+    cells: Iterable[Cell],
+    diagnostics: list[Diagnostic],
+    outdated: Container[Diagnostic] = (),
 ) -> Bloc:
-    """Return *bloc* with the reports that *cells* make up, and with the warnings that their reader adds to *found*.
+    """Return *bloc* with the reports that *cells* make up, and with its warnings brought up to date.
 
-    The *outdated* warnings are left out.
+    The reader of the cells adds to *diagnostics*. The *outdated* warnings of *bloc* are left out.
 
     Raises:
         SpecError: with every invalid cell.
         ReportError: instead, if a header is wrong.
     """
-    taken = attach_reports(bloc, cells, found)
-    if errors := errors_among(found):
-        is_header = any(error.code in HEADER_ERRORS for error in errors)
-        raise ReportError(errors) if is_header else SpecError(errors)
-    earlier = [
+    reported = attach_reports(bloc, cells, diagnostics)
+    if errors := errors_among(diagnostics):
+        has_bad_header = any(error.code in HEADER_ERRORS for error in errors)
+        raise ReportError(errors) if has_bad_header else SpecError(errors)
+
+    # Some warnings depend on the reports: that there are no units, that a missing figure may mean 0, that a
+    # target is missing, or that a question is outdated. They are dropped, or judged anew.
+    kept = [
         warning
         for warning in bloc.warnings
         if warning.code not in (NO_UNITS, ABSENT_ZERO) and warning not in outdated
     ]
-    earlier = without_needless_targets([*earlier, *needless_targets(bloc)], taken)
-    earlier = without_answered_questions(earlier, taken)
-    if not found and earlier == list(bloc.warnings):
-        return taken
-    warnings = tuple(without_advice_to_round([*earlier, *found]))
-    return evolve(taken, warnings=warnings, _report_warnings=ending_with_reports(found))
+    kept = without_needless_targets([*kept, *needless_targets(bloc)], reported)
+    kept = without_answered_questions(kept, reported)
+    if not diagnostics and kept == list(bloc.warnings):
+        return reported
+    warnings = tuple(without_advice_to_round([*kept, *diagnostics]))
+    return evolve(reported, warnings=warnings, _report_warnings=ending_with_reports(diagnostics))

@@ -1,4 +1,8 @@
-"""The steps of loading that follow the compiled covenant; `loader.py` lists their order."""
+"""The steps of loading that follow the compiled covenant; `loader.py` lists their order.
+
+Each step takes the bloc so far and returns it, changed or not. It adds what is wrong to `loading.diagnostics`.
+*Links* take results from other bloc-years, or from other units of this one. A *lint* only warns.
+"""
 
 from __future__ import annotations
 
@@ -31,16 +35,25 @@ NO_UNITS = "W306"
 
 @define
 class Loading:
-    """The inputs of the steps, and the notes that one step leaves for a later one."""
+    """The inputs of the steps, and the notes that one step leaves for a later one.
+
+    Attributes:
+        definition: the compiled covenant and registrations, which other loads may share.
+        texts: the text of each file that was read, by its name.
+        concludes: whether classes and awards are needed, and not only points and ranks.
+        wants_advice: whether the covenant is also searched for things that could be better.
+        links: the parsed `links.yaml`, with the collector of diagnostics that point into it.
+        report_warnings: the warnings that other reports would make obsolete.
+    """
 
     files: Files
     definition: CompiledDefinition
     registry: Registry
-    found: list[Diagnostic]
+    diagnostics: list[Diagnostic]
     texts: dict[str, str]
     source_finder: Callable[[], SourceFinder]
     concludes: bool
-    doubts: bool
+    wants_advice: bool
     has_registrations: bool  # without them the units come from the reports
     links: tuple[Links, Problems] | None = None
     award_places: Places | None = None
@@ -49,25 +62,26 @@ class Loading:
     @property
     def covenant_problems(self) -> Problems:
         """The collector of diagnostics that point into the covenant's file."""
-        return Problems(self.definition.places, self.found)
+        return Problems(self.definition.places, self.diagnostics)
 
 
 def link_other_years(bloc: Bloc, loading: Loading) -> Bloc:
     """Add the units and figures that the links take from other years."""
-    document = read_document(LINKS, loading.files.links, loading.found, loading.texts)
+    document = read_document(LINKS, loading.files.links, loading.diagnostics, loading.texts)
     if document is None:
         return bloc
     from covenant_rules.files.links import builder  # noqa: PLC0415  (few years have links)
 
-    problems = Problems(document.places, loading.found)
+    problems = Problems(document.places, loading.diagnostics)
     links = builder.read_links(document, problems)
     if links is None:
         return bloc
     loading.links = (links, problems)
-    loading.found += check_own_links(links, document.places, loading.definition.places.moved)
-    if builder.takes_own_decisions(links):
+    # The links may still name criteria by numbers that have since changed in the workbook.
+    loading.diagnostics += check_own_links(links, document.places, loading.definition.places.moved)
+    if builder.takes_own_decisions(links):  # then even the points need the awards
         loading.concludes = True
-    if not loading.concludes:
+    if not loading.concludes:  # the bloc keeps the text of only those links that were applied
         loading.texts[LINKS] = builder.text_without_awards(document)
     finder = loading.source_finder()
     bloc = builder.apply_links(bloc, links, finder, problems, concludes=loading.concludes)
@@ -84,15 +98,14 @@ def compile_awards(bloc: Bloc, loading: Loading) -> Bloc:
     """Add the rules of classes and awards, if the caller needs them."""
     if not loading.concludes:
         return bloc
-    document = loading.definition.awards.take(loading.found, loading.texts)
+    document = loading.definition.awards.take(loading.diagnostics, loading.texts)
     if document is None:
         return bloc
     from covenant_rules.compiler.policy.builder import compile_policy  # noqa: PLC0415  (most of what is read)
 
     loading.award_places = document.places
-    return evolve(
-        bloc, awards=compile_policy(document, bloc, Problems(document.places, loading.found))
-    )
+    problems = Problems(document.places, loading.diagnostics)
+    return evolve(bloc, awards=compile_policy(document, bloc, problems))
 
 
 def link_decisions(bloc: Bloc, loading: Loading) -> Bloc:
@@ -111,7 +124,7 @@ def lint_ballots(bloc: Bloc, loading: Loading) -> Bloc:
     if bloc.awards is not None and loading.award_places is not None:
         from covenant_rules.compiler.policy.ballot_sizes import check_ballot_sizes  # noqa: PLC0415
 
-        check_ballot_sizes(bloc.awards, bloc, Problems(loading.award_places, loading.found))
+        check_ballot_sizes(bloc.awards, bloc, Problems(loading.award_places, loading.diagnostics))
     return bloc
 
 
@@ -122,8 +135,8 @@ def lint_measures(bloc: Bloc, loading: Loading) -> Bloc:
         return bloc
     if loading.definition.has_awards and not loading.concludes:
         return bloc
-    asked = () if bloc.awards is None else bloc.awards.measures
-    used = {*loading.definition.used, *asked}
+    used_by_awards = () if bloc.awards is None else bloc.awards.measures
+    used = {*loading.definition.used, *used_by_awards}
     lints.check_measures(bloc.covenant, used, loading.covenant_problems)
     return bloc
 
@@ -144,36 +157,42 @@ def lint_links(bloc: Bloc, loading: Loading) -> Bloc:
 
 
 def lint_covenant(bloc: Bloc, loading: Loading) -> Bloc:
-    """Warn of likely slips in the covenant; a definition keeps them for later loads."""
+    """Warn of a bloc without units, of reserved names, of outdated questions, and of likely mistakes in the rules."""
     if not bloc.registrations:
         loading.covenant_problems.add(NO_UNITS, ("covenant",))
     check_reserved_names(bloc, loading.covenant_problems)
     definition = loading.definition
-    loading.found += without_answered_questions(definition.old_questions, bloc, loading.files)
-    advises = loading.concludes and loading.doubts
-    known = definition.lints if bloc.covenant is definition.covenant else {}
-    if advises not in known:
+    loading.diagnostics += without_answered_questions(definition.old_questions, bloc, loading.files)
+
+    # The definition caches the other lints, with and without advice, unless a step has changed the covenant.
+    with_advice = loading.concludes and loading.wants_advice
+    cache = definition.lints if bloc.covenant is definition.covenant else {}
+    if with_advice not in cache:
         problems = Problems(definition.places)
         lints.check_likely_mistakes(bloc.covenant, problems)
-        if advises:
+        if with_advice:
             lints.check_covenant(bloc.covenant, loading.registry, problems)
-        known[advises] = tuple(problems.found)
-    loading.found += known[advises]
+        cache[with_advice] = tuple(problems.found)
+    loading.diagnostics += cache[with_advice]
     return bloc
 
 
 def _with_reports(bloc: Bloc, loading: Loading) -> Bloc:
+    """Return *bloc* with the reports in its files, and note in *loading* which warnings came with them."""
     if loading.files.reports is None:
         return bloc
-    earlier = len(loading.found)
-    cells = read_reports(loading.files.reports, bloc, loading.found, loading.texts)
-    if loading.definition.places.moved:
-        cells = checked_cells(cells, loading.definition.places, loading.found)
-    bloc = attach_reports(bloc, cells, loading.found)
-    loading.report_warnings = ending_with_reports(loading.found[earlier:])
+    count_before = len(loading.diagnostics)
+    cells = read_reports(loading.files.reports, bloc, loading.diagnostics, loading.texts)
+    if loading.definition.places.moved:  # criteria were renumbered in the workbook
+        cells = checked_cells(cells, loading.definition.places, loading.diagnostics)
+    bloc = attach_reports(bloc, cells, loading.diagnostics)
+    loading.report_warnings = ending_with_reports(loading.diagnostics[count_before:])
     return bloc
 
 
 def ending_with_reports(problems: Iterable[Diagnostic]) -> tuple[Diagnostic, ...]:
-    """Return those *problems* of some reports that other reports end; the units that they brought stay."""
+    """Return those *problems* of some reports that no longer hold once other reports replace them.
+
+    That is all but the warning of units with similar names, since the units stay.
+    """
     return tuple(problem for problem in problems if problem.code != SIMILAR_UNITS)

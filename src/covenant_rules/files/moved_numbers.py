@@ -1,7 +1,8 @@
-"""Warnings for whatever names a criterion by a number that has changed hands.
+"""Warns wherever a criterion is named by a *moved* number: one that now means another row of an edited workbook.
 
-A bare number does not show whether it was typed before or after the change, so only a person can say which
-criterion it means.
+If a row is inserted, "1.2" may pass to the new row. A bare number in a report or a YAML file does not show whether
+it was typed before or after that, so only a person can say which criterion it means. `places` locates the values of
+a file; those of a workbook also have its `cells` and its `moved` numbers.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ _NAMING_KEYS = (("units", "targets"), ("units", "slots"))
 
 def warn_if_moved(name: str, moved: MovedNumbers, span: Span) -> Iterator[Diagnostic]:
     """Warn if *name* is one of the *moved* numbers, or a line or period of one."""
-    number = re.split("[/@]", name)[0]
+    number = re.split("[/@]", name)[0]  # a line follows `/`, and a period `@`
     if number in moved:
         yield _warning(name, moved[number], span)
 
@@ -58,7 +59,8 @@ def check_moved_numbers(
 
 
 def check_file_beside(document: Document | None, places: Places) -> Iterator[Diagnostic]:
-    """Do the same for a YAML file beside the workbook that has these *places*."""
+    """Warn of moved numbers in a YAML *document* beside the workbook that has these *places*."""
+    # A document with cells is itself a part of a workbook.
     if places.moved and document is not None and not document.places.cells:
         yield from check_moved_numbers(
             python_values(document.value), places.moved, document.places.of
@@ -66,22 +68,27 @@ def check_file_beside(document: Document | None, places: Places) -> Iterator[Dia
 
 
 def check_own_links(links: Links, places: Places, moved: MovedNumbers) -> Iterator[Diagnostic]:
-    """Do the same for links to the points of this very year; another year has numbers of its own."""
+    """Warn of moved numbers in links that take points of this very year; another year has numbers of its own."""
     from covenant_rules.files.links.structuring import THIS_YEAR  # noqa: PLC0415  (few years have links)
 
-    own = {name for name, source in links.sources.items() if source.path in THIS_YEAR}
+    own_sources = {name for name, source in links.sources.items() if source.path in THIS_YEAR}
     for section, linked in (("figures", links.figures), ("groups", links.groups)):
         for name, link in linked.items():
-            if str(link.take) in ("points", "percent") and own.intersection(link.from_):
+            if str(link.take) in ("points", "percent") and own_sources.intersection(link.from_):
                 for number in link.of:
                     yield from warn_if_moved(number, moved, places.of((section, name, "of")))
 
 
 def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
-    keys = tuple(key for key in path if isinstance(key, str))
+    """Yield each name of a criterion or line inside *value*, which stands at *path*, with its own path.
+
+    >>> list(_references({"criteria": [{"id": "1.2", "like": "1.1"}]}, ()))
+    [('1.1', ('criteria', 0, 'like'))]
+    """
+    keys = tuple(key for key in path if isinstance(key, str))  # without positions in lists
     if isinstance(value, Mapping):
         for key, inner in value.items():
-            if keys in _NAMING_KEYS:
+            if keys in _NAMING_KEYS:  # a unit's targets and slots stand under the criteria's ids
                 yield str(key), (*path, key)
             else:
                 yield from _references(inner, (*path, key))
@@ -92,21 +99,27 @@ def _references(value: object, path: PathKey) -> Iterator[tuple[str, PathKey]]:
         yield str(value), path
 
 
-def checked_cells(cells: Iterable[Cell], places: Places, found: list[Diagnostic]) -> Iterator[Cell]:
-    """Yield the cells of reports, and warn of each label that has a moved number of the workbook at *places*."""
-    told = set()
+def checked_cells(
+    cells: Iterable[Cell], places: Places, diagnostics: list[Diagnostic]
+) -> Iterator[Cell]:
+    """Yield the cells of reports, and warn once of each label that has a moved number of the workbook at *places*."""
+    warned_labels = set()
     for cell in expand_bundles(cells):
         number = _number_behind(cell.measure, places)
-        if number in places.moved and _is_named_by_id(cell) and cell.named not in told:
-            told.add(cell.named)
-            found.append(_warning(cell.measure, places.moved[number], cell.named))
+        # `named` is the place of the label, which all cells of a column or row share.
+        if number in places.moved and _is_named_by_id(cell) and cell.named not in warned_labels:
+            warned_labels.add(cell.named)
+            diagnostics.append(_warning(cell.measure, places.moved[number], cell.named))
         yield cell
 
 
 def _number_behind(key: str, places: Places) -> str:
-    """Return the number of a criterion that the key of a report depends on, or else nothing."""
-    mark, _, name = key.partition("@")[0].rpartition(":")
-    if mark not in ("", INVALID):
+    """Return the number of the criterion that the key of a report depends on; "" if it depends on none.
+
+    It is `1.2` for the special row `points:1.2`, and for a measure that the workbook names `1.2` or `1.2-2`.
+    """
+    special_row, _, name = key.partition("@")[0].rpartition(":")
+    if special_row not in ("", INVALID):  # all but a rejection name a criterion or its line
         return name.partition("/")[0]
     if ("measures", name) in places.cells:
         return ""  # a row of the worksheet Measures keeps its id
@@ -117,12 +130,12 @@ def _number_behind(key: str, places: Places) -> str:
 def _is_named_by_id(cell: Cell) -> bool:
     """Say whether only an id tells what a cell is for. The titles on forms and scoring tables are checked."""
     origin = cell.origin
-    if origin.measure_column is not None:
+    if origin.measure_column is not None:  # each row names its measure
         position = (cell.row, origin.measure_column)
-    elif origin.header_row is not None:
+    elif origin.header_row is not None:  # each measure has a column
         position = (origin.header_row, cell.column)
     else:
         return False
     label = origin.grid.merged_text(*position) if isinstance(origin.grid, Grid) else ""
-    name = cell.measure.partition("@")[0].rpartition(":")[2]
-    return not label or name in re.findall(r"[\w./-]+", label)
+    bare_id = cell.measure.partition("@")[0].rpartition(":")[2]  # `1.2` of `points:1.2@h1`
+    return not label or bare_id in re.findall(r"[\w./-]+", label)

@@ -25,11 +25,11 @@ def elects_other_officers(standings: Standings) -> bool:
     True
     """
     require_type(standings, Standings, "standings")
-    present = officers(standings.bloc)
-    given = conclude(standings).awards
+    present_officers = officers(standings.bloc)
+    decided = conclude(standings).awards  # an office that is won counts among the awards
     for office in offices(standings.bloc):
-        winners = {award.unit for award in given if award.name == office.id}
-        if winners and winners != present[office.id]:
+        winners = {award.unit for award in decided if award.name == office.id}
+        if winners and winners != present_officers[office.id]:
             return True
     return False
 
@@ -45,15 +45,15 @@ def without_signers(data: bytes) -> bytes:
         office = yaml.compose(text, yaml.SafeLoader)
     except (SpecError, yaml.YAMLError, RecursionError):
         return data  # no paper is written from such a file, and `papers` names its mistake
-    names = {
+    name_spans = {
         (name.start_mark.index, name.end_mark.index)
         for signer in _values_under(office, SIGNERS)
         for name in _values_under(signer, ("name",))
         if name.value
     }
-    if not names:
+    if not name_spans:
         return data
-    for start, end in sorted(names, reverse=True):
+    for start, end in sorted(name_spans, reverse=True):  # from the end, so that positions hold
         # A name of several lines ends only where the next key begins, so the line break is kept.
         last_letter = start + len(text[start:end].rstrip())
         text = f'{text[:start]}""{text[last_letter:]}'

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from enum import StrEnum
 from os import PathLike
 from pathlib import Path
@@ -12,7 +12,7 @@ from attrs import evolve, field, frozen
 
 from covenant_rules.compiled.bloc import Bloc
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
-from covenant_rules.compiler.documents.problems import Problems
+from covenant_rules.compiler.documents.problems import Places, Problems
 from covenant_rules.compiler.documents.yaml_parser import parse_yaml, read_yaml
 from covenant_rules.compiler.structuring import structure
 from covenant_rules.model.values import Plain, Scalar
@@ -78,7 +78,7 @@ def find_office_file(path: Path) -> Path | None:
 
 
 def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
-    """Read an office from values, a file, or the folder that may hold one.
+    """Read an office from values, a file, or the folder that may hold one; its members must be units of *blocs*.
 
     Raises:
         SpecError: a key, a value or a member is wrong.
@@ -96,21 +96,35 @@ def read_office(source: OfficeSource, *blocs: Bloc) -> Office:
     office = structure(document, Office, problems)
     if office is None:
         raise SpecError(problems.found)
-    units = {signed.unit: signed.title for bloc in blocs for signed in bloc.registrations}
-    by_name = defaultdict[str, set[str]](set)
+    return evolve(office, members=_members_by_unit_id(office, blocs, document.places))
+
+
+def _members_by_unit_id(office: Office, blocs: Iterable[Bloc], places: Places) -> dict[str, Member]:
+    """Return the members of *office* by the ids of their units, which the file may call by their titles.
+
+    Raises:
+        SpecError: a name fits no unit or several, or a unit is named twice.
+    """
+    units = {
+        registration.unit: registration.title
+        for bloc in blocs
+        for registration in bloc.registrations
+    }
+    ids_by_title = defaultdict[str, set[str]](set)
     for unit, title in units.items():
         for name in (title.vi, title.en):
-            by_name[name_key(name)].add(unit)
+            ids_by_title[name_key(name)].add(unit)
     members: dict[str, Member] = {}
     for name, member in office.members.items():
-        named = {name} if name in units else by_name[name_key(name)]
-        location = document.places.of(("members", name), key=True)
-        if len(named) != 1:
+        candidates = {name} if name in units else ids_by_title[name_key(name)]
+        location = places.of(("members", name), key=True)
+        if len(candidates) != 1:
             raise SpecError(unknown_name_diagnostic(UNKNOWN_UNIT, location, unit=name, units=units))
-        if named <= members.keys():
+        (unit,) = candidates
+        if unit in members:
             raise SpecError(diagnostic(MEMBER_TWICE, location, unit=name))
-        members |= dict.fromkeys(named, member)
-    return evolve(office, members=members)
+        members[unit] = member
+    return members
 
 
 def _drop_empty_names(office: Plain) -> None:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 def read_zipped(data: bytes, shown: str) -> tuple[Grid, ...]:
-    """Return the tables of an ods, docx or xlsx file."""
+    """Return the tables of an ods, docx or xlsx file, told apart by its entries; diagnostics call it *shown*."""
     from covenant_rules.office.readers import docx_reader, ods_reader, ooxml, xlsx_reader
 
     parts = ooxml.read_package(data, shown, lambda package: package.archive.namelist())

@@ -1,6 +1,7 @@
-"""When to warn that a retitled row still asks its old question: only while no report answers it.
+"""Decides when to warn of an *old question*: a workbook's criterion has a new title, but asks units what it did before.
 
-A table or form of figures holds the question, so it would be refused once the question is changed.
+The warning is given only while no report answers that question. A filled table or form holds the question's text,
+so it would be refused once the question was changed.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ OLD_QUESTION = "W995"
 
 
 def take_old_questions(problems: list[Diagnostic]) -> tuple[Diagnostic, ...]:
-    """Remove these warnings from *problems* and return them, to wait until the reports are read."""
+    """Remove the warnings of old questions from *problems* and return them, to wait for the reports."""
     warnings = tuple(problem for problem in problems if problem.code == OLD_QUESTION)
     for warning in warnings:
         problems.remove(warning)
@@ -28,12 +29,13 @@ def take_old_questions(problems: list[Diagnostic]) -> tuple[Diagnostic, ...]:
 def without_answered_questions(
     problems: Sequence[Diagnostic], bloc: Bloc, files: Files | None = None
 ) -> list[Diagnostic]:
-    """Return *problems* without the warnings whose figure stands in a report of *bloc*, or beside its *files*."""
+    """Return *problems* without the old questions that a report answers, in *bloc* or unread beside its *files*."""
     if all(problem.code != OLD_QUESTION for problem in problems):
         return list(problems)
     reports = list(bloc.reports)
     if files is not None:
         reports += _reports_left_aside(bloc, files)
+    # The ids of the reported measures, without their periods; a rejected figure is an answer too.
     answered = {
         name.partition("@")[0] for report in reports for name in (*report.values, *report.invalid)
     }

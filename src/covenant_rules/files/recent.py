@@ -1,6 +1,7 @@
-"""The blocs that `evaluate` loaded lately, since a program passes the same criterion or covenant with every call.
+"""Caches the blocs that `evaluate` loads, since a program passes the same criterion or covenant with every call.
 
 `load` compiles a covenant only once, but even without that work it takes many times as long as scoring a unit.
+Nothing is cached for a value without a `value_key`, or in a *replay*, which recomputes a record as its release did.
 """
 
 from __future__ import annotations
@@ -53,6 +54,7 @@ def _load_criterion(
     measures: Mapping[str, model.Measure] | None,
     registry: Registry | None,
 ) -> Bloc:
+    """Load a covenant that has only *criterion*; a ready one is first given its *points* and *settings*."""
     if isinstance(criterion, Ready):
         if points is None:
             points = criterion.points
@@ -65,7 +67,7 @@ def _load_criterion(
 
 
 def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
-    """Return what `load` returns; files are read again as soon as they change."""
+    """Return what `load` returns for a covenant in memory or at a path; files are read again once they change."""
     loader = partial(load, covenant, registry=registry)
     if is_replay():
         return loader()
@@ -80,16 +82,16 @@ def load_covenant(covenant: Any, registry: Registry | None) -> Bloc:
     files = Files.of(Path(covenant))
     if files.links or is_workbook(files.covenant):
         return loader()  # links name files elsewhere, whose changes would go unseen
-    seen = FileHashes.of(files, others=files.rivals)
+    hashes = FileHashes.of(files, others=files.rivals)
 
     def load_unchanged() -> Bloc:
         bloc = loader()
-        seen.check()
+        hashes.check()
         return bloc
 
     # A file under nearly the right name, or a workbook beside the covenant, changes the diagnostics.
-    names = sorted(Path(str(files.covenant)).parent.glob("*"))
-    contents = (*seen.digests.items(), *names)
+    neighbours = sorted(Path(str(files.covenant)).parent.glob("*"))
+    contents = (*hashes.digests.items(), *neighbours)
     return _recent_covenant(_Request((contents, value_key(registry)), load_unchanged))
 
 

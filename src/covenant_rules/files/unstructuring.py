@@ -1,11 +1,11 @@
-"""Objects of the model as the plain values that a file writes: the inverse of `shapes.structure`."""
+"""Turns the objects of `covenant_rules.model` into the plain values that a YAML file writes for them."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from enum import Enum
 from functools import cache
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 import attrs
@@ -34,7 +34,7 @@ def unstructure(value: object) -> object:
         TypeError: it is no part of the model.
     """
     match value:
-        case Scalar():
+        case Scalar():  # a value as the YAML parser read it
             return python_values(value)
         case Text():
             return value.vi if value.vi == value.en else {"vi": value.vi, "en": value.en}
@@ -44,23 +44,24 @@ def unstructure(value: object) -> object:
             return value.id
         case Band():
             return value.written(unambiguous_text)
-        case policy.Share(least, strict):
+        case policy.Share(least, strict):  # a required share, such as ">= 2/3"
             sign = ">" if strict else ">="
             return f"{sign} {least.numerator}/{least.denominator}" if least else policy.NONE
-        case policy.Base(kind, names, number):
+        case policy.Base(kind, names, number):  # what a quota is a share of, such as "group a, b"
             return f"{kind} {number or ', '.join(names)}".strip()
     if isinstance(value, conditions.Condition):
-        return _condition(value)
+        return _written_condition(value)
     if isinstance(value, Rule) or callable(value):
         return to_rule_name(value)
     if isinstance(value, COMPILED):
-        raise _loaded_already(value)
+        raise _compiled_object_error(value)
     if not attrs.has(type(value)):
         raise TypeError(f"no covenant can hold {type(value).__name__}: {value!r}"[:200])
     return _written_fields(value)
 
 
-def _loaded_already(value: object) -> TypeError:
+def _compiled_object_error(value: object) -> TypeError:
+    """Return the error for an object that `load` has made, given where an object of the model is needed."""
     name = type(value).__name__
     if isinstance(value, policy.Policy):
         return TypeError(
@@ -75,47 +76,60 @@ def _loaded_already(value: object) -> TypeError:
 
 
 def _written_fields(value: object) -> Mapping[str, object]:
+    """Return the fields of a model object by their keys in a file, without those that have their defaults."""
     written = {}
     shape: type = type(value)
-    for key, name, default, is_free in _fields_of(shape):
-        given = getattr(value, name)
-        if key in ("id", "like", "edition") and isinstance(given, float):
+    for key, attribute, default, is_free_form in _fields_of(shape):
+        content = getattr(value, attribute)
+        if key in ("id", "like", "edition") and isinstance(content, float):
             raise TypeError(
                 f"`{key}` is a float, which cannot tell 2.10 from 2.1; write it as a str"
             )
-        if given is not default and given != default:
-            written[key] = to_plain(given) if is_free else given
+        if content is not default and content != default:
+            written[key] = to_plain(content) if is_free_form else content
+    # In a file, an award without a quota says so.
     if isinstance(value, policy.AwardRule) and value.quota is None:
         written["quota"] = {"at_most": policy.NONE}
     return written
 
 
+class _Field(NamedTuple):
+    """A field of a model class. A free-form one, such as `with`, has no fixed type: only its rule can read it."""
+
+    key: str
+    attribute: str
+    default: object
+    is_free_form: bool
+
+
 @cache
-def _fields_of(shape: type) -> list[tuple[str, str, object, bool]]:
-    """Return of each field its key in a file, its name, its default, and whether only a rule can read it."""
-    described = []
+def _fields_of(shape: type) -> list[_Field]:
+    """Return the fields of the model class *shape*, each with its key in a file and the value of its default."""
+    fields = []
     for key, field in fields_by_key(shape).items():
         default: Any = field.default
         if hasattr(default, "factory"):
             default = default.factory()
-        described.append((key, field.name, default, "Free" in str(field.type)))
-    return described
+        fields.append(_Field(key, field.name, default, is_free_form="Free" in str(field.type)))
+    return fields
 
 
-def _condition(condition: conditions.Condition) -> Mapping[str, object]:
+def _written_condition(condition: conditions.Condition) -> Mapping[str, object]:
+    """Return a condition as `awards.yaml` writes it: a mapping with one key, such as `{rank: "<= 3"}`."""
     match condition:
-        case conditions.Measured(what, band, node):
-            if node is None:
-                return {what: band}
-            name, _, way = node.partition(conditions.OVER_THE_YEAR)
-            return {
-                what: {"of": name, "over": way, "is": band} if way else {"of": name, "is": band}
-            }
-        case conditions.Marked(what, names):
-            return {what: True if what == "leader" else names}
-        case conditions.Held(award, years, every, times):
-            asked = {"award": award, "running" if every else "within": years}
-            return {"earlier": asked if times == 1 else {**asked, "times": times}}
+        case conditions.Measured(kind, band, node):  # a number, such as the points, lies in a band
+            if node is None:  # of the whole covenant
+                return {kind: band}
+            # After its id, a measure may say how its periods are combined over the year.
+            name, _, aggregate = node.partition(conditions.OVER_THE_YEAR)
+            if aggregate:
+                return {kind: {"of": name, "over": aggregate, "is": band}}
+            return {kind: {"of": name, "is": band}}
+        case conditions.Marked(kind, names):  # a recorded fact, such as being in a group
+            return {kind: True if kind == "leader" else names}
+        case conditions.Held(award, years, every, times):  # an award of earlier years
+            earlier = {"award": award, "running" if every else "within": years}
+            return {"earlier": earlier if times == 1 else {**earlier, "times": times}}
         case conditions.Not(inner):
             return {"not": inner}
         case conditions.OfUnit(inner):

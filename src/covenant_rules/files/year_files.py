@@ -32,8 +32,13 @@ MISSING_FILE = "E101"
 class Files:
     """The files of a bloc-year; None stands for a file that is not there.
 
-    *rivals* are all files of reports of a folder that has several, of which none is preferred. The units of *spare*
-    count where these files have none. *sources* stand in for the paths in *links*.
+    Each is a path, a `Given` (content in memory), or a `Document` that is parsed already.
+
+    Attributes:
+        rivals: all files of reports of a folder that has several, of which none is preferred.
+        spare: registrations that count only where these files have none.
+        sources: the years that a program gives in place of the paths in *links*, by name.
+        visited: the linked years that this run has loaded so far.
     """
 
     covenant: Path | Given | Document | None
@@ -60,18 +65,14 @@ class Files:
         if isinstance(path, Given):
             return cls(path, registrations, reports)
         folder = path if path.is_dir() else path.parent
-        named = covenant_file_in(path) if path.is_dir() else path
-        signed = registrations or _present(folder / REGISTRATIONS)
-        found = (reports,) if reports else report_files(folder)
-        rivals = found if len(found) > 1 else ()
-        policy = _present(folder / AWARDS)
+        candidates = (reports,) if reports else report_files(folder)
         return cls(
-            named,
-            signed,
-            found[0] if len(found) == 1 else None,
-            policy,
-            rivals,
-            links=_present(folder / LINKS),
+            covenant=covenant_file_in(path) if path.is_dir() else path,
+            registrations=registrations or _if_exists(folder / REGISTRATIONS),
+            reports=candidates[0] if len(candidates) == 1 else None,
+            awards=_if_exists(folder / AWARDS),
+            rivals=candidates if len(candidates) > 1 else (),
+            links=_if_exists(folder / LINKS),
         )
 
     @property
@@ -87,14 +88,15 @@ class Files:
         folder = self.covenant.parent
         # Some commands leave the reports aside, so the folder is asked too.
         reports = self.reports or report_files(folder)
-        there = {REPORTS: reports, REGISTRATIONS: self.registrations}
-        there |= {AWARDS: self.awards, LINKS: self.links}
-        missing = {_stem(name): name for name, found in there.items() if not found}
+        parts = {REPORTS: reports, REGISTRATIONS: self.registrations}
+        parts |= {AWARDS: self.awards, LINKS: self.links}
+        missing = {_stem(name): name for name, part in parts.items() if not part}
         lacks_covenant = self.covenant.name == COVENANT and not self.covenant.exists()
         if not missing and not lacks_covenant:
             return
         for path in sorted(folder.iterdir()):
             wanted = missing.get(_stem(path.name))
+            # For the covenant, a name that only begins alike is near enough, such as `covenant (1).xlsx`.
             if lacks_covenant and path.name.casefold().startswith(_stem(COVENANT)):
                 wanted = WORKBOOK if is_workbook(path) else COVENANT
             if wanted not in (None, path.name):
@@ -103,37 +105,39 @@ class Files:
 
 def covenant_file_in(folder: Path) -> Path:
     """Return the covenant's file in a bloc-year's folder: the workbook, if there is one."""
-    return _present(folder / WORKBOOK) or folder / COVENANT
+    return _if_exists(folder / WORKBOOK) or folder / COVENANT
 
 
 def is_workbook(part: object) -> TypeGuard[Path | Given]:
     """Return whether *part* is a workbook, in which all of a bloc-year may stand."""
-    if isinstance(part, Given):
+    if isinstance(part, Given):  # a workbook is a zip file, and begins as all of them do
         return isinstance(part.content, bytes) and part.content.startswith(b"PK\x03\x04")
     return isinstance(part, Path) and part.suffix.lower() == ".xlsx"
 
 
-def check_file_names(files: Files, found: list[Diagnostic]) -> None:
-    """Report two files for the same part, and files that have nearly the name of a missing one."""
+def check_file_names(files: Files, diagnostics: list[Diagnostic]) -> None:
+    """Report several files of reports, files with nearly the name of a missing one, and two covenants."""
     if files.rivals:
         names = ", ".join(path.name for path in files.rivals)
-        found.append(diagnostic("E927", Span(str(files.rivals[0].parent), 1, 1), files=names))
-    found += files.misnamed
+        folder = Span(str(files.rivals[0].parent), 1, 1)
+        diagnostics.append(diagnostic("E927", folder, files=names))
+    diagnostics += files.misnamed
     if isinstance(files.covenant, Path) and files.covenant.name in (COVENANT, WORKBOOK):
-        both = [files.covenant.with_name(name) for name in (WORKBOOK, COVENANT)]
-        if all(path.exists() for path in both):
-            found.append(said_twice(both[0], COVENANT))
+        workbook = files.covenant.with_name(WORKBOOK)
+        if workbook.exists() and files.covenant.with_name(COVENANT).exists():
+            diagnostics.append(defined_twice_error(workbook, COVENANT))
 
 
-def said_twice(workbook: Path, other: str) -> Diagnostic:
+def defined_twice_error(workbook: Path, other: str) -> Diagnostic:
     """Return the error for a part that stands both in a workbook and in the file *other* beside it."""
     what = word(f"files.said_in_{other.partition('.')[0]}")
     return diagnostic("E945", Span(str(workbook), 1, 1), file=workbook.name, other=other, what=what)
 
 
 def _stem(name: str) -> str:
+    """Return what nearly equal file names share: `report` for both `Report.CSV` and `reports.csv`."""
     return name.partition(".")[0].casefold().removesuffix("s")
 
 
-def _present(path: Path) -> Path | None:
+def _if_exists(path: Path) -> Path | None:
     return path if path.exists() else None

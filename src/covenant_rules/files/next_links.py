@@ -1,0 +1,180 @@
+"""Next year's `links.yaml`, as plain dicts and lists: the old year's links, and new ones to the old year itself.
+
+`bloc` is the old year, which becomes the *source* `last-year`. A *link* fills a measure (under `figures`) or a
+group of units (under `groups`) `from` some sources. A *baseline* is a measure `x_before`, for last year's `x`.
+A *movement* is a linked campaign with dates of its own. The *ended* units take no part in the next year.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from covenant_rules.compiled.baselines import BASELINE_SUFFIX
+from covenant_rules.compiled.bloc import Bloc, shared_covenant, tie_and_award_figures
+from covenant_rules.compiled.covenant import measures_needed_by
+from covenant_rules.compiled.switches import id_at_period
+from covenant_rules.files.links.meaning import whole_year_links
+from covenant_rules.files.links.movements import ended_movements, running_movements
+from covenant_rules.files.links.structuring import LAST_YEAR, THIS_YEAR
+from covenant_rules.files.next_values import Values, carried_over
+from covenant_rules.model.converters import to_names
+from covenant_rules.model.links import Source
+from covenant_rules.text.stages import FINAL, SELF, find_stage, stage_key, year_end_stages
+from covenant_rules.text.unit_names import UnitNames
+
+
+def next_links(parts: Values, bloc: Bloc, ended: set[str]) -> Values | None:
+    """Return next year's links, or None if it needs none.
+
+    *parts* are the old year's files as plain values. Their links and awards are changed in place.
+    """
+    links: Values = parts.get("links") or {"sources": {}}
+    if parts["registrations"] is None and "units" not in links:
+        return None  # only registered units can be linked
+    finished_movements = ended_movements(bloc)
+    _unlink_groups(links, parts["awards"], finished_movements)
+
+    figures = _with_baselines(links.pop("figures", {}), bloc)
+    figures = _without_sources(figures, finished_movements)
+    unneeded = _measures_of_ended_units(bloc, ended)
+    figures = {key: link for key, link in figures.items() if key.partition("@")[0] not in unneeded}
+    if figures:
+        links["figures"] = figures
+
+    # For earlier awards the old year is enough, since it hands on what it knew. It needs a date for that.
+    links.pop("earlier", None)
+    if bloc.awards is not None and bloc.covenant.year.first is not None:
+        links["earlier"] = LAST_YEAR
+
+    links["sources"] = _next_sources(links, bloc, ended)
+    if LAST_YEAR in links["sources"]:
+        last_year = links["sources"][LAST_YEAR]
+        if stage := _stage_to_name(bloc):
+            last_year["stage"] = stage
+        if ended:  # an empty list says that a unit has no successor
+            last_year["match"] = {unit: [] for unit in sorted(ended)}
+        if figures:  # a unit that is merged next year then takes the figures of its predecessors
+            last_year["mergers"] = "true"
+    return links if links["sources"] else None
+
+
+def _with_baselines(figures: Values, bloc: Bloc) -> Values:
+    """Add to the links in *figures* one for each baseline that has none, and return them.
+
+    A link to a whole year's figure is limited to the stages at the year's end, so that June is not compared with it.
+    """
+    covenant = bloc.covenant
+    year_end = year_end_stages([*bloc.stages, *covenant.corrects, *covenant.corrects.values()])
+    if bloc.links.shape is not None:  # the old year has links of its own
+        for name in whole_year_links(bloc, bloc.links.shape):
+            figures[name]["stages"] = list(year_end)
+    for name, baseline in covenant.measures.items():
+        measure_id = name.removesuffix(BASELINE_SUFFIX)
+        measure = covenant.measures.get(measure_id)
+        if measure_id == name or name in figures:
+            continue  # it is no baseline, or is linked already
+        if not measure or measure.quantity != baseline.quantity:
+            continue  # the old year has no such figure to give
+        for period in covenant.period_ids:
+            link: Values = {
+                "from": LAST_YEAR,
+                "take": "figure",
+                "of": id_at_period(measure_id, period),
+            }
+            if period is None:  # a period, by contrast, is compared with its like at every stage
+                link["stages"] = list(year_end)
+            if baseline.merge:  # a mean or a share of the predecessors' figures has more decimals
+                link["rounding"] = str(covenant.rounding.mode)
+            figures.setdefault(id_at_period(name, period), link)
+    return figures
+
+
+def _measures_of_ended_units(bloc: Bloc, ended: set[str]) -> set[str]:
+    """Return the measures that only the indicators of *ended* units read; next year may lack them."""
+    if not ended:
+        return set()
+    of_ended_units: set[str] = set()
+    still_needed = set(tie_and_award_figures(bloc))
+    for registration in bloc.registrations:
+        measures = of_ended_units if registration.unit in ended else still_needed
+        for line in shared_covenant(bloc.covenant, registration).lines:
+            measures.update(measures_needed_by(line.formula, bloc.covenant))
+    return of_ended_units - still_needed
+
+
+def _without_sources(section: Values, dropped: set[str]) -> Values:
+    """Return the links of figures or groups without the *dropped* sources; a link that has no other goes."""
+    kept = {}
+    for name, link in section.items():
+        sources = to_names(link["from"])
+        remaining = [source for source in sources if source not in dropped]
+        if len(remaining) == len(sources):
+            kept[name] = link
+        elif remaining:
+            kept[name] = link | {"from": remaining}
+    return kept
+
+
+def _unlink_groups(links: Values, awards: Values | None, dropped: set[str]) -> None:
+    """Remove the *dropped* sources from the groups in *links*.
+
+    A group that only they filled becomes an empty one among the facts of *awards*, since conditions still name it.
+    """
+    old_groups = links.get("groups")
+    if not old_groups or awards is None:
+        return
+    links["groups"] = _without_sources(old_groups, dropped)
+    for name in sorted(old_groups.keys() - links["groups"].keys()):
+        facts = awards.get("facts") or {}
+        groups = {name: [], **(facts.get("groups") or {})}
+        awards["facts"] = facts | {"groups": groups}
+
+
+def _stage_to_name(bloc: Bloc) -> str | None:
+    """Return the appraisal that decided a year without `final`. A link finds any other stage by itself."""
+    if find_stage(FINAL, bloc.stages):
+        return None  # to name a correction would refuse the record of `final` that a program gives
+    stage = bloc.deciding_stage
+    if stage is None or len(bloc.stages) == 1 or stage_key(stage) == SELF:
+        return None
+    return stage
+
+
+def _next_sources(links: Values, bloc: Bloc, ended: set[str]) -> Values:
+    """Return the sources that next year's *links* use, without their hashes, their *ended* units, and most paths."""
+    unit_names = UnitNames(
+        {registration.unit: registration.title for registration in bloc.registrations}
+    )
+    running = running_movements(bloc)
+    sources: Values = {}
+    for name in _sources_in_use(links):
+        old = {} if name == LAST_YEAR else links["sources"][name]
+        source = carried_over(old, Source)
+        sources[name] = source
+        if "match" in source:
+            match = source["match"]
+            remaining = _without_ended(match, ended, unit_names)
+            source["match"] = {unit: match[unit] for unit in remaining}
+        if name in running and "path" in old:  # the same movement goes on
+            source["path"] = old["path"]
+        if old.get("path") in THIS_YEAR:
+            # The year takes results from itself, so the units that `match` lists may have ended too.
+            source["path"] = old["path"]
+            for unit, staff in source.get("match", {}).items():
+                source["match"][unit] = _without_ended(to_names(staff), ended, unit_names)
+    return sources
+
+
+def _sources_in_use(links: Values) -> list[str]:
+    """Return the name of a source for each use in *links*, where one name or a list of them may stand."""
+    uses = [links.get("earlier", []), links.get("units", [])]
+    for section in ("figures", "groups"):
+        uses += [link["from"] for link in links.get(section, {}).values()]
+    names: list[str] = []
+    for use in uses:
+        names += [use] if isinstance(use, str) else use
+    return names
+
+
+def _without_ended(names: Iterable[str], ended: set[str], unit_names: UnitNames) -> list[str]:
+    return [name for name in names if unit_names.id_for(name) not in ended]
