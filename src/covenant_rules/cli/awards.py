@@ -6,6 +6,7 @@ from covenant_rules.awards.conclude import Conclusions, conclude
 from covenant_rules.awards.reasons import Verdict
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import opened, show_warnings
+from covenant_rules.cli.codes import NO_AWARDS
 from covenant_rules.compiled.bloc import resolve_title_to_id, unknown_unit_error
 from covenant_rules.files.year_files import Files
 from covenant_rules.output.data.standings import awards_json
@@ -13,7 +14,6 @@ from covenant_rules.output.wording.awards import conclusion_lines, why_lines
 from covenant_rules.scoring.score import score
 from covenant_rules.text.diagnostics import ReportError, diagnostic, did_you_mean
 
-NO_AWARDS = "E895"
 UNKNOWN_AWARD = "E897"
 
 

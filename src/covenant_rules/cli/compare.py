@@ -12,6 +12,7 @@ from cyclopts import Parameter
 
 from covenant_rules.cli import options, screen
 from covenant_rules.cli.blocs import installed_rules, opened, show_warnings
+from covenant_rules.cli.codes import UNSUPPORTED_FILE_TYPE
 from covenant_rules.compiled.bloc import resolve_title_to_id, unknown_unit_error
 from covenant_rules.files.loader import inspect_files
 from covenant_rules.files.year_files import Files, is_workbook
@@ -21,7 +22,6 @@ from covenant_rules.text.language import say
 
 # The method with which a data frame writes each kind of file.
 FRAME_WRITERS = {"csv": "write_csv", "parquet": "write_parquet", "arrow": "write_ipc"}
-UNSUPPORTED_FILE_TYPE = "E561"
 
 
 def diff_command(

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules
+from covenant_rules.cli.codes import FILE_EXISTS
 from covenant_rules.cli.options import Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
 from covenant_rules.files.year_files import AWARDS, COVENANT, REGISTRATIONS, WORKBOOK
@@ -24,7 +25,6 @@ from covenant_rules.output.atomic_write import create_atomically, make_folder
 from covenant_rules.text.diagnostics import CovenantError, diagnostic
 from covenant_rules.text.language import Language, key_for_count, number_text, say
 
-FILE_EXISTS = "E942"
 BAD_OPTION = "E951"
 
 

@@ -16,6 +16,7 @@ from covenant_rules.analysis.gains import compute_gains
 from covenant_rules.analysis.goals import Goal, seek_goal
 from covenant_rules.analysis.reasons import find_loss_reasons
 from covenant_rules.cli.blocs import opened
+from covenant_rules.cli.codes import NO_AWARDS, UNSUPPORTED_FILE_TYPE
 from covenant_rules.cli.options import Folder, Lang, Reports, Stage
 from covenant_rules.cli.screen import (
     CLEAN,
@@ -50,10 +51,8 @@ WORD = ".docx"
 PAGE = ".html"
 
 UNKNOWN_CRITERION = "E515"
-UNSUPPORTED_FILE_TYPE = "E561"
 NOTES_DO_NOT_APPLY = "E574"
 UNKNOWN_CLASS = "E870"
-NO_AWARDS = "E895"
 
 
 def explain_command(  # noqa: PLR0913  (one argument is one option of the command line)

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, scorable_bloc, show_warnings
+from covenant_rules.cli.codes import UNSUPPORTED_FILE_TYPE
 from covenant_rules.cli.options import Folder, Lang, Registrations
 from covenant_rules.cli.screen import CLEAN, backing_up, document_language, language_of, write
 from covenant_rules.compiled.bloc import Bloc, resolve_title_to_id
@@ -35,7 +36,6 @@ from covenant_rules.text.stages import (
 )
 
 SUFFIX = ".xlsx"
-UNSUPPORTED_FILE_TYPE = "E561"
 NO_UNITS = "W573"
 WOULD_NOT_COUNT = "W542"
 

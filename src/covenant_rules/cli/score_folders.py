@@ -13,6 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryFile
 
 from covenant_rules.cli import screen
+from covenant_rules.cli.codes import UNSUPPORTED_FILE_TYPE
 from covenant_rules.cli.folder_summary import Summary, leader_lines
 from covenant_rules.cli.workers import usable_cores, worker_pool
 from covenant_rules.files.folder_search import Folder
@@ -30,7 +31,6 @@ from covenant_rules.text.progress import track_progress
 TEXT_FORMATS = FrozenDict(csv=csv_pieces, json=json_pieces)
 SUFFIXES = (".xlsx", ".csv", ".json")
 
-UNSUPPORTED_FILE_TYPE = "E561"
 WORKER_LOST = "E593"
 NOTHING_SCORED = "E594"
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from covenant_rules.cli.blocs import installed_rules, scorable_bloc, show_warnings
+from covenant_rules.cli.codes import FILE_EXISTS, UNSUPPORTED_FILE_TYPE
 from covenant_rules.cli.options import Folder, Lang
 from covenant_rules.cli.screen import CLEAN, document_language, language_of, write
 from covenant_rules.compiled.bloc import Bloc
@@ -38,8 +39,6 @@ from covenant_rules.text.language import Language, say
 
 XLSX = ".xlsx"
 SUFFIXES = (XLSX, ".yaml")
-UNSUPPORTED_FILE_TYPE = "E561"
-FILE_EXISTS = "E942"
 NO_SUCH_PART = "E948"
 # A folder would read these files as something else than the covenant.
 OTHER_FILES = (REGISTRATIONS, AWARDS, LINKS, "reports.xlsx")

@@ -43,7 +43,10 @@ def definition(bloc: Bloc) -> dict[str, Any]:
 
 
 def _add_titles(nodes: list[dict[str, Any]], titles: Mapping[str, Text]) -> None:
-    """Write its title into each criterion that lacks one. A ready criterion may, but programs rely on the title."""
+    """Write the missing *titles* into *nodes* and the criteria inside them.
+
+    A file may leave out the title of a ready criterion, but programs rely on finding one.
+    """
     for node in nodes:
         if "title" not in node and node["id"] in titles:
             title = titles[node["id"]]

@@ -131,9 +131,13 @@ def _unlink_groups(links: Values, awards: Values | None, dropped: set[str]) -> N
 
 
 def _stage_to_name(bloc: Bloc) -> str | None:
-    """Return the appraisal that decided a year without `final`. A link finds any other stage by itself."""
+    """Return the `stage` that the source `last-year` must state, or None where a link finds the right one by itself.
+
+    It is needed only if the old year has no stage `final`, and an appraisal decided it among several stages.
+    """
     if find_stage(FINAL, bloc.stages):
-        return None  # to name a correction would refuse the record of `final` that a program gives
+        # Not even a later correction is named: a program that gives the record of `final` would then be refused.
+        return None
     stage = bloc.deciding_stage
     if stage is None or len(bloc.stages) == 1 or stage_key(stage) == SELF:
         return None

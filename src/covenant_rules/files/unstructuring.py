@@ -87,7 +87,7 @@ def _written_fields(value: object) -> Mapping[str, object]:
             )
         if content is not default and content != default:
             written[key] = to_plain(content) if is_free_form else content
-    # In a file, an award without a quota says so.
+    # A file must state the quota of every award, so having none is written out.
     if isinstance(value, policy.AwardRule) and value.quota is None:
         written["quota"] = {"at_most": policy.NONE}
     return written

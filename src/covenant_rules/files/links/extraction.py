@@ -5,6 +5,8 @@ Values are intervals, since a result may be undecided; yes is 1, and no is 0.
 
 `shape` is the parsed `links.yaml`. A *link* in it says what to `take` (a figure, points, a percentage, a rank, a
 class or an award), `of` which measure, criterion or award, and in which `period`. *Decisions* are classes and awards.
+
+`undone(NAME)` is true while a record is recomputed that was made before the library's fix of that name.
 """
 
 from __future__ import annotations
@@ -64,7 +66,7 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
     covenant = standings.covenant
     conclusions = None
     if needs_decisions(shape, name):
-        # A record of an earlier release is concluded as it was then, without the library's later corrections.
+        # A record of an earlier release is concluded as it was then, without the library's later fixes.
         with undoing(getattr(standings, "undone", ())):
             conclusions = conclude(standings)
 
@@ -75,7 +77,9 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
     people_titles: dict[str, Text] = {}
     if conclusions is not None and year is not None and name in shape.earlier:
         history = tuple(_history(conclusions, year))
-        if not undone("linked-by-title"):  # records from before that correction paired by id alone
+        if not undone(
+            "linked-by-title"
+        ):  # before that fix, links paired by id and needed no titles
             award_titles = _titles_of_awards(conclusions, history)
             people = conclusions.policy.year.people
             people_titles = {person.person: person.title for person in people}
@@ -220,7 +224,7 @@ def _total_column(standings: Standings, link: Link, source: str) -> ResultColumn
     """Return the totals of the year or of the link's period, in points or in per cent of the covenant's scale."""
     covenant = standings.covenant
     title = word(f"links.{link.take}")
-    if link.period is None:
+    if link.period is None:  # a unit that gets no class this year gives no total either
         classified = (result for result in standings if result.card.is_classified)
         totals = {result.unit: result.card.total for result in classified}
     else:

@@ -108,7 +108,7 @@ class History:
         # These ids stand for somebody else here, so that what they held there is not theirs.
         reused_ids = {*counterparts, *people.pairs, *(people.here.keys() & extract.people.keys())}
         reused_ids |= self.successions[source].pairing.here.keys() & extract.units.keys()
-        if undone("linked-by-title"):  # records from before that correction paired by id alone
+        if undone("linked-by-title"):  # a record from before that fix, which paired by id alone
             reused_ids = set(self.shape.sources[source].match)
 
         award_ids_here = {there: here for here, there in awards.pairs.items()}

@@ -1,12 +1,13 @@
 """Computes the figures and group memberships that each unit takes from other bloc-years, the *sources*.
 
-*Here* is this year, and *there* is a source. A unit's *counterparts* are the units there whose results it takes:
-itself last year, say, or those that `match` lists for it. Its *formers* are the units there that merged into it.
+*Here* is this year, and *there* is a source. A unit's *counterparts*, or *givers*, are the units there whose results it
+takes: itself last year, say, or those that `match` lists for it. Its *formers* are the units that merged into it.
 A source's *extract* has a *column* for each kind of result, by unit. Its *idle* units had nothing to assess.
 
 A *link* of `links.yaml` (`shape`) says which result to `take`, and `from_` which sources. Its band `is_` turns a
 number into yes or no, and `over` combines several counterparts, as by a sum. Each value keeps its *origin*, the
-words that tell an account where it comes from. An *own* source is this very year.
+words that tell an account where it comes from. An *own* source is this very year. `path` is the place of a link in
+the file, at which its `problems` point.
 """
 
 from __future__ import annotations
@@ -169,7 +170,10 @@ class LinkBuilder:
         return all(column_key(link) in self.extracts[source].columns for source in link.from_)
 
     def _origins_for_all_periods(self, link: Link) -> dict[str, Text]:
-        """Return for each unit the one origin that its figures share under `period: each`; else nothing."""
+        """Return for each unit one origin for its figures of all periods, so that an account cites it only once.
+
+        Only a link with `period: each` takes several figures for a unit; any other gives an empty result.
+        """
         if link.period != EACH_PERIOD or not self._all_sources_have(link):
             return {}
         counterparts = defaultdict[str, list[_SourceUnit]](list)
@@ -177,7 +181,7 @@ class LinkBuilder:
             for unit, units_there in self.counterparts[source].items():
                 for unit_there in units_there:
                     counterparts[unit].append(_SourceUnit(source, unit_there))
-        return {unit: self._origin(link, unit, givers) for unit, givers in counterparts.items()}
+        return {unit: self._origin(link, unit, theirs) for unit, theirs in counterparts.items()}
 
     def _fitted_to_measure(
         self, link: Link, figures: Mapping[str, LinkedValue], measure: Measure, path: PathKey
@@ -319,7 +323,7 @@ class LinkBuilder:
         unit = registration.unit
         shares = {}
         if undone("survivor-takes-merged-figures"):
-            # In records from before that correction, a unit that existed there keeps just its own figure.
+            # In a record from before that fix, a unit that existed there keeps just its own figure.
             if any(unit in column.values for column in columns.values()):
                 return {}
         else:
@@ -382,7 +386,10 @@ class LinkBuilder:
         return word("links.origin").filled(description, self._labels(sources or [first.source]))
 
     def _warn_of_unmatched(self, units: list[str], sources: Sequence[str], path: PathKey) -> None:
-        """Warn that *sources* have no result for *units*, but for those to which `match` gives an empty list."""
+        """Warn that *sources* have no result for *units*.
+
+        A unit is left out if `match` gives it an empty list, by which the user says that it has no counterpart.
+        """
         matches = [self.shape.sources[source].match for source in sources]
         units = [unit for unit in units if all(match.get(unit) != () for match in matches)]
         if units:

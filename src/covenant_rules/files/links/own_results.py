@@ -193,7 +193,8 @@ def _run_rounds(
         values = (figure.value for figures in computed.values() for figure in figures.values())
         is_settled = all(value.exact is not None for value in values)
         if not undone("linked-sum-is-not-cut"):
-            # A range that was cut to its measure's limit is one number too, before its givers have theirs.
+            # A range that was cut to its measure's limit looks exact too early, so the givers' totals must be
+            # exact as well. A record from before this fix is recomputed without that test.
             totals = (card.total for card in cards if card.unit in own.givers)
             is_settled = is_settled and all(total.exact is not None for total in totals)
         if links == year.links or is_settled:

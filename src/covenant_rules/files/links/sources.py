@@ -157,7 +157,7 @@ class SourceFinder:
 
         extract = extract_results(standings, shape, name, problems)
         if with_vetoes:
-            # A record of an earlier release is judged as it was then, without the library's later corrections.
+            # A record of an earlier release is judged as it was then, without the library's later fixes.
             with undoing(getattr(standings, "undone", ())):
                 extract = evolve(extract, barred=barred_units(standings))
             if not reads_awards and decides_standing(shape, name):

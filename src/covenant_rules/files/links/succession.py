@@ -99,7 +99,7 @@ def pair_by_id_and_title(
         unique_there = _ids_by_unique_title(there, candidates_there, key)
         unique_here = _ids_by_unique_title(here, free_here.keys() - pairs.keys(), key)
         for title, id_here in unique_here.items():
-            # Records from before the correction `linked-by-title` paired by id alone.
+            # A record from before the fix `linked-by-title` is recomputed with pairs by id alone.
             if title not in unique_there or undone("linked-by-title"):
                 continue
             id_there = unique_there[title]

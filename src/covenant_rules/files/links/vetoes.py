@@ -30,7 +30,7 @@ VETO_NOT_CARRIED = "W494"
 
 def needs_vetoes(shape: Links, source: str) -> bool:
     """Say whether it can matter here whom *source* bars from awards."""
-    if undone("vetoes-follow-links"):  # records from before that correction carried none
+    if undone("vetoes-follow-links"):  # a record from before that fix, when no veto was carried
         return False
     stated = shape.sources[source].vetoes
     if stated is not None:
