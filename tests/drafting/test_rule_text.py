@@ -356,3 +356,14 @@ def test_a_rate_that_may_pass_the_whole_is_asked_about_and_is_better_when_higher
     assert "allowed to pass 100 %" in questions_of(result)
     assert totals(result.definition(), [(98,)]) == [9]
     assert cr.prove(result.definition())
+
+
+def test_a_formula_for_a_missed_plan_pays_outside_the_bands_beside_one_for_meeting_it():
+    text = (
+        "Không đạt kế hoạch: tỷ lệ hoàn thành x điểm tương ứng; Đạt kế hoạch: tỷ lệ x 10; "
+        "Dưới 50%: 0 điểm"
+    )
+
+    covenant = cr.apply_wording(imported("10", "").definition(), "1", text)
+
+    assert totals(covenant, [(40,), (80,)]) == [0, 8]

@@ -79,21 +79,26 @@ def share_line(writer: Writer, part: Part, definitions: Mapping[str, str]) -> di
     if len(part) == 1 and not formula.threshold:
         return {**_plain_share(writer, formula, share, title), **own_points, **rounding}
     # “Đạt 100%: 5 điểm; dưới 100%: tỷ lệ x 5” (100 %: 5 points; below: the rate × 5).
-    scale = _bands_of_share(writer, part, share)
+    scale = _bands_of_share(writer, part, formulas)
     if scale is None or scale.quantity.unit is not Unit.PERCENT:
         raise not_understood
     measure = writer.declare(writer.id, title, scale.quantity)
     return _banded_share(scale, share, measure, rounding)
 
 
-def _bands_of_share(writer: Writer, part: Part, share: Share) -> Scale | None:
-    """Return the bands of a part whose first formula has this *share*; None if they are not those of one rate."""
-    formula, *further = [clause for clause in part if clause.share]
+def _bands_of_share(writer: Writer, part: Part, formulas: Sequence[Clause]) -> Scale | None:
+    """Return the bands of a part; None if they are not those of one rate.
+
+    *formulas* are all that the words state, also one for meeting the plan that *part* no longer holds.
+    """
+    formula, *further = formulas
+    share = formula.share
+    assert share is not None
     # A single formula with “điểm tương ứng” (the band's own points) holds in each band.
     if share.of_level and not further and not formula.threshold:
         levels = [evolve(clause, share=share) for clause in part if clause is not formula]
         return read_scale(levels, writer.title)
-    if any(clause.share and clause.share.target != share.target for clause in further):
+    if any(clause.share and clause.share.target != share.target for clause in part):
         return None
     return read_scale(part, writer.title)
 
