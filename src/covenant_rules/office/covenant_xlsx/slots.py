@@ -143,9 +143,8 @@ class SlotReader:
         # The unit has no scale, as `đồng`, or the title states it already.
         if multiplier_of(unit.text) in (1, title_scale(title.text)):
             return title.text, str(kind)
-        if states_denomination(
-            title.text
-        ):  # the title says `triệu đồng`, the unit `tỷ đồng` (billion)
+        # The title says `triệu đồng`, and the unit `tỷ đồng` (billion).
+        if states_denomination(title.text):
             raise SpecError(diagnostic(OTHER_UNIT, unit.span, title=title.text))
         return f"{title.text} ({unit.text})", str(kind)
 

@@ -152,7 +152,7 @@ def _take_rules_in_cells(item: Item, row: PrintedRow) -> Iterator[str]:
 
 
 def _header_says_per_case(row: PrintedRow) -> bool:
-    """Say whether a header above one of a row's figures makes it an amount for each case, and states no rule itself."""
+    """Say whether a header above one of a row's figures makes it an amount for each case, and none states a rule."""
     is_per_case = any(
         read_rate(header) or search_pattern(_PER_CASE, header) for header in _figure_headers(row)
     )

@@ -254,7 +254,7 @@ class _Workbook:
                 value = BadCell(ERROR_VALUE, text)
             case "d":
                 value = read_iso_date(text)
-            case "s":  # a shared string with formatting, which counts as several cells
+            case "s":  # a shared string with fonts or in a style for text; it counts as more cells
                 string = self.strings[int(text)]
                 pieces = [(string, None)] if isinstance(string, str) else string
                 self.cell_count += cost_of([Run(piece) for piece, _ in pieces])

@@ -171,10 +171,8 @@ def _changed_in_slot(words: str, rule: Mapping[str, str], criterion: Criterion) 
     """Return what the *words* of a slot state of a miss or of the bonus, and its *rule* does otherwise."""
     if difference := _changed_miss(words, rule["below"]):
         return difference
-    for (
-        name,
-        pattern,
-    ) in _OF_A_SLOT.items():  # the bonus for `each` step, the step `per`, the `most`
+    # The settings are the bonus for `each` step, the size `per` of a step, and the cap `most`.
+    for name, pattern in _OF_A_SLOT.items():
         stated = set(_figures(pattern, words))
         applied = set(_figures(f"({_NUMBER})", rule.get(name, "")))
         totals = set()

@@ -191,9 +191,8 @@ class Parser:
         cap, rest = read_cap(piece, origin, self.standard)
         # “(không liên quan …)” (unrelated to …) only points to another row.
         rest = re.sub(r"(?i)\(không liên quan[^()]*\)", "", rest)
-        if (
-            origin.is_title and not self.standard
-        ):  # the title of a bonus or penalty says that it is one
+        # The title of a bonus or penalty may say that it is one.
+        if origin.is_title and not self.standard:
             rest = re.sub(_ANNOUNCES, "", rest)
         names_points = search_pattern(words.POINT_WORD + r"|\dđ", piece)
         if cap is not None and _names_no_points(rest):

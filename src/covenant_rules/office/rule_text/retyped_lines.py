@@ -183,9 +183,8 @@ class _LineReader:
         if gaps := self._match("full", text):
             return {"award": "core.full", "points": self._number(gaps["points"])}, None
         if self._match("veto", text) is not None:
-            return {"veto": "core.if_any", "with": {"lose": 1}, "from": ["count"]}, Question(
-                "count"
-            )
+            veto = {"veto": "core.if_any", "with": {"lose": 1}, "from": ["count"]}
+            return veto, Question("count")
         for effect in EFFECTS:
             if self._match(f"entered_{effect}", text) is not None:
                 return self._entered(effect)

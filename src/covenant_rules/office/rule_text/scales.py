@@ -195,9 +195,8 @@ def _without_inner(band: Band, bands: Sequence[Band]) -> Band:
         lowest = min(inner, key=lambda other: (other.low, not other.with_low))
         if lowest.low != band.low or lowest.with_low != band.with_low:
             return evolve(band, high=lowest.low, with_high=not lowest.with_low)
-    elif (
-        band.low is None and inner and all(other.low is None for other in inner)
-    ):  # `< 5` around `< 3`
+    elif band.low is None and inner and all(other.low is None for other in inner):
+        # `< 5` around `< 3`
         highest = max(inner, key=lambda other: (other.high, other.with_high))
         return evolve(band, low=highest.high, with_low=not highest.with_high)
     return band

@@ -172,11 +172,8 @@ def rising_lines(writer: Writer, base: Part, step: Clause) -> list[WrittenLine]:
         raise not_understood
     band = first.threshold.band
     start = band.limits[-1]
-    rises_to_standard = step.rate.direction == "above" and step.at_most in (
-        None,
-        writer.points,
-        room,
-    )
+    has_no_other_cap = step.at_most in (None, writer.points, room)
+    rises_to_standard = step.rate.direction == "above" and has_no_other_cap
     starts_elsewhere = step.threshold and step.threshold.band.limits != [start]
     has_same_unit = (first.threshold.unit == "%") == (step.rate.unit == "%")
     if not rises_to_standard or starts_elsewhere or not has_same_unit:

@@ -108,9 +108,8 @@ def _is_used(clause: Clause, line: WrittenLine, lines: Sequence[WrittenLine]) ->
         return False  # units would have to count the steps themselves
     if not compares and per_cents_in(condition) <= {_ALL}:
         return True  # there is nothing to use
-    if (
-        rules & _COUNTING
-    ):  # “Chậm quá 3 ngày trừ 1 điểm” (over 3 days late) asks for cases, not days
+    # “Chậm quá 3 ngày trừ 1 điểm” (over 3 days late) asks for cases, not days.
+    if rules & _COUNTING:
         return False
     if "core.full" in rules:  # nothing is asked, so the penalties must start from the same figure
         return any(_compares_figure(other) for other in lines)
@@ -130,9 +129,8 @@ def _condition_of(clause: Clause) -> str:
     """Return the condition without amounts, caps and examples, which a row with a cell of its own still holds."""
     condition = clause.condition
     for cap in re.finditer(words.CAP, condition, re.IGNORECASE):
-        if (
-            clause.at_most or not cap["cases"]
-        ):  # “không quá 3 ngày” (within 3 days) may be a comparison
+        # “Không quá 3 ngày” (within 3 days) may be a comparison.
+        if clause.at_most or not cap["cases"]:
             condition = blank(condition, cap)
     return re.sub(f"{words.AMOUNT}|{words.EXAMPLE}", " ", condition, flags=re.IGNORECASE)
 

@@ -67,9 +67,8 @@ def _numbers_of_slots(evidence: UnitEvidence) -> dict[str, Pair] | None:
             return None
         if name is not None:
             by_variable[name] = number
-        elif (
-            number != ZERO
-        ):  # the bloc's formula has a fixed 0 here, as where a slot allows no bonus
+        elif number != ZERO:
+            # The bloc's formula has a fixed 0 here, as where a slot allows no bonus.
             return None
     return by_variable
 
