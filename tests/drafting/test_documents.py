@@ -65,11 +65,25 @@ def signed_cells(bloc, language="vi"):
         ("Documents to hand in", "Biên bản"),
         ("Ghi chú", None),
         ("Tài liệu tham khảo", None),
+        ("Nguồn kiểm chứng", "Biên bản"),
+        ("Kết quả và tài liệu kiểm chứng", "Biên bản"),
+        ("Người kiểm chứng", None),
+        ("Cơ quan thẩm định, kiểm chứng", None),
+        ("Đơn vị cung cấp minh chứng", None),
+        ("Thời hạn nộp minh chứng", None),
+        ("Kết quả kiểm chứng", None),
+        ("Có minh chứng (có/không)", None),
     ],
 )
 @pytest.mark.parametrize("drawing", ["TT|Nội dung|Điểm|{}\n1|Dự họp|4|Biên bản\n2|Báo cáo|6|-", "TT|Nội dung|{}|Điểm\n1|Dự họp|Biên bản|4\n2|Báo cáo|x|6"])
 def test_the_column_is_known_by_its_header(header, expected, drawing):
     assert imported_documents(drawing.format(header), as_csv) == [expected, None]
+
+
+def test_a_header_above_the_column_may_name_who_fills_it():
+    drawing = "TT|Nội dung|Điểm|Đơn vị tự chấm|<\n^|^|^|Điểm|Minh chứng\n1|Dự họp|4||Biên bản\n2|Báo cáo|6||"
+
+    assert imported_documents(drawing) == ["Biên bản", None]
 
 
 TABLES = {

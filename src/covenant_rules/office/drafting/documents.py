@@ -25,6 +25,11 @@ from covenant_rules.text.language import fold_for_search
 
 # Without accents: `Minh chứng`, `Tài liệu kiểm chứng` or `Hồ sơ chứng minh`, which all mean evidence.
 _HEADER = re.compile(r"(minh|kiem) chung|(tai lieu|ho so) chung minh|evidence|documents to hand in")
+# Such a column says who checks the evidence, when, or with what result: `Người kiểm chứng`, `Thời hạn nộp minh chứng`.
+_ABOUT_CHECKING = re.compile(
+    r"(don vi|co quan|bo phan|nguoi|ngay|thoi (gian|han))\b.*(minh|kiem) chung"
+    r"|ket qua kiem chung|co minh chung"
+)
 _WORD = re.compile(r"[^\W\d_]\w")  # a dash, dots or an `x` name no document
 _TICKS = ("x", "X", "✓", "✔")
 
@@ -108,11 +113,12 @@ def _requested_documents(
 
 
 def _document_columns(table: ScoringTable) -> list[int]:
-    """Return the columns whose header speaks of evidence, and that hold neither rules nor points."""
+    """Return the columns whose header asks for evidence, and that hold neither rules nor points."""
     return [
         column
         for column, texts in table.headers.items()
         if _HEADER.search(fold_for_search(" ".join(texts)))
+        and not any(_ABOUT_CHECKING.match(fold_for_search(text)) for text in texts)
         and column not in table.columns.read
         and table.hint(column) not in ABOUT_POINTS
     ]
