@@ -145,6 +145,18 @@ def test_a_name_is_emptied_however_it_is_written(tmp_path, name, line_end):
     assert read_office(tmp_path) == read_office({"name": "Khối 1", "signer": {"title": "Trưởng"}, "place": "Huế"})
 
 
+@pytest.mark.parametrize(
+    ("text", "emptied"),
+    [
+        ("signer:\n  name: An\t# since May\n", 'signer:\n  name: ""\t# since May\n'),
+        ("place: Huế\t\nsigner:\n  name:\tAn\n", 'place: Huế\t\nsigner:\n  name:\t""\n'),
+        ("signer:\n  name:\n    vi: An\n    en: An\n# seat\nplace: Huế\n", 'signer:\n  name:\n    ""\n# seat\nplace: Huế\n'),
+    ],
+)
+def test_tabs_and_comments_stay_beside_an_emptied_name(text, emptied):
+    assert without_signers(text.encode()).decode() == emptied
+
+
 def test_a_broken_office_file_is_copied():
     assert without_signers(b"signer: {name: [") == b"signer: {name: ["
 

@@ -42,11 +42,12 @@ def without_signers(data: bytes) -> bytes:
     """
     try:
         text = decode_text(data, OFFICE)
-        office = yaml.compose(text, yaml.SafeLoader)
+        # This loader refuses the tabs that `read_office` takes as spaces.
+        office = yaml.compose(text.replace("\t", " "), yaml.SafeLoader)
     except (SpecError, yaml.YAMLError, RecursionError):
         return data  # no paper is written from such a file, and `papers` names its mistake
     name_spans = {
-        (name.start_mark.index, name.end_mark.index)
+        (name.start_mark.index, _end_of(name))
         for signer in _values_under(office, SIGNERS)
         for name in _values_under(signer, ("name",))
         if name.value
@@ -58,6 +59,14 @@ def without_signers(data: bytes) -> bytes:
         last_letter = start + len(text[start:end].rstrip())
         text = f'{text[:start]}""{text[last_letter:]}'
     return text.encode()
+
+
+def _end_of(node: yaml.Node) -> int:
+    """Return where the text of *node* ends; the mark of an indented mapping lies after the comments below it."""
+    if isinstance(node, yaml.MappingNode) and not node.flow_style:
+        _, last_value = node.value[-1]
+        return _end_of(last_value)
+    return node.end_mark.index
 
 
 def _values_under(node: yaml.Node | None, keys: tuple[str, ...]) -> Iterator[yaml.Node]:
