@@ -1,4 +1,7 @@
-"""Writing over a file in which somebody may have worked: that work is moved aside first."""
+"""Write over a file in which somebody may have worked: that file is first moved aside by `Backups`.
+
+The Word and Excel files that the library writes bear the fixed date `DAY_ZERO`, which tells them from edited ones.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +49,7 @@ def write_over_form(path: Path, data: bytes, backups: Backups) -> None:
 
 
 def _write(path: Path, data: bytes, backups: Backups | None) -> None:
+    """Write *data* atomically. With *backups*, another file at *path* is moved aside, and its mode is kept."""
     try:
         if backups is None or not _would_be_lost(path, data):
             write_atomically(path, data)
@@ -68,7 +72,11 @@ def _would_be_lost(path: Path, data: bytes) -> bool:
 
 
 def _is_as_written(path: Path) -> bool:
-    """Say whether a file still bears `DAY_ZERO` throughout. Every program that saves it writes its own time."""
+    """Say whether a Word or Excel file is still as the library wrote it.
+
+    Then each member of the archive, and its property `modified`, has `DAY_ZERO`. Every program that saves it
+    writes its own time.
+    """
     if not path.is_file():
         return False
     try:

@@ -1,4 +1,12 @@
-"""The answers on the forms of an earlier edition, as reports under today's covenant. New forms start from them."""
+"""Carry the answers on outdated Excel forms over to today's covenant, so that new forms can start from them.
+
+A form is *outdated* if the covenant or the registrations have changed since it was made. Its rows are paired with
+today's by their titles, since their hidden *keys* change with the numbering. An answer is *lost* if its question is
+gone or refuses it, and *changed* if it is carried to other words or points. Both get a warning.
+
+An `Outline` has one unit's rows by key. Its `nodes` are the contents, headings and criteria, the `owners` of a
+question are its criteria, and the *subject* of a special row, such as an exemption, is the row that it is about.
+"""
 
 from __future__ import annotations
 
@@ -60,11 +68,12 @@ def with_carried_reports(
     Whatever else is wrong with the reports is added to *problems*.
     """
     cells, carriers = _read_files(bloc, path, problems, of_any_edition=True)
-    reported = _take_what_fits(bloc, cells, carriers, problems)
-    shown = (stage_key(stage), *corrected_stages(stage, bloc.covenant.corrects))
+    reported = _attach_accepted_answers(bloc, cells, carriers, problems)
+    # A correction builds on the stages that it corrects, so their answers need checking too.
+    stages = (stage_key(stage), *corrected_stages(stage, bloc.covenant.corrects))
     to_check: list[Diagnostic] = []
     for carrier in carriers:
-        if stage_key(carrier.form.passport.stage) in shown:
+        if stage_key(carrier.form.passport.stage) in stages:
             to_check += carrier.warnings()
     return reported, to_check
 
@@ -72,9 +81,12 @@ def with_carried_reports(
 def carry_reports(
     bloc: Bloc, source: Path | Given, problems: list[Diagnostic]
 ) -> tuple[Bloc, list[Cell]]:
-    """Return *bloc* with the reports in *source*, and their cells. The answers to check are among the *problems*."""
+    """Return *bloc* with the reports in *source*, and their cells. The answers to check are among the *problems*.
+
+    Only outdated forms of today's edition are carried; one of another edition is refused as usual.
+    """
     cells, carriers = _read_files(bloc, source, problems, of_any_edition=False)
-    reported = _take_what_fits(bloc, cells, carriers, problems)
+    reported = _attach_accepted_answers(bloc, cells, carriers, problems)
     for carrier in carriers:
         cells += carrier.form.cells
         problems += carrier.warnings()
@@ -84,7 +96,10 @@ def carry_reports(
 def _read_files(
     bloc: Bloc, source: Path | Given, problems: list[Diagnostic], *, of_any_edition: bool
 ) -> tuple[list[Cell], list[_Carrier]]:
-    """Return the cells of the current files, and a carrier for each outdated form."""
+    """Read a file or a folder of reports; return the cells of the ordinary files, and a carrier for each outdated form.
+
+    Without *of_any_edition*, a form of another edition counts as an ordinary file, whose reader refuses it.
+    """
     cells: list[Cell] = []
     carriers = []
     files: Sequence[Path | Given] = [source]
@@ -103,6 +118,7 @@ def _read_files(
 
 
 def _outdated_form(file: Path | Given, bloc: Bloc) -> FilledForm | None:
+    """Open *file* if it is an outdated form; return None for a current form and for any other file."""
     try:
         data = file.data if isinstance(file, Given) else read_data(file, str(file))
         grids = read_grids(data, str(file))
@@ -119,44 +135,55 @@ def _outdated_form(file: Path | Given, bloc: Bloc) -> FilledForm | None:
     return form
 
 
-def _take_what_fits(
+def _attach_accepted_answers(
     bloc: Bloc, cells: Sequence[Cell], carriers: Sequence[_Carrier], problems: list[Diagnostic]
 ) -> Bloc:
-    """Take the reports, again and again without the carried answers that today's covenant refuses."""
+    """Return *bloc* with the reports of *cells*, and with those carried answers that today's covenant accepts.
+
+    Refused answers are dropped from their carriers, and the rest is tried again until none is refused.
+    """
     while True:
-        found: list[Diagnostic] = []
+        diagnostics: list[Diagnostic] = []
         carried = [cell for carrier in carriers for cell in carrier.form.cells]
-        reported = attach_reports(bloc, [*cells, *carried], found)
-        # Which of two files holds is for a person to say.
-        refusals = {one.span: one for one in errors_among(found) if one.code != IN_TWO_FILES}
+        reported = attach_reports(bloc, [*cells, *carried], diagnostics)
+        # Which of two files holds is for a person to say, so that error drops nothing.
+        refusals = {
+            error.span: error for error in errors_among(diagnostics) if error.code != IN_TWO_FILES
+        }
         dropped = sum(carrier.drop(refusals) for carrier in carriers)
         if not dropped:
-            problems += found
+            problems += diagnostics
             return reported
 
 
 @define
 class _Carrier:
-    """Takes the answers of one outdated form under their new keys, and notes what a person must look at."""
+    """Puts the answers of one outdated form into `form.cells` under their new keys, and notes what a person must check.
+
+    Each dict is by the answer's place on the form: *carried* has the answer as a message names it, and *lost* and
+    *changed* have the texts of the warnings.
+    """
 
     form: FilledForm
-    carried: dict[Span, str] = field(factory=dict)  # each answer as a message names it
+    carried: dict[Span, str] = field(factory=dict)
     lost: dict[Span, Text] = field(factory=dict)
     changed: dict[Span, Text] = field(factory=dict)
 
     def carry(self) -> None:
-        """Take the answers of all units of the form."""
+        """Take the answers of all units of the form, each under the id that its unit has today."""
         passport = self.form.passport
         edition = self.form.bloc.covenant.edition
         if passport.edition != edition:
             self.changed[self.form.start] = word("papers.edition").filled(passport.edition, edition)
         outlines = Outline.by_unit(self.form.rows, passport.language)
-        units = {former: self._unit_now(former, old) for former, old in outlines.items()}
-        tasks = self.form.cells
-        self.form.cells = [cell._replace(unit=units.get(cell.unit) or cell.unit) for cell in tasks]
-        for former, old in outlines.items():
-            if unit := units[former]:
-                self._carry_unit(former, unit, old)
+        new_ids = {old_id: self._find_unit(old_id, old) for old_id, old in outlines.items()}
+        tasks = self.form.cells  # opening a form takes nothing but its lists of tasks
+        self.form.cells = [
+            cell._replace(unit=new_ids.get(cell.unit) or cell.unit) for cell in tasks
+        ]
+        for old_id, old in outlines.items():
+            if unit := new_ids[old_id]:
+                self._carry_unit(old_id, unit, old)
 
     def drop(self, refusals: Mapping[Span | None, Diagnostic]) -> int:
         """Leave out the answers that were refused, and return how many those are."""
@@ -180,60 +207,75 @@ class _Carrier:
             for at, text in texts.items():
                 yield diagnostic(code, at, answer=text)
 
-    def _unit_now(self, former: str, old: Outline) -> str | None:
-        """Return the unit that has the printed name, or else the hidden id; None if it has left."""
+    def _find_unit(self, old_id: str, old: Outline) -> str | None:
+        """Return the unit that has the printed name, or else the hidden id; None if it has left.
+
+        A unit that has left, or has another name now, gets a warning.
+        """
         vocabulary = Vocabulary.of(self.form.bloc)
-        first = next(iter(old.texts))
-        at = self.form.rows[former, first]["title"].span
-        name = old.unit_name or former
-        unit = vocabulary.unit(name) or former
+        first_key = next(iter(old.texts))
+        span = self.form.rows[old_id, first_key]["title"].span
+        old_name = old.unit_name or old_id
+        unit = vocabulary.unit(old_name) or old_id
         if unit not in vocabulary.reporters:
-            self.lost[at] = word("papers.gone").filled(name)
+            self.lost[span] = word("papers.gone").filled(old_name)
             return None
-        now = reporting_unit_name(unit, vocabulary.reporters[unit], old.language)
-        if name != now:
-            self.changed[at] = word("papers.carried_reworded").filled(name, now)
+        new_name = reporting_unit_name(unit, vocabulary.reporters[unit], old.language)
+        if old_name != new_name:
+            self.changed[span] = word("papers.carried_reworded").filled(old_name, new_name)
         return unit
 
-    def _carry_unit(self, former: str, unit: str, old: Outline) -> None:
+    def _new_rows(self, unit: str, old: Outline) -> dict[str, Row]:
+        """Return today's rows of *unit* by key. What only the old form asks for gets an `extra` row."""
         form = self.form
-        more = {unit: [key for key in old.texts if not key.startswith(SAYS)]}
-        pages = lay_out_pages(form.bloc, [unit], old.language, more, form.passport.stage)
-        rows = {row.key: row for page in pages for row in page.rows}
-        new = Outline({key: row.texts for key, row in rows.items()}, old.language)
-        sure = pair_rows(old, new)
-        pairs = with_further_pairs(sure, pair_rows(old, new, under_any_heading=True))
-        pairs = pair_reworded_rows(old, new, pairs) | pairs
+        old_keys = {unit: [key for key in old.texts if not key.startswith(SAYS)]}
+        pages = lay_out_pages(form.bloc, [unit], old.language, old_keys, form.passport.stage)
+        return {row.key: row for page in pages for row in page.rows}
+
+    def _carry_unit(self, old_id: str, unit: str, old: Outline) -> None:
+        """Take each answer of one unit under the key of today's row, and note it as lost, changed or just carried."""
+        new_rows = self._new_rows(unit, old)
+        new = Outline({key: row.texts for key, row in new_rows.items()}, old.language)
+        certain_pairs = pair_rows(old, new)
+        pairs = _with_likely_pairs(certain_pairs, old, new)
         for key in old.texts:
-            filled = form.rows[former, key]
-            at = filled[SELF_SCORE if key in old.places else VALUE].span
+            filled = self.form.rows[old_id, key]
+            is_node = key in old.nodes  # such a row takes a self-score, not a result
+            span = filled[SELF_SCORE if is_node else VALUE].span
             answer = _answer_text(key, filled, old)
             subject = old.subject(key)
-            # The figure of a deleted criterion may still be declared, but nothing asks for it.
-            if key not in pairs or (old.owners.get(subject) and rows[pairs[subject]].extra):
+            # The figure of a deleted criterion may still be declared, but then its row is `extra`.
+            if key not in pairs or (old.owners.get(subject) and new_rows[pairs[subject]].extra):
                 if answer:
-                    self.lost[at] = Text.same(answer)
+                    self.lost[span] = Text.same(answer)
                 continue
-            row = rows[pairs[subject]]
-            if key not in old.places:
-                form.take_answer(unit, pairs[key], filled)
-            elif row.kind is Kind.CRITERION:
-                form.take_self_score(unit, row.number, filled)
+            new_subject = new_rows[pairs[subject]]
+            if not is_node:
+                self.form.take_answer(unit, pairs[key], filled)
+            elif new_subject.kind is Kind.CRITERION:
+                self.form.take_self_score(unit, new_subject.number, filled)
             if not answer:
                 continue
-            self.carried[at] = answer
-            if key not in sure and old.label(subject) != new.label(row.key):
+            self.carried[span] = answer
+            new_key = new_subject.key
+            if key not in certain_pairs and old.label(subject) != new.label(new_key):
                 reworded = word("papers.carried_reworded")
-                self.changed[at] = reworded.filled(old.label(subject), new.label(row.key))
-            elif _is_points(key, row) and old.points(subject) != new.points(row.key):
+                self.changed[span] = reworded.filled(old.label(subject), new.label(new_key))
+            elif _is_points(key, new_subject) and old.points(subject) != new.points(new_key):
                 other_points = word("papers.carried_points")
-                self.changed[at] = other_points.filled(
-                    answer, old.points(subject), new.points(row.key)
+                self.changed[span] = other_points.filled(
+                    answer, old.points(subject), new.points(new_key)
                 )
 
 
+def _with_likely_pairs(certain: Mapping[str, str], old: Outline, new: Outline) -> dict[str, str]:
+    """Return the *certain* pairs of keys, and those of rows whose heading or own title was reworded."""
+    pairs = with_further_pairs(certain, pair_rows(old, new, under_any_heading=True))
+    return pair_reworded_rows(old, new, pairs) | pairs
+
+
 def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
-    """Return what was filled in on a row, after its question; empty if nothing was."""
+    """Return an answer as a message names it, such as `An Bình, “Late reports” = 1`; empty if the row has none."""
     entries = [row.text(name) for name in (VALUE, EVIDENCE, SELF_SCORE, NOTE) if row.text(name)]
     if not entries:
         return ""
@@ -241,6 +283,9 @@ def _answer_text(key: str, row: FilledRow, old: Outline) -> str:
 
 
 def _is_points(key: str, row: Row) -> bool:
-    """Say whether an answer gives points that count, out of the standard that its form showed."""
+    """Say whether an answer is points, which were given with the form's standard in mind.
+
+    It is so for a figure in points, such as a grade, and for stated or agreed points such as `points:1.1`.
+    """
     is_judged = row.quantity is not None and row.quantity.unit is Unit.POINTS
     return is_judged or kind_of_key(key) is Kind.POINTS

@@ -1,6 +1,11 @@
-"""A form as it came back: its passport, and its rows by their hidden ids.
+"""An Excel form as it came back from a unit: its passport, and its rows by their hidden ids.
 
-The passport is a hidden sheet that says for which covenant of which edition the form was made.
+The *passport* is a hidden sheet that says for which covenant, edition and stage the form was made. Each *page* is
+a sheet with a hidden row that names its columns. A row has two hidden ids: its *owner*, the unit that fills it in,
+and its *key*, which is what a report has as its `measure`, such as `late` or `waiver:1.1/2`. The key of a row that
+asks for nothing begins with `SAYS`. Where the covenant lists tasks, they have a plain sheet of their own.
+
+A `Grid` is a worksheet, counted from 1, and a `Box` is one of its cells. A `Cell` is a value taken for a report.
 """
 
 from __future__ import annotations
@@ -41,18 +46,31 @@ from covenant_rules.text.diagnostics import Diagnostic, Findings, ReportError, S
 from covenant_rules.text.language import Language, Text
 
 PASSPORT = "covenant-rules"  # the name of the hidden sheet
-FORM = "covenant-rules form"
+PASSPORT_TITLE = "covenant-rules form"  # in its first cell
 VERSION = "2"
 
 # The first row of every sheet of a form is hidden and names its columns, wherever they are moved.
 COLUMN_NAME_PREFIX = "cr:"
-OF, KEY = "of", "key"
-MARKED = (*COLUMNS, OF, KEY)
+OWNER, KEY = "of", "key"  # the columns of the hidden ids
+ALL_COLUMNS = (*COLUMNS, OWNER, KEY)
 VALUE, EVIDENCE, _, NOTE = COLUMNS[PRINTED_COLUMN_COUNT:]
 
 FORM_OF_ANOTHER_UNIT = "E622"
 FORM_OF_ANOTHER_YEAR = "W426"
+SHEET_NOT_READ = "W901"
+HIDDEN_ANSWERS = "W904"
+OTHER_COVENANT = "E906"
+UNKNOWN_VERSION = "E908"
+PASSPORT_DAMAGED = "E909"
+ROW_TWICE = "E911"
+ROW_INSERTED = "E912"
+OUTSIDE_INPUT_CELLS = "E913"
+COLUMN_NOT_ONCE = "E915"
+NOT_A_CHOICE = "E924"
+WAIVER_WITHOUT_AUTHORITY = "E925"
 
+# Positions among the texts of a row.
+NUMBER = COLUMNS.index("number")
 TITLE = COLUMNS.index("title")
 POINTS = COLUMNS.index("points")
 TARGET = COLUMNS.index("target")
@@ -73,47 +91,52 @@ class Passport:
 
     def lines(self) -> Iterator[list[str]]:
         """Yield the rows of the hidden sheet."""
-        yield [FORM]
+        yield [PASSPORT_TITLE]
         for name in _FIELDS:
             yield [name, getattr(self, name)]
 
     @classmethod
     def of(cls, grid: Grid) -> Passport | None:
-        """Return what the hidden sheet says; None where it was damaged."""
-        said = {grid.at(row, 1).text: grid.at(row, 2).text for row in range(2, 2 + len(_FIELDS))}
-        if set(said) != set(_FIELDS) or said["language"] not in ("vi", "en"):
+        """Read the hidden sheet, which has a row such as `stage | self` for each field; None if it is damaged."""
+        rows = range(2, 2 + len(_FIELDS))  # under its title
+        fields = {grid.at(row, 1).text: grid.at(row, 2).text for row in rows}
+        if set(fields) != set(_FIELDS) or fields["language"] not in ("vi", "en"):
             return None
-        language: Language = "vi" if said.pop("language") == "vi" else "en"
-        return cls(**said, language=language)
+        language: Language = "vi" if fields.pop("language") == "vi" else "en"
+        return cls(**fields, language=language)
 
 
 def split_note_and_evidence(note: str) -> tuple[str, str]:
     """Return the two columns of a form, note and evidence, for the note of a report."""
     if note.startswith(EVIDENCE_PREFIX):
         return "", note.removeprefix(EVIDENCE_PREFIX)
-    said, _, cited = note.partition(f"\n{EVIDENCE_PREFIX}")
-    return said, cited
+    remark, _, evidence = note.partition(f"\n{EVIDENCE_PREFIX}")
+    return remark, evidence
 
 
 def is_form(grids: Sequence[Grid]) -> bool:
     """Say whether a workbook was made as a form, even where its hidden sheet is gone."""
-    return any(_version(grid) is not None or marked_columns(grid) is not None for grid in grids)
+    return any(_version(grid) is not None or named_columns(grid) is not None for grid in grids)
 
 
 def _version(grid: Grid) -> str | None:
     """Return the version of the form that *grid* is the passport of; None where it is none."""
-    return grid.text(2, 2) if grid.text(1, 1) == FORM else None
+    return grid.text(2, 2) if grid.text(1, 1) == PASSPORT_TITLE else None
 
 
-def marked_columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
-    """Return the row that names the columns of a form, and where each name stands."""
+def named_columns(grid: Grid) -> tuple[int, dict[str, list[int]]] | None:
+    """Return the hidden row that names the columns of a page, and the columns of each name; None if it is no page.
+
+    For a first row `cr:number | cr:title`, this is `(1, {"number": [1], "title": [2]})`.
+    A name has several columns where somebody copied one.
+    """
     for row in islice(grid.values, MAX_ROWS_ABOVE):
-        named: dict[str, list[int]] = {}
+        columns: dict[str, list[int]] = {}
         for column, text in grid.filled_texts(row).items():
             if text.startswith(COLUMN_NAME_PREFIX):
-                named.setdefault(text.removeprefix(COLUMN_NAME_PREFIX), []).append(column)
-        if named:
-            return row, named
+                columns.setdefault(text.removeprefix(COLUMN_NAME_PREFIX), []).append(column)
+        if columns:
+            return row, columns
     return None
 
 
@@ -123,22 +146,24 @@ def open_form(grids: Sequence[Grid], bloc: Bloc) -> FilledForm:
     Raises:
         ReportError: it has lost its passport, or is of another version or covenant.
     """
-    hidden = next((grid for grid in grids if _version(grid) is not None), None)
-    if hidden is None:
-        raise ReportError(diagnostic("E909", grids[0].span(1, 1)))
-    if _version(hidden) not in ("1", VERSION):
-        raise ReportError(diagnostic("E908", hidden.span(2, 2), version=_version(hidden)))
-    passport = Passport.of(hidden)
+    passport_sheet = next((grid for grid in grids if _version(grid) is not None), None)
+    if passport_sheet is None:
+        raise ReportError(diagnostic(PASSPORT_DAMAGED, grids[0].span(1, 1)))
+    version = _version(passport_sheet)
+    if version not in ("1", VERSION):
+        raise ReportError(diagnostic(UNKNOWN_VERSION, passport_sheet.span(2, 2), version=version))
+    passport = Passport.of(passport_sheet)
     if passport is None:
-        raise ReportError(diagnostic("E909", hidden.span(1, 1)))
-    others = [grid for grid in grids if grid is not hidden]
-    first = (others or [hidden])[0].span(1, 1)
+        raise ReportError(diagnostic(PASSPORT_DAMAGED, passport_sheet.span(1, 1)))
+    worksheets = [grid for grid in grids if grid is not passport_sheet]
+    first_sheet = worksheets[0] if worksheets else passport_sheet
+    start = first_sheet.span(1, 1)
     if passport.covenant != bloc.covenant.id:
         raise ReportError(
-            diagnostic("E906", first, found=passport.covenant, wanted=bloc.covenant.id)
+            diagnostic(OTHER_COVENANT, start, found=passport.covenant, wanted=bloc.covenant.id)
         )
-    form = FilledForm(passport, bloc, hidden, first)
-    form.take_worksheets(others)
+    form = FilledForm(passport, bloc, passport_sheet, start)
+    form.take_worksheets(worksheets)
     return form
 
 
@@ -146,13 +171,17 @@ Key = tuple[str, str]  # of a row: its unit and the id under which a report know
 
 
 def row_name(texts: Sequence[str]) -> str:
-    """Return what a reader finds a row by."""
+    """Return the number and title of a row, by which a message names it: "1.1 Late reports"."""
     return " ".join(text for text in texts[:2] if text)[:120]
 
 
 @frozen
 class FilledRow:
-    """A row of a form as it came back; *filled* has the text of each column that holds one."""
+    """A row of a form as it came back.
+
+    *columns* has the position of each named column, and *filled* the text at each position that holds one.
+    A name that this version of the form lacks gets the position 0, which is always blank.
+    """
 
     grid: Grid
     origin: Origin
@@ -181,21 +210,35 @@ class FilledRow:
         """Its texts in the order of `COLUMNS`."""
         return tuple(map(self.text, COLUMNS))
 
+    @property
+    def first_cell(self) -> Box:
+        """Its leftmost cell that holds a text."""
+        return self.grid.at(self.number, min(self.filled))
+
 
 @define
 class FilledForm:
-    """The *rows* of one form, the *cells* that were taken from them so far, and what is wrong with it."""
+    """One returned form while it is read.
+
+    Attributes:
+        start: its first cell, where a message about the whole form points.
+        cells: the values that were taken for the report so far.
+        rows: the rows of its tables, by owner and key.
+        captions: the first cell of each row above or under a table; the very first has the covenant's title.
+        skipped: the first cell of each added row that is no report, such as a total.
+        has_unread_page: whether a page has damaged columns, so that missing rows cannot be told.
+    """
 
     passport: Passport
     bloc: Bloc
-    hidden: Grid
+    passport_sheet: Grid
     start: Span
     problems: list[Diagnostic] = field(factory=Findings)
     cells: list[Cell] = field(factory=list)
     rows: dict[Key, FilledRow] = field(factory=dict)
-    headings: list[Box] = field(factory=list)
+    captions: list[Box] = field(factory=list)
     skipped: list[Box] = field(factory=list)
-    broken: bool = False
+    has_unread_page: bool = False
 
     @property
     def is_current(self) -> bool:
@@ -203,13 +246,14 @@ class FilledForm:
         return self.passport.digest == self.bloc.covenant.digest
 
     def take_worksheets(self, grids: Sequence[Grid]) -> None:
-        """Find the rows of all pages, and take the tasks that are listed beside them."""
-        loose = []
+        """Collect the rows of all pages, take the tasks from the other sheets, and check the captions."""
+        other_sheets = []
         for grid in grids:
-            if named := marked_columns(grid):
-                self._take_page(grid, *named)
+            if header := named_columns(grid):
+                header_row, columns = header
+                self._take_page(grid, header_row, columns)
             elif grid.values:
-                loose.append(grid)
+                other_sheets.append(grid)
         units = {unit for unit, _ in self.rows}
         if not self.bloc.registrations:
             # Where nobody is registered, a form names its units as any other report does.
@@ -217,95 +261,107 @@ class FilledForm:
                 Registration(unit, Text.same(unit)) for unit in sorted(units) if unit
             )
             self.bloc = evolve(self.bloc, registrations=named_units)
-        owner = units.pop() if len(units) == 1 else ""
-        for grid in loose:
+        owner = units.pop() if len(units) == 1 else ""  # a form for several units has none
+        for grid in other_sheets:
             self._take_tasks(grid, owner)
-        self._check_heading(owner)
+        self._check_owner(owner)
         self._check_year()
 
     def _check_year(self) -> None:
         """Warn of a title with another year, where the edition does not tell the two covenants apart."""
         covenant = self.bloc.covenant
-        if self.is_current or self.passport.edition != covenant.edition or not self.headings:
+        if self.is_current or self.passport.edition != covenant.edition or not self.captions:
             return
-        title = self.headings[0]
-        printed = set(re.findall(YEAR, title.text))
-        wanted = set(re.findall(YEAR, covenant.title.in_(self.passport.language)))
-        # A title that only gains or loses a year was reworded.
-        if printed - wanted and wanted - printed:
-            years = ", ".join(sorted(printed))
+        title = self.captions[0]
+        form_years = set(re.findall(YEAR, title.text))
+        covenant_years = set(re.findall(YEAR, covenant.title.in_(self.passport.language)))
+        # "Thi đua 2025" for "Thi đua 2026" is another year's. A title that only gains or loses a year was reworded.
+        if form_years - covenant_years and covenant_years - form_years:
+            years = ", ".join(sorted(form_years))
             self.add_problem(FORM_OF_ANOTHER_YEAR, title, years=years, title=covenant.title)
 
     def _take_tasks(self, grid: Grid, owner: str) -> None:
+        """Take the tasks on a sheet that is no page; if it is no list of tasks, warn that it is not read."""
         cells = None
         if self.bloc.covenant.tasks:
             defaults = Figures(unit=owner, stage=self.passport.stage)
             cells = form_task_cells(grid, defaults, Vocabulary.of(self.bloc), self.problems)
         if cells is None:
-            self.add_problem("W901", grid.at(1, 1), sheet=grid.sheet and grid.sheet.name)
+            self.add_problem(SHEET_NOT_READ, grid.at(1, 1), sheet=grid.sheet and grid.sheet.name)
         else:
             self.cells += cells
 
-    def _check_heading(self, owner: str) -> None:
+    def _check_owner(self, owner: str) -> None:
         """Refuse a neighbour's form with another name typed over it: the hidden ids are still theirs."""
         vocabulary = Vocabulary.of(self.bloc)
         if owner not in vocabulary.unit_titles:
             return
-        for box in self.headings:
-            name = box.text.partition("·")[0].partition(":")[2].strip()
-            if "·" in box.text and vocabulary.unit(name) not in (None, owner):
+        for box in self.captions:
+            # The caption "Đơn vị: An Bình  ·  …" names the unit before its stage and edition.
+            addressee, separator, _ = box.text.partition("·")
+            name = addressee.partition(":")[2].strip()
+            if separator and vocabulary.unit(name) not in (None, owner):
                 self.add_problem(
                     FORM_OF_ANOTHER_UNIT, box, named=name, owner=vocabulary.unit_titles[owner]
                 )
                 return
 
-    def _take_page(self, grid: Grid, head: int, marked: Mapping[str, list[int]]) -> None:
-        names: Sequence[str] = MARKED
-        if self.passport.version != VERSION:
-            names = form_v1.COLUMNS
-        wrong = [name for name in names if len(marked.get(name, [])) != 1]
-        for name in wrong:
-            self.add_problem("E915", grid.at(head, 1), column=name, found=len(marked.get(name, [])))
-        if wrong:
-            self.broken = True  # whose rows are missing cannot be told
+    def _take_page(self, grid: Grid, header_row: int, named: Mapping[str, list[int]]) -> None:
+        """Collect the rows of one page, unless one of its columns was deleted or copied."""
+        names = ALL_COLUMNS if self.passport.version == VERSION else form_v1.COLUMNS
+        counts = {name: len(named.get(name, [])) for name in names}
+        damaged = [name for name in names if counts[name] != 1]
+        for name in damaged:
+            self.add_problem(
+                COLUMN_NOT_ONCE, grid.at(header_row, 1), column=name, found=counts[name]
+            )
+        if damaged:
+            self.has_unread_page = True
             return
-        columns = {name: marked[name][0] for name in names}
-        unseen = [grid.at(row, columns[VALUE]) for row in grid.hidden_rows if row != head]
-        if unseen := [box for box in unseen if not box.is_blank]:
-            self.add_problem("W904", unseen[0], count=len(unseen))
+        columns = {name: named[name][0] for name in names}
+        self._warn_of_hidden_answers(grid, header_row, columns[VALUE])
+        # On a form, points with a note may go beyond the evidence, as agreed points do.
         origin = Origin(grid, may_agree=True)
         rows = [
             FilledRow(grid, origin, number, columns, grid.filled_texts(number))
             for number in grid.values
-            if number != head
+            if number != header_row
         ]
-        owned = [row.number for row in rows if row.text(OF)]
+        # The table reaches from the first row that has an owner to the last.
+        owned = [row.number for row in rows if row.text(OWNER)]
         table = range(owned[0], owned[-1] + 1) if owned else range(0)
         for row in rows:
             if row.filled:
                 self._take_row(row, is_in_table=row.number in table)
 
+    def _warn_of_hidden_answers(self, grid: Grid, header_row: int, value_column: int) -> None:
+        hidden = [grid.at(row, value_column) for row in grid.hidden_rows if row != header_row]
+        answers = [box for box in hidden if not box.is_blank]
+        if answers:
+            self.add_problem(HIDDEN_ANSWERS, answers[0], count=len(answers))
+
     def _take_row(self, row: FilledRow, *, is_in_table: bool) -> None:
+        """File a row by its hidden ids: as a caption, an inserted row, a copy of another, or a row of the table."""
         grid = row.grid
-        key = (row.text(OF), row.text(KEY))
-        if not key[0] and key[1].startswith(SAYS):
-            # What stands above and under the table belongs to no unit.
-            self.headings.append(grid.at(row.number, min(row.filled)))
-        elif not any(key):
-            first = grid.at(row.number, min(row.filled))
+        owner, key = row.text(OWNER), row.text(KEY)
+        if not owner and key.startswith(SAYS):  # a title above the table, or a place to sign
+            self.captions.append(row.first_cell)
+        elif not owner and not key:  # somebody inserted it
+            first_cell = row.first_cell
             may_be_report = is_in_table or is_figure(row[VALUE].value)
-            if may_be_report and not is_total(first.text):
-                self.add_problem("E912", first)
-            else:
-                self.skipped.append(first)
-        elif key in self.rows:
-            related = (self.rows[key][VALUE].span,)
-            self.add_problem("E911", row[VALUE], related=related, row=row_name(row.texts))
+            if may_be_report and not is_total(first_cell.text):
+                self.add_problem(ROW_INSERTED, first_cell)
+            else:  # a sum such as "Tổng cộng" (total), or a remark outside the table
+                self.skipped.append(first_cell)
+        elif (owner, key) in self.rows:
+            related = (self.rows[owner, key][VALUE].span,)
+            self.add_problem(ROW_TWICE, row[VALUE], related=related, row=row_name(row.texts))
         else:
-            self.rows[key] = row
-            for column in sorted(row.filled.keys() - row.columns.values()):
+            self.rows[owner, key] = row
+            added_columns = row.filled.keys() - row.columns.values()
+            for column in sorted(added_columns):
                 box = grid.at(row.number, column)
-                self.add_problem("E913", box, text=box.text[:40])
+                self.add_problem(OUTSIDE_INPUT_CELLS, box, text=box.text[:40])
 
     def add_problem(self, code: str, box: Box, **values: object) -> None:
         """Note what is wrong with a cell."""
@@ -317,28 +373,34 @@ class FilledForm:
             self._add_cell(unit, f"{SELF_SCORE}:{criterion}", row, SELF_SCORE, "")
 
     def take_answer(self, unit: str, key: str, row: FilledRow) -> None:
-        """Take what was filled in on a row that asks for something."""
+        """Add the result and note of a row that asks for something to `cells`, or its faults to `problems`."""
         kind = kind_of_key(key)
-        problems = [found for name in (VALUE, EVIDENCE, NOTE) if (found := row.problem(name))]
+        problems = [problem for name in (VALUE, EVIDENCE, NOTE) if (problem := row.problem(name))]
         note = join_note_and_evidence(row.text(NOTE), row.text(EVIDENCE))
         is_blank = row.is_blank(VALUE)
+        is_reason_only = bool(note) and is_blank
+        # An exemption or a rejection is answered from a list, with its own word or with no.
         if kind in CHOICES and not row.problem(VALUE):
             box = row[VALUE]
-            if not is_clear_answer(kind, box.value) or (note and is_blank):
-                said = choice_word(kind).in_(self.passport.language)
-                problems.append(diagnostic("E924", box.span, value=box.text[:40], choice=said))
+            if not is_clear_answer(kind, box.value) or is_reason_only:
+                choice = choice_word(kind).in_(self.passport.language)
+                problems.append(
+                    diagnostic(NOT_A_CHOICE, box.span, value=box.text[:40], choice=choice)
+                )
             if is_blank:
                 self.problems += problems
                 return
-        if kind is Kind.WAIVER and note and is_blank:
-            problems.append(diagnostic("E925", row[VALUE].span, line=key.partition(":")[2]))
+        # The result of a row such as `waiver:1.1/2` is the authority that waives that line.
+        if kind is Kind.WAIVER and is_reason_only:
+            line = key.partition(":")[2]
+            problems.append(diagnostic(WAIVER_WITHOUT_AUTHORITY, row[VALUE].span, line=line))
         if problems:
             self.problems += problems
         else:
             self._add_cell(unit, key, row, VALUE, note)
 
-    def _add_cell(self, unit: str, key: str, row: FilledRow, name: str, note: str) -> None:
-        column = row.columns[name]
+    def _add_cell(self, unit: str, key: str, row: FilledRow, column_name: str, note: str) -> None:
+        column = row.columns[column_name]
         value = row.grid.value(row.number, column)
         stage = self.passport.stage
         self.cells.append(Cell(unit, stage, key, value, note, row.origin, row.number, column))

@@ -1,13 +1,19 @@
-"""A filled form as cells of a report: found by its hidden ids, nothing guessed, nothing dropped.
+"""Read a filled Excel form into the cells of a report. Rows are found by hidden ids, so nothing is guessed or dropped.
 
-Every row is held against the row that would be printed now. Points must agree; another title or target gets a warning.
+Each row is compared with the *expected* row, which would be printed now. Points must agree; another title or target
+gets a warning. A form is *current* if the covenant and the registrations are still those that it was made from, and
+else *outdated*. A difference is damage on a current form; on an outdated one it is a change, which refuses the form.
+
+A row is known by its unit and its *key*, such as `late` for a figure. A key that begins with `SAYS`, such as `#1.1`,
+is that of a content, heading, criterion or remark. An `Outline` knows what stands above each row of one unit.
+An expected row is `extra` if the covenant does not ask for it, and it is only laid out because the form has its key.
 """
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from typing import NamedTuple
 
 from attrs import define, field
 
@@ -34,6 +40,8 @@ from covenant_rules.formula.units_of_measure import title_scale
 from covenant_rules.office.forms import form_v1
 from covenant_rules.office.forms.filled_forms import (
     KEY,
+    NUMBER,
+    OUTSIDE_INPUT_CELLS,
     TARGET,
     TITLE,
     VALUE,
@@ -61,8 +69,28 @@ from covenant_rules.text.semantics import undone
 REWORDED = "W621"
 OTHER_TARGET = "W279"
 OTHER_EDITION = "E907"
+ROW_REMOVED = "E910"
+PRINTED_TEXT_CHANGED = "E914"
+PAGE_REMOVED = "E916"
+ROW_OF_ANOTHER_FORM = "E926"
 
-Printed = Mapping[Key, tuple[str, Row]]  # each row with the name of its page
+ExpectedRows = Mapping[Key, tuple[str, Row]]  # each row after the name of its page
+
+
+class _Difference(NamedTuple):
+    """A place where a form is not as expected: as an error of a current form, and in words for an outdated one."""
+
+    damage: Diagnostic
+    change: Text
+
+
+class _HeadingChange(NamedTuple):
+    """A heading above a row of an outdated form that has another title today."""
+
+    key: str
+    new_key: str  # under which the row is read
+    heading: str  # its key on the form
+    new_title: str
 
 
 def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> list[Cell]:
@@ -72,91 +100,101 @@ def read_form(grids: Sequence[Grid], bloc: Bloc, problems: list[Diagnostic]) -> 
         ReportError: it has lost its passport, or is of another version, covenant or edition.
     """
     form = open_form(grids, bloc)
-    printed = _printed_rows(form)
-    reader = _Reader(form, printed, form.passport.language)
-    changes = []
-    if not form.is_current:
-        changes = reader.follow_edits()
-    differences = reader.read()
+    reader = _Reader(form, _expected_rows(form), form.passport.language)
     if form.is_current:
-        problems += [*form.problems, *(damage for damage, _ in differences)]
+        differences = reader.read()
+        problems += [*form.problems, *(difference.damage for difference in differences)]
         return form.cells
-    changes = list(dict.fromkeys([*changes, *(text for _, text in differences)]))
-    if form.passport.edition != bloc.covenant.edition:
-        changes.insert(
-            0, word("papers.edition").filled(form.passport.edition, bloc.covenant.edition)
-        )
+
+    # An outdated form is still accepted if none of the covenant's changes concerns it.
+    changes = reader.follow_edits()
+    changes += [difference.change for difference in reader.read()]
+    changes = list(dict.fromkeys(changes))
+    passport = form.passport
+    if passport.edition != bloc.covenant.edition:
+        changes.insert(0, word("papers.edition").filled(passport.edition, bloc.covenant.edition))
     if changes:
-        named = truncated_list(changes, "; ", word("papers.more"), LONGEST_LIST)
-        remedy = word("papers.prefill_stage").filled(form.passport.stage, form.passport.stage)
-        raise ReportError(diagnostic(OTHER_EDITION, form.start, differences=named, own_help=remedy))
+        listed = truncated_list(changes, "; ", word("papers.more"), LONGEST_LIST)
+        remedy = word("papers.prefill_stage").filled(passport.stage, passport.stage)
+        raise ReportError(
+            diagnostic(OTHER_EDITION, form.start, differences=listed, own_help=remedy)
+        )
     problems += form.problems
     return form.cells
 
 
-def _printed_rows(form: FilledForm) -> Printed:
-    """Return the rows that the units of the form should have."""
+def _expected_rows(form: FilledForm) -> ExpectedRows:
+    """Return the rows that would be printed now for the units of *form*, with one for each key that it asks for."""
     passport = form.passport
-    known = Vocabulary.of(form.bloc).reporters
-    more = defaultdict[str, list[str]](list)
+    reporters = Vocabulary.of(form.bloc).reporters
+    asked_keys: dict[str, list[str]] = {}
     for unit, key in form.rows:
-        if unit in known:
-            more[unit] += [] if key.startswith(SAYS) else [key]
-    pages = lay_out_pages(form.bloc, list(more), passport.language, more, passport.stage)
+        if unit in reporters:
+            asked_keys.setdefault(unit, [])
+            if not key.startswith(SAYS):
+                asked_keys[unit].append(key)
+    units = list(asked_keys)
+    pages = lay_out_pages(form.bloc, units, passport.language, asked_keys, passport.stage)
     rows = {(row.unit, row.key): (page.name, row) for page in pages for row in page.rows}
     if passport.version == VERSION:
         return rows
-    return form_v1.printed_rows(form.hidden, rows, same_covenant=form.is_current)
+    return form_v1.printed_rows(form.passport_sheet, rows, same_covenant=form.is_current)
 
 
 def _new_ids(
-    form: FilledForm, now: Mapping[Key, Row], outlines: Mapping[str, tuple[Outline, Outline]]
+    form: FilledForm, expected: Mapping[Key, Row], outlines: Mapping[str, tuple[Outline, Outline]]
 ) -> dict[Key, Key]:
-    """Return the rows that ask for something under another id now; none takes the id of a row that stays.
+    """Return today's id for each question of an outdated form whose id has changed.
 
     A rule that is typed anew in the covenant's workbook gives its questions new ids, which another
-    criterion may just have given up.
+    criterion may just have given up. *outlines* has the form's outline and today's, by unit.
     """
-    if undone("renumbering-is-followed") or [key for key in form.rows if key in now] == list(now):
+    has_same_order = [key for key in form.rows if key in expected] == list(expected)
+    if undone("renumbering-is-followed") or has_same_order:
         return {}
     new_ids = {}
     for unit, (old, new) in outlines.items():
-        for key, partner in pair_rows(old, new, under_any_heading=True).items():
-            if key != partner and not key.startswith(SAYS) and (unit, partner) in now:
-                new_ids[unit, key] = (unit, partner)
+        for key, new_key in pair_rows(old, new, under_any_heading=True).items():
+            if key != new_key and not key.startswith(SAYS) and (unit, new_key) in expected:
+                new_ids[unit, key] = (unit, new_key)
+    # No row may take the id of a row that stays. It then stays too, and may be in the way of a third.
     while True:
         staying = form.rows.keys() - new_ids.keys()
         if staying.isdisjoint(new_ids.values()):
             return new_ids
-        new_ids = {key: partner for key, partner in new_ids.items() if partner not in staying}
+        new_ids = {old_id: new_id for old_id, new_id in new_ids.items() if new_id not in staying}
 
 
 @define
 class _Reader:
-    """Reads the rows of one form, knowing what would be printed on them now."""
+    """Reads the rows of one form, and adds its cells and problems to *form*.
+
+    *reworded* collects each cell that only has other words, with today's; they get one warning together.
+    """
 
     form: FilledForm
-    printed: Printed
+    expected: ExpectedRows
     language: Language
     reworded: list[tuple[Box, str]] = field(factory=list)
 
     def follow_edits(self) -> list[Text]:
         """Give the rows of an outdated form today's ids, and return the changes of headings that refuse it."""
         form = self.form
-        now = {key: row for key, (_, row) in self.printed.items() if not row.extra}
+        expected = {key: row for key, (_, row) in self.expected.items() if not row.extra}
         old = Outline.by_unit(form.rows, self.language)
-        new = Outline.by_unit(now, self.language)
+        new = Outline.by_unit(expected, self.language)
         outlines = {unit: (old[unit], new[unit]) for unit in new}
-        new_ids = _new_ids(form, now, outlines)
+        new_ids = _new_ids(form, expected, outlines)
         answered = [key for key in new_ids if form.rows[key].text(VALUE)]
-        if answered and new_ids.keys() <= now.keys():
-            # Such a form could also be read by its ids, with other results.
+        old_ids_are_still_used = new_ids.keys() <= expected.keys()
+        if answered and old_ids_are_still_used:
+            # Such a form could also be read by its ids, with other results, so it gets a warning.
             box = form.rows[answered[0]][KEY]
-            _, new_id = new_ids[answered[0]]
-            form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_id)
+            _, new_key = new_ids[answered[0]]
+            form.add_problem(REWORDED, box, count=len(answered), text=box.text, now=new_key)
         form.rows = {new_ids.get(key, key): row for key, row in form.rows.items()}
         changes: list[Text] = []
-        if not undone("answers-keep-their-heading"):
+        if not undone("answers-keep-their-heading"):  # skipped in the replay of an older record
             for unit in new:
                 changes += self._compare_headings(unit, old[unit], new[unit], new_ids)
         return changes
@@ -164,68 +202,64 @@ class _Reader:
     def _compare_headings(
         self, unit: str, old: Outline, new: Outline, new_ids: Mapping[Key, Key]
     ) -> Iterator[Text]:
-        """Yield each heading that would get the answers of another, and note those that are only reworded."""
-        changed = []
-        for key in old.texts:
-            _, read_as = new_ids.get((unit, key), (unit, key))
-            for heading, present in zip(old.headings(key), new.headings(read_as), strict=False):
-                if name_key(old.title(heading)) != name_key(new.title(present)):
-                    changed.append((key, read_as, heading, new.title(present)))
-        if not changed:
+        """Yield each heading that would get the answers of another, and note those that are only reworded.
+
+        If "Schools" and "Clinics" swap places and each has a row "New buildings", the ids alone would give
+        the answer for schools to the clinics.
+        """
+        changes = _heading_changes(unit, old, new, new_ids)
+        if not changes:
             return
-        partners = pair_rows(old, new)
+        partners = pair_rows(old, new)  # today's key of each row, going by titles
         reworded = {}
-        for key, read_as, heading, title in changed:
-            row = self.form.rows[unit, heading]
-            if self._answer(unit, read_as) != self._answer(unit, partners.get(key, read_as)):
-                head = word("papers.head_title")
+        for key, new_key, heading, new_title in changes:
+            heading_row = self.form.rows[unit, heading]
+            answer_by_id = self._answer(unit, new_key)
+            answer_by_title = self._answer(unit, partners.get(key, new_key))
+            if answer_by_id != answer_by_title:
+                column = word("papers.head_title")
                 yield word("papers.changed").filled(
-                    row_name(row.texts), head, old.title(heading), title
+                    row_name(heading_row.texts), column, old.title(heading), new_title
                 )
-            elif heading not in partners or key not in partners:
-                reworded[heading] = (row["title"], title)
+            elif heading not in partners or key not in partners:  # the old words are gone
+                reworded[heading] = (heading_row["title"], new_title)
         self.reworded += reworded.values()
 
     def _answer(self, unit: str, key: str) -> list[str]:
         """Return what was filled in on a row, without the sums that units put beside headings."""
         filled = self.form.rows.get((unit, key))
-        _, row = self.printed.get((unit, key), ("", None))
+        _, row = self.expected.get((unit, key), ("", None))
         if filled is None or row is None or row.kind is Kind.SECTION:
             return []
         return [text for text in filled.texts[PRINTED_COLUMN_COUNT:] if text]
 
-    def read(self) -> list[tuple[Diagnostic, Text]]:
-        """Take what was filled in, and return where the form is not what would be printed now.
-
-        Each place comes as damage, and as what it says where the form is of another edition.
-        """
-        differences = list(self._compare())
+    def read(self) -> list[_Difference]:
+        """Take what was filled in, add the warnings, and return where the form is not as expected."""
+        differences = list(self._read_rows())
         if self.reworded:
-            box, now = self.reworded[0]
-            self.form.add_problem(REWORDED, box, count=len(self.reworded), text=box.text, now=now)
+            box, new_text = self.reworded[0]
+            count = len(self.reworded)
+            self.form.add_problem(REWORDED, box, count=count, text=box.text, now=new_text)
         if self.form.skipped:
             self.form.problems.append(skipped_rows_warning(self.form.skipped))
         return differences
 
     @cached_property
-    def _titles(self) -> set[str]:
-        return {_text_key(row.title, self.language) for _, row in self.printed.values()}
+    def _expected_titles(self) -> set[str]:
+        return {_text_key(row.title, self.language) for _, row in self.expected.values()}
 
-    def _compare(self) -> Iterator[tuple[Diagnostic, Text]]:
+    def _read_rows(self) -> Iterator[_Difference]:
+        """Take the answer or self-score of each row, and yield how it differs; then yield the missing rows."""
         form = self.form
         vocabulary = Vocabulary.of(form.bloc)
-        worksheets: dict[str, Sheet | None] = {}
+        worksheets: dict[str, Sheet | None] = {}  # of each page that the form still has
         for (unit, key), filled in form.rows.items():
-            page, row = self.printed.get((unit, key), ("", None))
+            page, row = self.expected.get((unit, key), ("", None))
             is_registered = unit in vocabulary.reporters
             if row is None and is_registered and key.startswith(SAYS) and filled.is_blank(VALUE):
                 continue  # a remark or heading that is no longer printed
-            if row is None or (
-                row.extra and not vocabulary.keys(key) and filled.texts[TITLE] != key
-            ):
-                removed = word("papers.removed").filled(row_name(filled.texts))
-                text = removed if is_registered else word("papers.gone").filled(unit)
-                yield diagnostic("E926", filled[VALUE].span, key=f"{unit} {key}"[:80]), text
+            if row is None or _is_no_longer_asked(row, filled, vocabulary):
+                yield _unknown_row(unit, key, filled, is_registered=is_registered)
                 continue
             worksheets[page] = filled.grid.sheet
             yield from self._compare_texts(row, filled)
@@ -235,115 +269,151 @@ class _Reader:
                 form.take_answer(unit, key, filled)
             elif row.kind is Kind.CRITERION:
                 form.take_self_score(unit, key.removeprefix(SAYS), filled)
-        if not form.broken:
+        if not form.has_unread_page:
             yield from self._missing_rows(worksheets)
 
     def _check_waiver(self, row: Row, filled: FilledRow) -> None:
-        """Note a waiver whose line now counts something else: lines are known by their place."""
+        """Note as reworded a filled waiver whose line now counts something else.
+
+        Its key, such as `waiver:1.1/2`, names the line only by its position. The column on scoring says what it counts.
+        """
         counted = filled[COLUMNS[HOW_SCORED_COLUMN]]
         if filled.text(VALUE) and counted.text and name_key(counted.text) != name_key(row.how):
             self.reworded.append((counted, row.how))
 
-    def _compare_texts(self, row: Row, filled: FilledRow) -> Iterator[tuple[Diagnostic, Text]]:
+    def _compare_texts(self, row: Row, filled: FilledRow) -> Iterator[_Difference]:
+        """Yield each printed cell of *filled* that is not as on *row*; a reworded title or a target only warns."""
         texts = filled.texts
-        if filled.text(KEY) != row.key:  # it has followed its question to a new number
+        is_renumbered = filled.text(KEY) != row.key  # by `follow_edits`
+        if is_renumbered:
             if filled.is_blank(VALUE):
                 return
             texts = (row.number, *texts[1:])
-        for index in _changed(row, texts, self.language):
+        for index in _changed_columns(row, texts, self.language):
             box = filled[COLUMNS[index]]
             expected = row.texts[index]
             if index == TITLE and self._is_rewording(row, box.text):
                 self.reworded.append((box, expected))
-                continue
-            # A target is shown, not asked for. Another scale of its figure shows in the title.
-            # Even for the same covenant, another release may have printed other targets.
-            if index == TARGET:
-                roster = roster_of(self.form.bloc)
-                if row.unit in roster.successors and row.unit not in roster.registrations:
-                    continue  # a merged unit's form has its own targets, not its successor's
-                self.form.add_problem(
-                    OTHER_TARGET, box, row=row_name(texts), old=box.text or "—", new=expected or "—"
-                )
-                continue
-            head = word(f"papers.head_{COLUMNS[index]}")
-            text = word("papers.changed").filled(row_name(texts), head, box.text, expected)
-            code = "E914" if expected else "E913"
-            yield diagnostic(code, box.span, text=box.text[:40], was=expected[:80]), text
+            elif index == TARGET:
+                self._warn_of_other_target(row, box, row_name(texts))
+            else:
+                column = word(f"papers.head_{COLUMNS[index]}")
+                change = word("papers.changed").filled(row_name(texts), column, box.text, expected)
+                code = PRINTED_TEXT_CHANGED if expected else OUTSIDE_INPUT_CELLS
+                damage = diagnostic(code, box.span, text=box.text[:40], was=expected[:80])
+                yield _Difference(damage, change)
+
+    def _warn_of_other_target(self, row: Row, box: Box, name: str) -> None:
+        """Warn that *box* shows another target than *row*, which is no error: a target is shown, not asked for.
+
+        Another scale of its figure shows in the title. Even for the same covenant, another release may have
+        printed other targets.
+        """
+        roster = roster_of(self.form.bloc)
+        if row.unit in roster.successors and row.unit not in roster.registrations:
+            return  # a merged unit's form has its own targets, not its successor's
+        self.form.add_problem(
+            OTHER_TARGET, box, row=name, old=box.text or "—", new=row.target or "—"
+        )
 
     def _is_rewording(self, row: Row, title: str) -> bool:
-        """Say whether *title* can be other words for the same row.
+        """Say whether the *title* on the form can be other words for the expected *row*.
 
-        The title of another row shows that rows were sorted without their hidden ids.
+        "Thu (tỷ đồng)", revenue in billions, cannot stand for "Thu (triệu đồng)", in millions.
         """
         vocabulary = Vocabulary.of(self.form.bloc)
-        if row.kind is Kind.UNIT:
-            was_renamed = not self.form.is_current
-            return vocabulary.unit(title) == row.unit or (
-                was_renamed and not vocabulary.units(title)
-            )
-        if not title or _text_key(title, self.language) in self._titles:
+        if row.kind is Kind.UNIT:  # the row with the unit's name
+            if vocabulary.unit(title) == row.unit:
+                return True
+            # Since the form was made, the unit may have given up a name that is now nobody's.
+            return not self.form.is_current and not vocabulary.units(title)
+        # The title of another row shows that rows were sorted without their hidden ids.
+        if not title or _text_key(title, self.language) in self._expected_titles:
             return False
         title = without_hints(title, self.language)
         expected = without_hints(row.title, self.language)
         same_unit = vocabulary.unit_of_measure(title) == vocabulary.unit_of_measure(expected)
         return same_unit and title_scale(title) == title_scale(expected)
 
-    def _missing_rows(
-        self, worksheets: Mapping[str, Sheet | None]
-    ) -> Iterator[tuple[Diagnostic, Text]]:
-        """Yield the figures whose rows are gone.
+    def _missing_rows(self, worksheets: Mapping[str, Sheet | None]) -> Iterator[_Difference]:
+        """Yield each page of figures that is not among *worksheets*, then each figure whose row alone is gone.
 
-        Any row of the last page may be absent: it holds the seldom cases, and the figures that the forms of earlier
+        Any row of the last page may be absent: it holds the special rows, and the figures that the forms of earlier
         releases did not ask for. The unit's result names those as missing.
         """
-        sums = task_sums(self.form.bloc.covenant)
+        form = self.form
+        sums = task_sums(form.bloc.covenant)  # which the sheet of tasks gives
         last_page = say("papers.others", self.language)
-        gone = [
+        missing = [
             (page, row)
-            for key, (page, row) in self.printed.items()
-            if key not in self.form.rows
+            for key, (page, row) in self.expected.items()
+            if key not in form.rows
             and row.kind is Kind.MEASURE
             and row.key not in sums
             and page != last_page
             # The form may have gone out while the link still gave this figure at every stage.
-            and row.key not in self.form.bloc.links.figures.get(row.unit, ())
+            and row.key not in form.bloc.links.figures.get(row.unit, ())
         ]
-        for page in dict.fromkeys(page for page, _ in gone if page not in worksheets):
-            yield (
-                diagnostic("E916", self.form.hidden.span(1, 1), sheet=page),
-                word("papers.added").filled(page),
-            )
-        for page, row in gone:
+        # What a unit removed from a current form, the covenant has added since an outdated one.
+        for page in dict.fromkeys(page for page, _ in missing if page not in worksheets):
+            damage = diagnostic(PAGE_REMOVED, form.passport_sheet.span(1, 1), sheet=page)
+            yield _Difference(damage, word("papers.added").filled(page))
+        for page, row in missing:
             if page in worksheets:
                 name = row_name(row.texts)
-                span = Span(self.form.hidden.file, 1, 1, sheet=worksheets[page])
-                yield (
-                    diagnostic("E910", span, row=name, sheet=page),
-                    word("papers.added").filled(name),
-                )
+                span = Span(form.passport_sheet.file, 1, 1, sheet=worksheets[page])
+                damage = diagnostic(ROW_REMOVED, span, row=name, sheet=page)
+                yield _Difference(damage, word("papers.added").filled(name))
+
+
+def _heading_changes(
+    unit: str, old: Outline, new: Outline, new_ids: Mapping[Key, Key]
+) -> list[_HeadingChange]:
+    """Return, for each row of the form, the headings above it whose titles differ from those above today's row."""
+    changes = []
+    for key in old.texts:
+        _, new_key = new_ids.get((unit, key), (unit, key))
+        for heading, new_heading in zip(old.headings(key), new.headings(new_key), strict=False):
+            new_title = new.title(new_heading)
+            if name_key(old.title(heading)) != name_key(new_title):
+                changes.append(_HeadingChange(key, new_key, heading, new_title))
+    return changes
+
+
+def _is_no_longer_asked(row: Row, filled: FilledRow, vocabulary: Vocabulary) -> bool:
+    """Say whether the covenant has nothing by the key of a row, though the form had words for it.
+
+    A row whose title is just its key was already unknown when it was prefilled.
+    """
+    return row.extra and not vocabulary.keys(row.key) and filled.texts[TITLE] != row.key
+
+
+def _unknown_row(unit: str, key: str, filled: FilledRow, *, is_registered: bool) -> _Difference:
+    """Return the difference for a row that is not expected: its question was removed, or its unit has left."""
+    if is_registered:
+        change = word("papers.removed").filled(row_name(filled.texts))
+    else:
+        change = word("papers.gone").filled(unit)
+    damage = diagnostic(ROW_OF_ANOTHER_FORM, filled[VALUE].span, key=f"{unit} {key}"[:80])
+    return _Difference(damage, change)
 
 
 def _text_key(text: str, language: Language) -> str:
     return name_key(without_hints(text, language))
 
 
-def _changed(row: Row, texts: Sequence[str], language: Language) -> list[int]:
-    """Return the numbers of the columns in which *texts* are not what is printed on *row*.
-
-    How it is scored is told in words that may be other ones tomorrow: what they say has an id of its own.
-    """
+def _changed_columns(row: Row, texts: Sequence[str], language: Language) -> list[int]:
+    """Return the positions at which *texts* differ from those of the expected *row*, by more than spelling."""
     if texts == row.texts:
         return []
-    ignored = {
-        HOW_SCORED_COLUMN,
-        SELF_SCORE_COLUMN,
-    }  # units add up their self-scores beside the headings
-    if row.extra or row.kind in (Kind.SECTION, Kind.REMARK):
+    # A later release may word the scoring otherwise, and units add up their self-scores beside the headings.
+    ignored = {HOW_SCORED_COLUMN, SELF_SCORE_COLUMN}
+    if row.extra or row.kind in (Kind.SECTION, Kind.REMARK):  # any words will do on these
         ignored.update(range(PRINTED_COLUMN_COUNT))
-    if has_made_up_number(row) and not texts[0]:  # earlier forms print it
-        ignored.add(0)
-    if row.is_asked:
+    # Only earlier forms print a number that `import` made up, such as `muc-1`.
+    if has_made_up_number(row) and not texts[NUMBER]:
+        ignored.add(NUMBER)
+    if row.is_asked:  # the cells to fill in
         ignored.update(range(PRINTED_COLUMN_COUNT, len(COLUMNS)))
     return [
         index

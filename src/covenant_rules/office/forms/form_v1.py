@@ -1,7 +1,8 @@
 """Excel forms of version 1, written by release 666de8e8.
 
 They have the unit of measure where later forms say how a row is scored, and no column for self-scores.
-Their hidden worksheet lists the rows that were printed.
+Their *passport*, the hidden worksheet, has a line for each row that was printed: the word `row`, the row's unit and
+key, three further cells, and then its texts, which begin with number, title, points and target.
 """
 
 from __future__ import annotations
@@ -16,22 +17,27 @@ if TYPE_CHECKING:
     from covenant_rules.files.tabular.grid import Grid
 
 COLUMNS = ("number", "title", "points", "target", "unit", "value", "evidence", "note", "of", "key")
-_FIRST_TEXT = 7  # after `row`, unit, key, page, asked and extra
+# The columns of the passport. Between the key and the texts stand `page`, `asked` and `extra`.
+_TAG, _UNIT, _KEY, _FIRST_TEXT = 1, 2, 3, 7
 
 
 def printed_rows(
     passport: Grid, current: Mapping[tuple[str, str], tuple[str, Row]], *, same_covenant: bool
 ) -> dict[tuple[str, str], tuple[str, Row]]:
-    """Return the *current* rows as a form of version 1 printed them.
+    """Return the *current* rows, each with its page by unit and key, as a form of version 1 printed them.
 
     Where the covenant has changed since, points, targets and new rows stay today's, so that they are compared.
     """
-    rows = {} if same_covenant else dict(current)
-    kept = 4 if same_covenant else 2
+    if same_covenant:
+        rows = {}
+        stored_count = 4  # number, title, points and target
+    else:
+        rows = dict(current)
+        stored_count = 2  # number and title
     for line in passport.values:
-        key = (passport.text(line, 2), passport.text(line, 3))
-        if passport.text(line, 1) == "row" and key in current:
+        key = (passport.text(line, _UNIT), passport.text(line, _KEY))
+        if passport.text(line, _TAG) == "row" and key in current:
             page, row = current[key]
-            texts = [passport.text(line, _FIRST_TEXT + index) for index in range(kept)]
-            rows[key] = (page, evolve(row, texts=(*texts, *row.texts[kept:])))
+            stored = [passport.text(line, _FIRST_TEXT + index) for index in range(stored_count)]
+            rows[key] = (page, evolve(row, texts=(*stored, *row.texts[stored_count:])))
     return rows

@@ -1,4 +1,16 @@
-"""Which row of an old form is which row of today's. All that a form keeps of its edition is what it prints."""
+"""Which row of an old form is which row of today's. All that a form keeps of its edition is what it prints.
+
+An `Outline` has one unit's rows by their *keys*, of which there are these kinds:
+
+- `#unit:…`: the unit's name, with which each page begins. `#` is `SAYS`, and marks a row that asks for nothing.
+- `#1.1`: a *node*, that is a content, heading or criterion. It prints its standard points.
+- `late` or `late@h1`: a *question*, which asks for a figure, perhaps in one period. So does, here, the waiver of a
+  line, `waiver:1.1/2`. Its *owners* are the criteria that it belongs to.
+- `#1.2:late`: a remark under a criterion whose figure is asked elsewhere.
+- `points:1.1`, `not_applicable:1.1@h1` or `invalid:late`: a special row. Its *subject* is the row that it is about.
+
+Keys change when a covenant is renumbered, so rows are paired by *descriptions*: their titles with those above them.
+"""
 
 from __future__ import annotations
 
@@ -35,10 +47,11 @@ from covenant_rules.text.names import name_key
 from covenant_rules.text.semantics import undone
 
 PAGE_START = f"{SAYS}unit:"
-# The share of its letters that a title keeps when a slip in it is mended.
+# The share of its letters that a title keeps when a typo in it is fixed.
 LEAST_RESEMBLANCE = Fraction(9, 10)
 MAX_COMPARED_LETTERS = 300
 _NUMBER = re.compile(r"\d+")
+# "33", "2.5" or "1/3"
 _PART_OF_POINTS = re.compile(r"\d{1,20}(?:\.\d{1,20}|/[1-9]\d{0,20})?")
 
 
@@ -48,14 +61,14 @@ class Outline:
 
     Attributes:
         texts: what is printed on each row.
-        places: the descriptions of each content, heading and criterion.
+        nodes: the descriptions of each content, heading and criterion.
         parents: the content and the headings above each of those, outermost first.
         owners: the criteria of each question and waiver; a question of the last page has none.
     """
 
     texts: dict[str, Sequence[str]]
     language: Language
-    places: dict[str, list[Description]] = field(factory=dict)
+    nodes: dict[str, list[Description]] = field(factory=dict)
     parents: dict[str, list[str]] = field(factory=dict)
     owners: dict[str, list[str]] = field(factory=dict)
 
@@ -68,77 +81,93 @@ class Outline:
         return {unit: cls(own, language) for unit, own in texts.items()}
 
     def __attrs_post_init__(self) -> None:
-        """Read the outline off the order of the rows."""
+        """Work out `parents`, `nodes` and `owners` from the order of the rows."""
         self._find_parents()
         for key, parents in self.parents.items():
             if parents:
                 content, *headings = map(self.title, parents)
-                self.places[key] = place_descriptions(self.title(key), headings, content)
-            else:
-                self.places[key] = [(self.title(key), Kind.CONTENT)]
-        if undone("answers-keep-their-heading"):
+                self.nodes[key] = place_descriptions(self.title(key), headings, content)
+            else:  # a content
+                self.nodes[key] = [(self.title(key), Kind.CONTENT)]
+        if undone("answers-keep-their-heading"):  # an older record is being replayed
             self._describe_by_last_heading()
         self._find_owners()
 
-    def _is_place(self, key: str) -> bool:
+    def _is_node(self, key: str) -> bool:
         return key.startswith(SAYS) and bool(self.texts[key][POINTS])
 
-    def _find_parents(self) -> None:
-        """Give each heading the rows that add up to its points, since a form shows no depth."""
-        # A heading has no question under it, and no row for its points on the last page.
-        headings = {
+    def _heading_keys(self) -> set[str]:
+        """Return the rows that, if they are nodes within a content, are headings and not criteria.
+
+        A heading has a node right under it, and no row for its stated points on the last page.
+        """
+        return {
             key
             for key, below in pairwise(self.texts)
-            if self._is_place(below) and f"{Kind.POINTS}:{key.removeprefix(SAYS)}" not in self.texts
+            if self._is_node(below) and f"{Kind.POINTS}:{key.removeprefix(SAYS)}" not in self.texts
         }
+
+    def _find_parents(self) -> None:
+        """Fill `parents`. A form shows no depth, so each heading gets the rows that add up to its points.
+
+        After a heading of 10 points, criteria of 4 and 6 stand under it, and a third of 5 does not.
+        """
+        headings = self._heading_keys()
         content = None
-        ends: dict[str, Fraction] = {}  # the running total at which each open heading is full
+        full_at: dict[str, Fraction] = {}  # the running total at which each open heading is full
         total = Fraction(0)
         for key, texts in self.texts.items():
             if key.startswith(PAGE_START):
                 content = None
-                ends = {}
-            elif self._is_place(key) and content is None:
+                full_at = {}
+            elif not self._is_node(key):
+                continue
+            elif content is None:  # the first node of a page is its content
                 content = key
                 self.parents[key] = []
-            elif self._is_place(key) and content is not None:
+            else:
                 points = _printed_points(texts[POINTS])
+                # A criterion without standard points, such as a bonus, still belongs to a full heading.
                 if points or key in headings:
-                    ends = {heading: end for heading, end in ends.items() if end > total}
-                self.parents[key] = [content, *ends]
+                    full_at = {heading: end for heading, end in full_at.items() if end > total}
+                self.parents[key] = [content, *full_at]
                 if key in headings:
-                    ends[key] = total + points
+                    full_at[key] = total + points
                 else:
                     total += points
 
     def _describe_by_last_heading(self) -> None:
-        """Describe the rows as 0.11.0 did, which knew neither outer headings nor where one ends."""
+        """Describe the nodes as 0.11.0 did, which knew neither outer headings nor where one ends."""
         heading = ""
         for above, key in pairwise(self.texts):
-            if above in self.places and key in self.places:
+            if above in self.nodes and key in self.nodes:  # no question stands between them
                 heading = self.title(above)
             if self.parents.get(key):
                 title = self.title(key)
                 content = self.title(self.parents[key][0])
-                self.places[key] = [(title, heading, content), (title, content), (title,)]
+                self.nodes[key] = [(title, heading, content), (title, content), (title,)]
 
     def _find_owners(self) -> None:
+        """Fill `owners`: a question belongs to the criterion above it, and a waiver to that of its line."""
         owners = defaultdict(list)
         criterion = None
         for key in self.texts:
             if key.startswith(PAGE_START):
                 criterion = None
-            elif key in self.places:
+            elif key in self.nodes:
                 criterion = key
             elif criterion:
-                # A figure that is asked elsewhere has a remark under each further criterion.
-                owners[key.removeprefix(f"{criterion}:")].append(criterion)
-            elif kind_of_key(key) is Kind.WAIVER:
+                # The remark `#1.2:late` makes `#1.2` a further owner of `late`.
+                question = key.removeprefix(f"{criterion}:")
+                owners[question].append(criterion)
+            elif kind_of_key(key) is Kind.WAIVER:  # `waiver:1.1/2` belongs to `#1.1`
                 line = key.partition(":")[2]
-                owners[key].append(f"{SAYS}{line.partition('/')[0]}")
+                criterion_id = line.partition("/")[0]
+                owners[key].append(f"{SAYS}{criterion_id}")
         for key in self.texts:
-            if not key.startswith(SAYS) and self.subject(key) == key:
-                self.owners[key] = [owner for owner in owners[key] if owner in self.places]
+            is_question = not key.startswith(SAYS) and self.subject(key) == key
+            if is_question:
+                self.owners[key] = [owner for owner in owners[key] if owner in self.nodes]
 
     @property
     def unit_name(self) -> str:
@@ -146,7 +175,10 @@ class Outline:
         return next((self.title(key) for key in self.texts if key.startswith(PAGE_START)), "")
 
     def title(self, key: str) -> str:
-        """Return what a row asks. Two penalties of one criterion may differ only in what they count."""
+        """Return the title of a row, without the hints on how to fill it in.
+
+        A waiver's title also says what its line counts, since two penalties of a criterion may differ in nothing else.
+        """
         texts = self.texts[key]
         if kind_of_key(key) is Kind.WAIVER:
             return f"{texts[TITLE]}: {texts[HOW_SCORED_COLUMN]}"
@@ -154,57 +186,62 @@ class Outline:
 
     def titles(self, key: str) -> list[str]:
         """Return the title of a row's first criterion, if it has one, and then its own."""
-        return [self.title(one) for one in (*self.owners.get(key, ())[:1], key)]
+        owners = self.owners.get(key, [])
+        return [*map(self.title, owners[:1]), self.title(key)]
 
-    def place(self, key: str) -> str:
+    def node_of(self, key: str) -> str:
         """Return the key of a row's first criterion, or else its own."""
-        return (self.owners.get(key) or [key])[0]
+        owners = self.owners.get(key)
+        return owners[0] if owners else key
 
     def headings(self, key: str) -> list[str]:
         """Return the keys of the headings above a row, or above the row that it is about."""
-        return self.parents.get(self.place(self.subject(key)), [])[1:]
+        parents = self.parents.get(self.node_of(self.subject(key)), [])
+        return parents[1:]  # the first is the content
 
     @cached_property
     def _title_counts(self) -> Counter[str]:
-        return Counter(map(self.title, self.places))
+        return Counter(map(self.title, self.nodes))
 
     def label(self, key: str) -> str:
-        """Return what a message calls a row. A repeated title comes after those above it."""
-        *criterion, own = self.titles(key)
+        """Return what a message calls a row, such as "Late reports: Cases" for a question under its criterion.
+
+        Where several nodes have that title, those above come first: "Tasks / Schools / Late reports: Cases".
+        """
+        *criterion_titles, label = self.titles(key)
         if kind_of_key(key) is Kind.MEASURE:
-            own = self.texts[key][TITLE]  # with its hints
-        if criterion and criterion[0] not in own:
-            own = f"{criterion[0]}: {own}"
-        place = self.place(key)
-        if self._title_counts[self.title(place)] > 1:
-            return " / ".join([*map(self.title, self.parents.get(place, ())), own])
-        return own
+            label = self.texts[key][TITLE]  # with its hints
+        if criterion_titles and criterion_titles[0] not in label:
+            label = f"{criterion_titles[0]}: {label}"
+        node = self.node_of(key)
+        if self._title_counts[self.title(node)] > 1:
+            return " / ".join([*map(self.title, self.parents.get(node, ())), label])
+        return label
 
     def points(self, key: str) -> str:
         """Return the standard points of a row, or of its first criterion."""
-        return self.texts[self.place(key)][POINTS]
+        return self.texts[self.node_of(key)][POINTS]
 
     def subject(self, key: str) -> str:
         """Return the key of the row that a special row is about; any other row is about itself."""
         mark, colon, name = key.partition(":")
         if not colon or mark not in MARKS:
             return key
-        if mark == Kind.INVALID:
+        if mark == Kind.INVALID:  # `invalid:late@h1` is about `late@h1`
             subject = name
-        elif mark == Kind.WAIVER:
+        elif mark == Kind.WAIVER:  # `waiver:1.1/2@h1` is about `waiver:1.1/2`
             subject = key.partition("@")[0]
-        else:
+        else:  # `points:1.1@h1` is about `#1.1`
             subject = f"{SAYS}{name.partition('@')[0]}"
         return subject if subject in self.texts else key
 
     def questions(self) -> dict[str, list[Description]]:
-        """Return the descriptions of each question and waiver."""
+        """Return the descriptions of each question: its kind and title, before each description of its owners."""
         descriptions = {}
         for key, owners in self.owners.items():
-            places = [place for owner in owners for place in self.places[owner]]
-            descriptions[key] = [
-                (kind_of_key(key), self.title(key), *one) for one in places or [()]
-            ]
+            own = (kind_of_key(key), self.title(key))
+            under_owners = [(*own, *above) for owner in owners for above in self.nodes[owner]]
+            descriptions[key] = under_owners or [own]
         return descriptions
 
 
@@ -220,45 +257,56 @@ def pair_rows(old: Outline, new: Outline, *, under_any_heading: bool = False) ->
     With *under_any_heading*, a row of a repeated title is also paired if its heading has other words.
     """
     pair = pair_by_elimination if under_any_heading else pair_by_title
-    pairs = pair(old.places, new.places) | pair(old.questions(), new.questions())
+    pairs = pair(old.nodes, new.nodes) | pair(old.questions(), new.questions())
     return _with_special_rows(pairs, old)
 
 
-def pair_reworded_rows(old: Outline, new: Outline, sure: Mapping[str, str]) -> dict[str, str]:
-    """Return the rows without a *sure* partner that keep their id, and nearly their words."""
-    taken = set(sure.values())
-    pairs = {
-        key: key
-        for key in (*old.places, *old.owners)
-        if key not in sure and key not in taken and key in new.texts and _is_reworded(key, old, new)
-    }
+def pair_reworded_rows(old: Outline, new: Outline, paired: Mapping[str, str]) -> dict[str, str]:
+    """Return pairs for the nodes and questions that are not yet *paired*, but keep their key and nearly their words."""
+    taken = set(paired.values())
+    unpaired = (key for key in (*old.nodes, *old.owners) if key not in paired and key not in taken)
+    pairs = {key: key for key in unpaired if key in new.texts and _is_reworded(key, old, new)}
     return _with_special_rows(pairs, old)
 
 
 def _is_reworded(key: str, old: Outline, new: Outline) -> bool:
-    before = old.titles(key)
+    """Say whether the row *key* means the same on both forms, though its title or its criterion's has changed."""
+    before = old.titles(key)  # of its criterion, if it has one, and its own
     after = new.titles(key)
     if before == after:
         return False  # one of several rows that read alike
-    if key in old.owners and _counted_in(old.title(key)) != _counted_in(new.title(key)):
+    is_question = key in old.owners
+    if is_question and _unit_and_scale(old.title(key)) != _unit_and_scale(new.title(key)):
         return False
-    if key in old.owners and before[-1] == after[-1] and _says_enough(key, before):
+    keeps_own_title = before[-1] == after[-1]
+    if is_question and keeps_own_title and _is_known_without_criterion(key, before):
         return True
     return len(before) == len(after) and all(map(_resembles, before, after))
 
 
-def _says_enough(key: str, titles: Sequence[str]) -> bool:
-    """Say whether a question is known without its criterion: it repeats that title, or an author chose its id."""
-    return _resembles(titles[0], titles[-1]) or not _NUMBER.search(key.partition("@")[0])
+def _is_known_without_criterion(key: str, titles: Sequence[str]) -> bool:
+    """Say whether a question repeats its criterion's title, or has an id that an author chose.
+
+    *titles* are the criterion's and its own. An id with a digit may be a mere row number, but `late` is not.
+    """
+    measure = key.partition("@")[0]
+    return _resembles(titles[0], titles[-1]) or not _NUMBER.search(measure)
 
 
-def _counted_in(question: str) -> tuple[str, object]:
+def _unit_and_scale(question: str) -> tuple[str, object]:
+    """Return what a question counts in: for "Thu (triệu đồng)", the key of "triệu đồng" and 1,000,000."""
     return name_key(last_brackets(question)), title_scale(question)
 
 
 def _resembles(title: str, other: str) -> bool:
-    """Say whether a title only got or lost words at its end, or changed in a few letters."""
-    shorter, longer = sorted((_bare(title), _bare(other)), key=len)
+    """Say whether a title only got or lost words at its end, or changed in a few letters but in no number.
+
+    >>> _resembles("Thu ngân sách", "Thu ngân sách nhà nước")  # budget revenue, and that of the state
+    True
+    >>> _resembles("Số trường đạt chuẩn mức 1", "Số trường đạt chuẩn mức 2")  # schools at level 1, and at 2
+    False
+    """
+    shorter, longer = sorted((_comparable(title), _comparable(other)), key=len)
     if longer.startswith(f"{shorter} "):
         return True
     if _NUMBER.findall(shorter) != _NUMBER.findall(longer):
@@ -266,19 +314,24 @@ def _resembles(title: str, other: str) -> bool:
     return SequenceMatcher(None, shorter, longer, autojunk=False).ratio() >= LEAST_RESEMBLANCE
 
 
-def _bare(title: str) -> str:
+def _comparable(title: str) -> str:
+    """Return the start of a title in its normal spelling, without a closing unit such as "(ha)"."""
     return name_key(title.removesuffix(f"({last_brackets(title)})"))[:MAX_COMPARED_LETTERS]
 
 
 def _with_special_rows(pairs: Mapping[str, str], old: Outline) -> dict[str, str]:
-    """Add the stated points, exemptions and the like, each of which follows the row that it is about."""
+    """Return *pairs* with the special rows of *old*, each of which follows its subject.
+
+    If `#1.1` is now `#1.2`, then `points:1.1@h1` becomes `points:1.2@h1`.
+    """
     special = {}
     for key in old.texts:
         subject = old.subject(key)
         if subject == key or subject not in pairs:
             continue
         mark = key.partition(":")[0]
-        name = pairs[subject].removeprefix(SAYS).removeprefix(f"{mark}:")
+        new_id = pairs[subject].removeprefix(SAYS).removeprefix(f"{mark}:")
+        # The subject of a rejection is a figure, whose key already has the period.
         period = None if mark == Kind.INVALID else key.partition("@")[2]
-        special[key] = f"{mark}:{id_at_period(name, period or None)}"
+        special[key] = f"{mark}:{id_at_period(new_id, period or None)}"
     return {**pairs, **special}

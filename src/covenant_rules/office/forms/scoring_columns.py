@@ -1,10 +1,16 @@
-"""Whose scores each column of a filled scoring table holds, and of which stage."""
+"""Whose scores each column of a filled scoring table holds, and of which stage.
+
+Only the headers tell. A column's *header* is the texts of the cells above it, from the top, such as
+`("Xã An Bình", "Tự chấm")`: a commune, and its self-score. `hint_of` says what one text suggests: `Hint.SCORE` is
+points that somebody gave, and `Hint.POINTS` is points without saying whose. `table.columns` has the columns of the
+covenant itself, such as `text` for the titles and `points` for the standard. The vocabulary knows units and periods.
+"""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from attrs import evolve, frozen
 
@@ -12,32 +18,42 @@ from covenant_rules.files.tabular.cells import DEFAULT_STAGE
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.scoring_tables.header import Hint, hint_of
 from covenant_rules.office.scoring_tables.printed import match_points
-from covenant_rules.office.scoring_tables.table import ScoringTable
+from covenant_rules.office.scoring_tables.table import Headers, ScoringTable
 from covenant_rules.text.language import fold_for_search, id_of
 from covenant_rules.text.stages import usual_stage
 
 SCORE_HINTS = (Hint.SCORE, Hint.POINTS)
-# All are matched without diacritics.
+# All patterns are matched without diacritics.
+# Those who score themselves: "Đơn vị" (unit), "Cá nhân" (individual).
 _SELF = r"(ca nhan|sinh vien|sv|don vi|co so|cong chuc|giao vien)"
 _POINTS = r"(tong |so |ket qua )?(diem|danh gia|cham diem|score)"
+# The first that matches counts.
 _STAGES = (
+    # "Tự chấm" (self-scored), "Điểm của đơn vị" (the unit's points)
     (rf"\btu (cham|danh gia|dg|cho|nhan|xep)\b|\bself|^(diem )?(do |cua )?{_SELF}( cham| danh gia)?$", "self"),
-    (r"\bcheo\b", "cross"),
-    (r"chinh thuc|cuoi cung|\bfinal", DEFAULT_STAGE),
-    (r"thong nhat", "agreed"),
-    (r"tham (dinh|tra)|phuc tra|apprais", "appraised"),
+    (r"\bcheo\b", "cross"),  # "Chấm chéo" (cross-scored)
+    (r"chinh thuc|cuoi cung|\bfinal", DEFAULT_STAGE),  # "Điểm chính thức" (official points)
+    (r"thong nhat", "agreed"),  # "Điểm thống nhất"
+    (r"tham (dinh|tra)|phuc tra|apprais", "appraised"),  # "Thẩm định"
+    # "Điểm" (points), "Điểm đạt được" (points earned)
     (rf"^{_POINTS}( so| cham| dat| dat duoc| thuc hien| danh gia)?$", DEFAULT_STAGE),
 )  # fmt: skip
+# Official, last or earned, as in "Điểm đạt được".
+_SAYS_FINAL = "chinh thuc|cuoi cung|dat duoc"
+# Somebody who can only be scoring others: "Tổ trưởng" (team leader), "Đoàn kiểm tra" (inspection team).
 _APPRAISER = re.compile(
     r"tap the lop|(thu|hieu|to|cum|khoi) truong|bgh|cvht|gvcn|hdtd(kt)?|doan kiem tra"
 )
+# Anybody who may give scores, named by kind alone: "Khoa" (faculty), "Cấp huyện" (district level).
 _SCORER = re.compile(
     rf"{_SELF}|lop|khoa|to|phong|cum|khoi|xa|huyen|tinh|so|truong|chi bo|tap the|cap \w+|lanh dao"
     rf"|hd(kt)?|{_APPRAISER.pattern}"
 )
+# The start of an office's name: "Phòng Kế hoạch" (planning office), but not "Số liệu" or "Số lượng" (figures).
 _OFFICE = re.compile(
     r"(xa|phuong|thi tran|huyen|tinh|(van )?phong|so|ban|truong|ubnd|trung tam|chi cuc) (?!l[iu])"
 )
+# A word for scoring or points: "Hội đồng chấm" (the council scores).
 _SCORING = re.compile(r"\b(cham|danh gia|tham dinh|tham tra|diem)\b")
 
 
@@ -51,16 +67,55 @@ class Scorer:
 
 
 def score_columns(table: ScoringTable, vocabulary: Vocabulary) -> dict[int, Scorer]:
-    """Return the columns for scores, filled or not."""
+    """Return the scorer of each column that is meant for scores, filled or not."""
+    headers = _candidate_headers(table)
+    filled = {column for cells in table.body.values() for column in cells}
+    units = _units_of_columns(headers, filled, table, vocabulary)
+    scorers = {}
+    own_stages = {}
+    for column, texts in headers.items():
+        if column not in filled and texts == table.headers.get(column - 1):
+            continue  # the rest of a merged header
+        unit = units.get(column, "")
+        if units and not unit:
+            continue  # in a table of several units, this column is nobody's
+        period = next(filter(None, map(vocabulary.period, texts)), "")
+        stage_texts = _stage_texts(texts, unit, vocabulary)
+        # A header may be just a unit or a period, such as "Xã An Bình".
+        is_score = _names_scores(stage_texts) if stage_texts else bool(unit or period)
+        if is_score:
+            scorers[column] = Scorer(unit, _stage(stage_texts), period)
+            own_stages[column] = _header_as_stage(stage_texts)
+    # Several appraisers would have the same stage, so each gets one that is named after its header.
+    counts = Counter(scorers.values())
+    return {
+        column: scorer if counts[scorer] == 1 else evolve(scorer, stage=own_stages[column])
+        for column, scorer in scorers.items()
+    }
+
+
+def _candidate_headers(table: ScoringTable) -> Headers:
+    """Return the headers of the columns that could hold scores: right of the titles, and no part of the covenant."""
     layout = table.columns
     headers = {
         column: texts
         for column, texts in table.headers.items()
         if texts and column > layout.text and column not in (layout.detail, layout.method)
     }
+    # The column `points` holds the standard, unless its header speaks of scores, as "Tự chấm" does.
     if table.hint(layout.points) is not Hint.SCORE:
         headers.pop(layout.points, None)
-    filled = {column for cells in table.body.values() for column in cells}
+    return headers
+
+
+def _units_of_columns(
+    headers: Headers, filled: Container[int], table: ScoringTable, vocabulary: Vocabulary
+) -> dict[int, str]:
+    """Return the name of the unit above each column that has one; nothing if units do not head this table's columns.
+
+    A name counts if some column under it holds points or is empty. The names are units if one of them is registered,
+    or, where nobody is registered, if there are several.
+    """
     numeric = numeric_columns(table)
     names = {column: _unit_name(texts, table, vocabulary) for column, texts in headers.items()}
     units = {
@@ -68,68 +123,83 @@ def score_columns(table: ScoringTable, vocabulary: Vocabulary) -> dict[int, Scor
         for column, name in names.items()
         if name and (column in numeric or column not in filled)
     }
-    if not (any(map(vocabulary.unit, units)) or (len(units) > 1 and not vocabulary.unit_titles)):
-        units = set()
-    scorers = {}
-    labels = {}
-    for column, texts in headers.items():
-        if column not in filled and texts == table.headers.get(column - 1):
-            continue  # the rest of a merged header
-        unit = names[column] if names[column] in units else ""
-        period = next(filter(None, map(vocabulary.period, texts)), "")
-        words = [text for text in texts if text != unit and not vocabulary.period(text)]
-        if unit:  # a header above all names, such as `Các đơn vị`, says nothing of the stage
-            above = texts[: texts.index(unit)]
-            words = [text for text in words if text not in above or hint_of(text) in SCORE_HINTS]
-        is_score = _names_scores(words) if words else bool(unit or period)
-        if is_score and bool(unit) == bool(units):
-            scorers[column] = Scorer(unit, _stage(words), period)
-            labels[column] = id_of(words[-1].partition("(")[0]) if words else DEFAULT_STAGE
-    # Several appraisers are told apart by their headers.
-    counts = Counter(scorers.values())
-    return {
-        column: scorer if counts[scorer] == 1 else evolve(scorer, stage=labels[column])
-        for column, scorer in scorers.items()
-    }
+    if any(map(vocabulary.unit, units)) or (len(units) > 1 and not vocabulary.unit_titles):
+        return {column: name for column, name in names.items() if name in units}
+    return {}
+
+
+def _stage_texts(texts: Sequence[str], unit: str, vocabulary: Vocabulary) -> list[str]:
+    """Return the texts of a header that may name its stage, which are neither its *unit* nor a period."""
+    others = [text for text in texts if text != unit and not vocabulary.period(text)]
+    if not unit:
+        return others
+    # Above the names, "Tự chấm" gives the stage, but "Các đơn vị" (the units) says nothing of it.
+    above_unit = texts[: texts.index(unit)]
+    return [text for text in others if text not in above_unit or hint_of(text) in SCORE_HINTS]
+
+
+def _header_as_stage(texts: Sequence[str]) -> str:
+    """Return the lowest text of a header as the id of a stage, without a remark in brackets.
+
+    >>> _header_as_stage(["Thẩm định", "Tổ trưởng (ký tên)"])
+    'to-truong'
+    """
+    return id_of(texts[-1].partition("(")[0]) if texts else DEFAULT_STAGE
 
 
 def numeric_columns(table: ScoringTable) -> set[int]:
     """Return the columns in which at least half of what is written are points."""
-    balance: Counter[int] = Counter()
+    balance: Counter[int] = Counter()  # the cells with points, less the others
     for cells in table.body.values():
         balance.update({column: 1 if match_points(text) else -1 for column, text in cells.items()})
     return {column for column, surplus in balance.items() if surplus >= 0}
 
 
 def _unit_name(texts: Sequence[str], table: ScoringTable, vocabulary: Vocabulary) -> str:
+    """Return the lowest text of a header that is a known unit, or else could be a unit's name; empty if none is."""
+    # `table.stages` has the header cells that name a stage, although a unit has that name too.
     texts = [text for depth, text in enumerate(texts) if (depth, text) not in table.stages]
     for text in reversed(texts):
         if text in table.unit_names or vocabulary.unit(text):
             return text
     for text in reversed(texts):
         words = fold_for_search(text)
+        # "Cấp huyện" (district level), "Hội đồng chấm" (the council scores) and periods are no names.
         if _SCORER.fullmatch(words) or _SCORING.search(words) or vocabulary.period(text):
             continue
+        # "An Bình" suggests nothing else. "Phòng Kế hoạch" (planning office) would suggest a plan.
         if _OFFICE.match(words) or hint_of(text) is Hint.NONE:
             return text
     return ""
 
 
 def _names_scores(texts: Sequence[str]) -> bool:
+    """Say whether a header is one of scores, by its lowest text."""
     lowest = texts[-1]
     words = fold_for_search(lowest)
+    # "Điểm" (points), "Thẩm định" (appraisal) or "Tổ trưởng" (team leader)
     if hint_of(lowest) in SCORE_HINTS or usual_stage(lowest) or _APPRAISER.fullmatch(words):
         return True
+    # "Khoa" (faculty) or "Tổng" (total) means scores only under another text.
     return len(texts) > 1 and bool(_SCORER.fullmatch(words) or words.startswith("tong"))
 
 
 def _stage(texts: Sequence[str]) -> str:
+    """Return the stage of the lowest text of a header that tells one; without any, it is the final stage.
+
+    >>> _stage(["Tự chấm", "Điểm"])  # self-scored, above points
+    'self'
+    >>> _stage(["Hội đồng chấm"])  # the council scores
+    'appraised'
+    """
     for text in reversed(texts):
         words = fold_for_search(text.partition("(")[0]).strip()
-        stages = (stage for pattern, stage in _STAGES if re.search(pattern, words))
-        stage = usual_stage(text) or next(stages, "")
-        if stage != DEFAULT_STAGE or re.search("chinh thuc|cuoi cung|dat duoc", words):
-            is_scorer = hint_of(text) is Hint.SCORE or _SCORER.fullmatch(words)
-            if stage or is_scorer:
-                return stage or "appraised"
+        matching = (stage for pattern, stage in _STAGES if re.search(pattern, words))
+        stage = usual_stage(text) or next(matching, "")
+        if stage == DEFAULT_STAGE and not re.search(_SAYS_FINAL, words):
+            continue  # a bare "Điểm" leaves it to the text above
+        if stage:
+            return stage
+        if hint_of(text) is Hint.SCORE or _SCORER.fullmatch(words):  # somebody else scores
+            return "appraised"
     return DEFAULT_STAGE

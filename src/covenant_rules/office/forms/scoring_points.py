@@ -1,4 +1,12 @@
-"""One column of a filled scoring table: the points of each criterion, held against the printed sums."""
+"""Read one column of a filled scoring table: the points of each criterion, checked against the printed sums.
+
+A *node* is a content, heading or criterion. Its `part` is that object, and its `parents` go from the innermost out to
+the content. `matching` has the row of each node, and the *details* under a criterion: rows for its levels, bonuses and
+penalties. The `points` of a row or a part are its standard points, and a *score* is what was written in the column.
+
+A score goes into the report as stated points. But a *graded* criterion has a measure for the points that a person
+gives, and there the score is that figure.
+"""
 
 from __future__ import annotations
 
@@ -35,13 +43,16 @@ ROWS_LEFT_EMPTY = "W956"
 FINEST_STEP = Fraction(1, 10_000)
 HALF_A_HUNDREDTH = Fraction(1, 200)  # sums are usually printed with two decimals
 MAX_NAMED = 12
-_BLANK = re.compile(r"[-–—.…_/ ]*")
+# The sign with which the score of a detail counts.
+_PENALTY, _LEVEL, _BONUS = -1, 0, 1
+_BLANK = re.compile(r"[-–—.…_/ ]*")  # "-" or "……"
 _TICKS = frozenset("xX×•✓✔√☑☒")
+# "Không áp dụng" or "KAD" (not applicable), and "Miễn" (exempt).
 _EXEMPT = ("khong ap dung", "kad", "n/a", "mien")
 
 
-def entered_line(criterion: Criterion) -> Line | None:
-    """Return the only line of a criterion whose points a person enters as one measure."""
+def graded_line(criterion: Criterion) -> Line | None:
+    """Return the only line of a graded criterion, whose points a person enters as one measure; else None."""
     lines = [*criterion.lines]
     if len(lines) != 1 or lines[0].rule.id != "core.graded":
         return None
@@ -50,7 +61,10 @@ def entered_line(criterion: Criterion) -> Line | None:
 
 @define
 class ColumnReader:
-    """Reads the scores of one unit at one stage; *columns* says where each table has them."""
+    """Reads the scores of one unit at one stage.
+
+    *columns* says in which column each table has them, and *points* collects what each node has earned.
+    """
 
     covenant: Covenant
     matching: Matching
@@ -62,31 +76,34 @@ class ColumnReader:
 
     def read(self) -> list[Cell]:
         """Return a cell for each criterion that has points, and report all that is wrong."""
-        for row in self.matching.strangers:
-            if match_points(self._text(row)) and self._score(row):
+        for row in self.matching.unknown:
+            if match_points(self._text(row)) and self._score(row):  # these points would be lost
                 self._report(UNKNOWN_ROW, row, title=row.title[:80])
         nodes = nodes_of(self.covenant)
         cells: list[Cell] = []
-        missing = []
-        stated = {node for node in nodes if self._is_stated_whole(node)}
+        left_empty = []
+        stated_contents = {node for node in nodes if self._is_stated_whole(node)}
         for node in nodes:
-            if node in stated:
-                cells += self._stated_content(node)
-            elif isinstance(node.part, Criterion) and node.parents[-1] not in stated:
-                if node.part.points and not any(map(self._text, self._rows(node))):
-                    missing.append(node)
+            if node in stated_contents:
+                cells += self._read_content(node)
+            elif isinstance(node.part, Criterion) and node.parents[-1] not in stated_contents:
+                # A criterion without standard points, such as a bonus, may be left empty.
+                if node.part.points and not self._is_filled(node):
+                    left_empty.append(node)
                 else:
-                    cells += self._criterion(node, node.part)
-        if missing:
-            self._report_missing(missing)
-        self._add_up([node for node in nodes if node not in stated])
+                    cells += self._read_criterion(node, node.part)
+        if left_empty:
+            self._report_missing(left_empty)
+        self._add_up([node for node in nodes if node not in stated_contents])
         self._check_totals(nodes)
         return cells
 
     # Cells
 
     def _position(self, row: PrintedRow) -> tuple[int, int]:
-        return row.table.origin(row.number, self.columns.get(row.table, row.table.columns.text))
+        """Return the row and column of a score in its worksheet; of the title, where a table lacks our column."""
+        column = self.columns.get(row.table, row.table.columns.text)
+        return row.table.origin(row.number, column)
 
     def _span(self, row: PrintedRow) -> Span:
         return row.table.grid.span(*self._position(row))
@@ -97,22 +114,23 @@ class ColumnReader:
         )
 
     def _text(self, row: PrintedRow) -> str:
+        """Return what a row has in our column; empty for a dash or dots, and in a table without that column."""
         text = row.cell(self.columns.get(row.table, 0))
         return "" if _BLANK.fullmatch(text) else text
 
     def _score(self, row: PrintedRow) -> Fraction | None:
-        """Return the number in a row; None where it is empty, or no number, which is reported."""
+        """Return the score in a row; None where it is empty, or no number, which is reported."""
         text = self._text(row)
         if not text:
             return None
         value = row.table.grid.value(*self._position(row))
-        if isinstance(value, str):
+        if isinstance(value, str):  # typed as text, and no number of Excel
             earned, _, out_of = text.partition("/")
-            if row.points and out_of and parse_figure(out_of.strip()) == row.points:  # `8/10`
+            if row.points and out_of and parse_figure(out_of.strip()) == row.points:  # "8/10"
                 text = earned
-            value = re.sub(r"^[-–−] ?", "-", re.sub(r"^\+ ?| ?(điểm|đ)$", "", clean_name(text)))
-            if text == row.points_text and row.points is not None:
+            if text == row.points_text and row.points is not None:  # a copy of the standard
                 return row.points
+            value = _bare_number(text)
         try:
             return parse_points(value, abs(row.points or Fraction()))
         except NumberError as error:
@@ -122,6 +140,7 @@ class ColumnReader:
             return None
 
     def _cell(self, row: PrintedRow, key: str, value: object, note: str = "") -> Cell:
+        """Return the report's cell for the measure or special row *key*, with the remarks of *row* as its note."""
         table = row.table
         remarks = (row.cell(column) for column in table.remark_columns)
         note = "\n".join(filter(None, [note, *remarks]))
@@ -134,47 +153,55 @@ class ColumnReader:
     # Criteria
 
     def _rows(self, node: Node) -> list[PrintedRow]:
-        """Return the row of a criterion, then those of its levels and rules."""
+        """Return the row of a node, then those of its details that take a score; none if the table lacks it."""
         if node not in self.matching.rows:
             return []
         # Words in a row without points are a remark, or a signature under the table.
-        details = self.matching.details.get(node, ())
-        scored = (
+        details = [
             row
-            for row in details
-            if row.points is not None or _sign(row) or match_points(self._text(row))
-        )
-        return [self.matching.rows[node], *scored]
+            for row in self.matching.details.get(node, ())
+            if row.points is not None
+            or _printed_sign(row) != _LEVEL
+            or match_points(self._text(row))
+        ]
+        return [self.matching.rows[node], *details]
+
+    def _is_filled(self, node: Node) -> bool:
+        return any(map(self._text, self._rows(node)))
 
     def _is_stated_whole(self, node: Node) -> bool:
-        """Say whether a content has points while none of its rows has."""
-        if node.parents or not any(map(self._text, self._rows(node))):
+        """Say whether *node* is a content that has a score, while nothing inside it has."""
+        is_content = not node.parents
+        if not (is_content and self._is_filled(node)):
             return False
         inside = (inner for inner in self.matching.rows if node in inner.parents)
-        return not any(self._text(row) for inner in inside for row in self._rows(inner))
+        return not any(map(self._is_filled, inside))
 
-    def _stated_content(self, node: Node) -> Iterator[Cell]:
+    def _read_content(self, node: Node) -> Iterator[Cell]:
+        """Yield the score of a whole content as its stated points, and note them in `points`."""
         row = self.matching.rows[node]
         score = self._score(row)
         if score is not None:
-            self.points[node] = -abs(score) if _only_takes(node) else score
+            self.points[node] = -abs(score) if _has_only_penalties(node) else score
             yield self._cell(row, f"{STATED}:{node.part.id}", self.points[node])
 
-    def _criterion(self, node: Node, criterion: Criterion) -> Iterator[Cell]:
+    def _read_criterion(self, node: Node, criterion: Criterion) -> Iterator[Cell]:
+        """Yield the one cell of a criterion, unless it has an error: an exemption, stated points or a graded figure."""
+        # A criterion that the table lacks borrows a row, since each cell needs a place.
         rows = self._rows(node) or [next(iter(self.matching.rows.values()))]
-        if fold_for_search(self._text(rows[0])) in _EXEMPT:
-            yield self._cell(
-                rows[0], f"{NOT_APPLICABLE}:{criterion.id}", "yes", self._text(rows[0])
-            )
+        own_text = self._text(rows[0])
+        if fold_for_search(own_text) in _EXEMPT:
+            yield self._cell(rows[0], f"{NOT_APPLICABLE}:{criterion.id}", "yes", own_text)
             return
-        points = self._points(node, criterion)
+        points = self._criterion_points(node, criterion)
         if points is None:
             return
-        row = next(filter(self._text, rows), rows[0])
-        line = entered_line(criterion)
-        entered = -points if _only_takes(node) else points
-        if line is not None and not 0 <= entered <= line.points:
-            values = {"value": entered, "points": line.points}
+        row = next(filter(self._text, rows), rows[0])  # the first that is filled
+        line = graded_line(criterion)
+        # The figure of a graded penalty is the points that it takes, as a positive number.
+        figure = -points if _has_only_penalties(node) else points
+        if line is not None and not 0 <= figure <= line.points:
+            values = {"value": figure, "points": line.points}
             self._report(OUT_OF_RANGE, row, unit=self.unit_title, node=criterion.id, **values)
             return
         self.points[node] = points
@@ -182,75 +209,101 @@ class ColumnReader:
         if line is None or (line.settings.get("step") == FINEST_STEP and points % FINEST_STEP):
             yield self._cell(row, f"{STATED}:{criterion.id}", points)
         else:
-            yield self._cell(row, line.measures[0], entered)
+            yield self._cell(row, line.measures[0], figure)
 
-    def _points(self, node: Node, criterion: Criterion) -> Fraction | None:
-        """Return what a criterion's own row says, or else the rows under it; None after an error."""
+    def _criterion_points(self, node: Node, criterion: Criterion) -> Fraction | None:
+        """Return the score on a criterion's own row, or else what its details come to; None after an error."""
         rows = self._rows(node)
         filled = [row for row in rows if self._text(row)]
-        scores = self._ticked_level(rows[1:])
-        written = [row for row in filled if row not in scores]
-        scores |= {row: score for row in written if (score := self._score(row)) is not None}
-        if len(scores) < len(filled):
+        ticked = self._ticked_level(rows[1:])
+        written = [row for row in filled if row not in ticked]
+        scores = ticked | {row: score for row in written if (score := self._score(row)) is not None}
+        if len(scores) < len(filled):  # a cell holds no number, which `_score` has reported
             return None
         if not scores:  # an empty bonus or penalty is none
             return Fraction()
-        if _only_takes(node):
+        if _has_only_penalties(node):
             scores = {row: -abs(score) for row, score in scores.items()}
-        head = rows[0]
-        own = scores.pop(head, None)
-        signs = {
-            row: -1 if score < 0 else _sign(row) or self._sign_of_line(row, criterion)
-            for row, score in scores.items()
-        }
-        if not any(scores.values()) and len(written) == len(filled):
-            is_kept = own is None and all(signs.values())
-            return criterion.points if is_kept else own or Fraction()
-        levels = [score for row, score in scores.items() if not signs[row]]
-        changes = [abs(score) * signs[row] for row, score in scores.items() if signs[row]]
-        unclear = [row for row in scores if not signs[row] and row.points is None]
+        own_score = scores.pop(rows[0], None)  # the rest are the details
+        if ticked or any(scores.values()):
+            return self._points_of_details(node, criterion, scores, own_score)
+        if own_score is not None:
+            return own_score
+        # Only zeros were written. Beside penalties and bonuses they leave the standard; beside a level they are 0.
+        has_level = any(
+            self._sign(row, score, criterion) == _LEVEL for row, score in scores.items()
+        )
+        return Fraction() if has_level else criterion.points
+
+    def _points_of_details(
+        self,
+        node: Node,
+        criterion: Criterion,
+        scores: Mapping[PrintedRow, Fraction],
+        own_score: Fraction | None,
+    ) -> Fraction | None:
+        """Return the sum of the levels, or else the standard, with the bonuses and penalties; None after an error.
+
+        *scores* are those of the details. The *own_score* on the criterion's row, if any, must agree with them.
+        """
+        signs = {row: self._sign(row, score, criterion) for row, score in scores.items()}
+        levels = [score for row, score in scores.items() if signs[row] == _LEVEL]
+        changes = [abs(score) * signs[row] for row, score in scores.items() if signs[row] != _LEVEL]
+        # A 2 on a row that prints no points may be earned or lost, if the criterion has penalties.
+        unclear = [row for row in scores if signs[row] == _LEVEL and row.points is None]
         if unclear and any(line.effect is Effect.PENALTY for line in criterion.lines):
             self._report(UNCLEAR_SIGN, unclear[0], node=criterion.id)
             return None
-        awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
-        is_choice = bool(awards) and all(
-            line.rule.id in ("core.levels", "core.banded") for line in awards
-        )
-        if is_choice and sum(map(bool, levels)) > len(awards):
-            self._report(SEVERAL_LEVELS, filled[-1], node=criterion.id)
+        if _has_too_many_levels(levels, criterion):
+            last_filled = [*filter(self._text, self._rows(node))][-1]
+            self._report(SEVERAL_LEVELS, last_filled, node=criterion.id)
             return None
         base = sum(levels, Fraction()) if levels else criterion.points
-        derived = _capped(base, changes, criterion)
+        points = _capped(base, changes, criterion)
         # The row of the criterion has its points either before the bonuses and penalties, or after.
-        if own in (None, base, derived, base + sum(changes)):
-            return derived
-        self._report(ROWS_CONTRADICT, head, node=criterion.id, value=own or Fraction(), sum=derived)
+        if own_score is None or own_score in (base, points, base + sum(changes)):
+            return points
+        own_row = self.matching.rows[node]
+        self._report(ROWS_CONTRADICT, own_row, node=criterion.id, value=own_score, sum=points)
         return None
 
     def _ticked_level(self, details: Sequence[PrintedRow]) -> dict[PrintedRow, Fraction]:
-        """Return the one level that has a tick, with its points. Several crosses may mean `leave empty`."""
+        """Return the one level among several that has a tick such as "x", with the points that it prints.
+
+        Where several levels are marked, none is returned: crosses may also mean "leave empty".
+        """
         levels = {row: row.points for row in details if row.points is not None and row.points >= 0}
-        marked = [*filter(self._text, levels)]
-        if len(levels) > len(marked) == 1 and self._text(marked[0]) in _TICKS:
+        marked = [row for row in levels if self._text(row)]
+        if len(levels) > 1 and len(marked) == 1 and self._text(marked[0]) in _TICKS:
             return {marked[0]: levels[marked[0]]}
         return {}
 
+    def _sign(self, detail: PrintedRow, score: Fraction, criterion: Criterion) -> int:
+        """Return whether a detail is a penalty, a bonus or a level: by its score, its words, or else the covenant."""
+        if score < 0:
+            return _PENALTY
+        sign = _printed_sign(detail)
+        return self._sign_of_line(detail, criterion) if sign == _LEVEL else sign
+
     def _sign_of_line(self, row: PrintedRow, criterion: Criterion) -> int:
-        """Return -1 or 1 where a penalty or bonus of the covenant has the title of *row*, else 0."""
-        signs = {Effect.PENALTY: -1, Effect.BONUS: 1}
-        if row.points == criterion.points:  # the best level may name what is taken from it
-            return 0
+        """Return the sign of the criterion's line whose measure's title ends with that of *row*; else `_LEVEL`."""
+        signs = {Effect.PENALTY: _PENALTY, Effect.BONUS: _BONUS}
+        # A row that prints the full standard is the best level, even if it names what is taken from it.
+        if row.points == criterion.points:
+            return _LEVEL
         for line in criterion.lines:
             measures = filter(None, map(self.covenant.measures.get, line.measures))
             if row.title and any(
                 title_key(measure.title.vi).endswith(title_key(row.title)) for measure in measures
             ):
-                return signs.get(line.effect, 0)
-        return 0
+                return signs.get(line.effect, _LEVEL)
+        return _LEVEL
 
     def _report_missing(self, nodes: Sequence[Node]) -> None:
+        """Warn once of all criteria without a score, at the first of them that the table has."""
         rows = self.matching.rows
-        row = next((rows[node] for node in nodes if node in rows), next(iter(rows.values())))
+        any_row = next(iter(rows.values()))
+        row = next((rows[node] for node in nodes if node in rows), any_row)
         names = [node.part.id for node in nodes]
         if len(names) > MAX_NAMED:
             names[MAX_NAMED:] = ["…"]
@@ -263,52 +316,42 @@ class ColumnReader:
     # Sums
 
     def _add_up(self, nodes: Sequence[Node]) -> None:
-        """Work out each heading and content from its criteria, and compare it with what is printed."""
-        leaves: dict[Node, list[Node]] = {}
+        """Note in `points` what each heading and content comes to, and compare that with the sum on its row."""
+        criteria_under: dict[Node, list[Node]] = {}
         for node in nodes:
             if node.is_criterion:
                 for parent in node.parents:
-                    leaves.setdefault(parent, []).append(node)
-        for node, criteria in leaves.items():
-            content = node.part if isinstance(node.part, Content) else None
-            if not all(leaf in self.points for leaf in criteria):
-                continue
+                    criteria_under.setdefault(parent, []).append(node)
+        for parent, criteria in criteria_under.items():
+            content = parent.part if isinstance(parent.part, Content) else None
+            if not all(node in self.points for node in criteria):
+                continue  # one is empty, exempt or wrong
             if content is not None and content.combine is not Combine.SUM:
                 continue
-            base = sum((self.points[leaf] for leaf in criteria if leaf.part.points), Fraction())
-            changes = [self.points[leaf] for leaf in criteria if not leaf.part.points]
-            plain = base + sum(changes)
-            self.points[node] = plain if content is None else _capped(base, changes, content)
-            if node in self.matching.rows:
-                self._compare(self.matching.rows[node], [self.points[node], plain])
+            # A criterion without standard points is a bonus or a penalty, which a content may limit.
+            base = sum((self.points[node] for node in criteria if node.part.points), Fraction())
+            changes = [self.points[node] for node in criteria if not node.part.points]
+            uncapped = base + sum(changes)
+            self.points[parent] = uncapped if content is None else _capped(base, changes, content)
+            if parent in self.matching.rows:
+                self._compare(self.matching.rows[parent], [self.points[parent], uncapped])
 
     def _check_totals(self, nodes: Sequence[Node]) -> None:
+        """Compare each row such as "Tổng cộng" (total) with each sum that it could mean, if all of them are known."""
         if self.covenant.combine is not Combine.SUM:
             return
         contents = [node for node in nodes if not node.parents]
-        for row, last in self.matching.totals:
-            around = (last, *last.parents) if last else ()
-            above = contents[: contents.index(around[-1]) + 1] if around else contents
-            # A total may be of the sections so far, of all, or of the one that it closes.
-            readings = [above, contents]
-            if "+" in row.title or "chuan" in fold_for_search(
-                row.title
-            ):  # it may leave out the bonuses
-                readings.append([node for node in above if node.part.points])
-            readings += [[node] for node in reversed(around) if not node.is_criterion]
-            fitting = [
-                group for group in readings if sum(node.part.points for node in group) == row.points
-            ]
-            readings = fitting or readings
-            if all(node in self.points for group in readings for node in group):
-                sums = [
-                    sum((self.points[node] for node in group), Fraction()) for group in readings
-                ]
+        for row, node_above in self.matching.totals:
+            groups = _groups_for_total(row, node_above, contents)
+            if all(node in self.points for group in groups for node in group):
+                sums = [sum((self.points[node] for node in group), Fraction()) for group in groups]
                 self._compare(row, sums)
 
     def _compare(self, row: PrintedRow, sums: Sequence[Fraction]) -> None:
+        """Warn if the number on *row* is none of the acceptable *sums*, whatever its sign; the first is suggested."""
         # A sum counts for nothing, so words or a formula without a value in its place stop nothing.
-        printed = self._score(row) if self._text(row).lstrip("+-–− ")[:1].isdigit() else None
+        starts_with_digit = self._text(row).lstrip("+-–− ")[:1].isdigit()
+        printed = self._score(row) if starts_with_digit else None
         if printed is None:
             return
         if all(abs(abs(printed) - abs(total)) > HALF_A_HUNDREDTH for total in sums):
@@ -318,27 +361,71 @@ class ColumnReader:
             )
 
 
-def _only_takes(node: Node) -> bool:
-    """Say whether a node has nothing but penalties, which units write with or without a minus."""
+def _groups_for_total(
+    row: PrintedRow, node_above: Node | None, contents: list[Node]
+) -> list[list[Node]]:
+    """Return the groups of nodes that the total on *row* could add up, the likeliest first.
+
+    It may be of the contents so far, of all contents, or of a content or heading that it closes.
+    If the standard points of some groups are those that the row prints, only they are returned.
+    """
+    enclosing = (node_above, *node_above.parents) if node_above else ()
+    contents_so_far = contents[: contents.index(enclosing[-1]) + 1] if enclosing else contents
+    groups = [contents_so_far, contents]
+    # "Tổng (I+II)" or "Tổng điểm chuẩn" (total of standard points) may leave out the bonuses.
+    if "+" in row.title or "chuan" in fold_for_search(row.title):
+        groups.append([node for node in contents_so_far if node.part.points])
+    groups += [[node] for node in reversed(enclosing) if not node.is_criterion]
+    fitting = [group for group in groups if sum(node.part.points for node in group) == row.points]
+    return fitting or groups
+
+
+def _bare_number(text: str) -> str:
+    """Return a score without a plus or the word for points, and with a plain minus.
+
+    >>> _bare_number("+ 2 điểm"), _bare_number("– 0,5đ")
+    ('2', '-0,5')
+    """
+    number = re.sub(r"^\+ ?| ?(điểm|đ)$", "", clean_name(text))
+    return re.sub(r"^[-–−] ?", "-", number)
+
+
+def _has_too_many_levels(level_scores: Sequence[Fraction], criterion: Criterion) -> bool:
+    """Say whether more levels have points than can apply, where each scoring line gives just one level or band."""
+    awards = [line for line in criterion.lines if line.effect is Effect.AWARD]
+    is_choice = bool(awards) and all(
+        line.rule.id in ("core.levels", "core.banded") for line in awards
+    )
+    return is_choice and sum(score != 0 for score in level_scores) > len(awards)
+
+
+def _has_only_penalties(node: Node) -> bool:
+    """Say whether a node has nothing but penalties and vetoes. Units write its points with or without a minus."""
     part = node.part
     criteria = part.criteria if isinstance(part, Content) else [part]
     lines = (line for inner in criteria if isinstance(inner, Criterion) for line in inner.lines)
     return {line.effect for line in lines} - {Effect.VETO} == {Effect.PENALTY}
 
 
-def _sign(row: PrintedRow) -> int:
-    """Return -1 for a row that prints a penalty, 1 for a bonus, and 0 for a level or part."""
-    if row.points is not None:
-        return -1 if row.points < 0 else 0
-    bonus = row.cell(row.table.columns.bonus)
-    is_loss = re.search(r"\btrừ:? \(?\d", row.text, re.IGNORECASE) or bonus.startswith("-")
-    return -1 if is_loss or row.cell(row.table.columns.penalty) else int(bool(bonus))
+def _printed_sign(row: PrintedRow) -> int:
+    """Return whether the table prints a detail as a penalty, a bonus, or a level or part of its criterion."""
+    if row.points is not None:  # "-2" or "5" in the column of standard points
+        return _PENALTY if row.points < 0 else _LEVEL
+    columns = row.table.columns
+    bonus = row.cell(columns.bonus)
+    says_subtract = re.search(r"\btrừ:? \(?\d", row.text, re.IGNORECASE)  # "Nộp chậm trừ 2 điểm"
+    if says_subtract or bonus.startswith("-") or row.cell(columns.penalty):
+        return _PENALTY
+    return _BONUS if bonus else _LEVEL
 
 
 def _capped(base: Fraction, changes: Sequence[Fraction], node: Content | Criterion) -> Fraction:
-    """Return *base* with its bonuses and penalties, under the limits of *node*."""
+    """Return *base* plus the *changes*, which are bonuses and negative penalties, within the limits of *node*."""
     bonus = sum((change for change in changes if change > 0), Fraction())
-    penalty = bonus - sum(changes)
-    parts = Parts(amount(base), amount(bonus), amount(penalty))
-    steps = [parts, *(limited for _, limited in apply_caps_stepwise(parts, node.limits))]
-    return evaluate([steps[-1].points], {})[0]
+    penalty = sum((-change for change in changes if change < 0), Fraction())
+    # The engine's caps work on formulas, so the numbers become constants, and the result is evaluated.
+    uncapped = Parts(amount(base), amount(bonus), amount(penalty))
+    capped = uncapped
+    for _, after_cap in apply_caps_stepwise(uncapped, node.limits):
+        capped = after_cap
+    return evaluate([capped.points], {})[0]

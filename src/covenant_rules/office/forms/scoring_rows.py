@@ -1,9 +1,14 @@
-"""Match the rows of a filled scoring table to the contents, headings and criteria of a covenant."""
+"""Match the rows of a filled scoring table to the contents, headings and criteria of a covenant.
+
+Each of those is a *node*. Rows and nodes are compared by their *keys*, which are their titles in one normal spelling.
+A row's `label` is its printed number, such as "1.2" or "a)", with its `parts` and its `style` of numbering.
+A *detail* is a row under a criterion, for one of its levels, bonuses or penalties.
+"""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Sequence
+from collections.abc import Container, Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cache
 
@@ -47,13 +52,13 @@ class Matching:
         rows: the row of each node that the table has.
         details: the levels, bonuses and penalties under the row of a criterion.
         totals: each row that prints a sum, with the last node above it.
-        strangers: rows that the covenant does not have.
+        unknown: rows that the covenant does not have.
     """
 
     rows: dict[Node, PrintedRow]
     details: dict[Node, list[PrintedRow]]
     totals: list[tuple[PrintedRow, Node | None]]
-    strangers: list[PrintedRow]
+    unknown: list[PrintedRow]
 
 
 def title_key(title: str) -> str:
@@ -77,31 +82,37 @@ def nodes_of(covenant: Covenant) -> tuple[Node, ...]:
 
 
 def match_rows(rows: Sequence[PrintedRow], covenant: Covenant) -> Matching:
-    """Match by title and order; a reworded row by its number and points."""
-    node_of = _pair([row for row in rows if row.text and not row.is_total], nodes_of(covenant))
-    matching = Matching({node: row for row, node in node_of.items()}, {}, [], [])
-    last = None
+    """Sort the *rows* of a table into those of nodes, totals, details of the criterion above, and unknown rows."""
+    titled_rows = [row for row in rows if row.text and not row.is_total]
+    node_of = _pair_rows_with_nodes(titled_rows, nodes_of(covenant))
+    node_rows = {node: row for row, node in node_of.items()}
+    matching = Matching(rows=node_rows, details={}, totals=[], unknown=[])
+    node_above = None
     for row in rows:
         if row in node_of:
-            last = node_of[row]
+            node_above = node_of[row]
         elif row.is_total:
-            matching.totals.append((row, last))
-        elif last is not None and _is_detail(row, last, matching):
-            matching.details.setdefault(last, []).append(row)
+            matching.totals.append((row, node_above))
+        elif node_above is not None and _is_detail(row, node_above, matching):
+            matching.details.setdefault(node_above, []).append(row)
         else:
-            matching.strangers.append(row)
+            matching.unknown.append(row)
     return matching
 
 
 def row_key(row: PrintedRow, known: Container[str]) -> str:
-    """Return the key of a row; of a title that a line break cuts, a covenant may have all or the start."""
+    """Return the key under which a row is among the *known* keys, or else that of its first line.
+
+    Where a line break cuts a title, a covenant may have all of it or only the first line.
+    A ready criterion may also have got another title since the table was printed.
+    """
     whole = title_key(with_whole_title(row.text))
-    start = title_key(row.title)
-    present = _present_keys()
-    for key in (whole, start, present.get(whole), present.get(start)):
+    first_line = title_key(row.title)
+    renamed = _present_keys()
+    for key in (whole, first_line, renamed.get(whole), renamed.get(first_line)):
         if key is not None and key in known:
             return key
-    return start
+    return first_line
 
 
 @cache
@@ -109,19 +120,17 @@ def _present_keys() -> dict[str, str]:
     return {title_key(former): title_key(present) for former, present in PRESENT_TITLES.items()}
 
 
-def _pair(rows: Sequence[PrintedRow], nodes: Sequence[Node]) -> dict[PrintedRow, Node]:
-    node_counts = Counter(node.key for node in nodes)
-    keys = {row: row_key(row, node_counts) for row in rows}
+def _pair_rows_with_nodes(
+    rows: Sequence[PrintedRow], nodes: Sequence[Node]
+) -> dict[PrintedRow, Node]:
+    """Return the node of each row that has one.
+
+    A title that occurs once on both sides pairs wherever it stands. The others are paired by their order, as in a diff.
+    """
+    known_keys = {node.key for node in nodes}
+    keys = {row: row_key(row, known_keys) for row in rows}
     row_counts = Counter(keys.values())
-    # A content that was made around a single row has the title of that row, and no row of its own.
-    twins = {
-        node.parents[0]
-        for node in nodes
-        if node.parents
-        and node.key == node.parents[0].key
-        and row_counts[node.key] < node_counts[node.key]
-    }
-    nodes = [node for node in nodes if node not in twins]
+    nodes = _without_unprinted_parents(nodes, row_counts)
     node_counts = Counter(node.key for node in nodes)
     unique = {
         node.key: node for node in nodes if node_counts[node.key] == row_counts[node.key] == 1
@@ -133,27 +142,60 @@ def _pair(rows: Sequence[PrintedRow], nodes: Sequence[Node]) -> dict[PrintedRow,
         free_nodes = [node for node in nodes[node_start:node_end] if node.key not in unique]
         if change == "equal":
             pairs.update(zip(free_rows, free_nodes, strict=True))
-            continue
-        numbers = {node: Label(node.part.id).parts for node in free_nodes}
-        for row in free_rows:
-            number = Label(row.label.id).parts
-            for node, parts in numbers.items():
-                has_number = bool(number) and parts[-len(number) :] == number
-                if node.key == keys[row] or (has_number and row.points == node.part.points):
-                    pairs[row] = node
-                    del numbers[node]
-                    break
+        else:
+            pairs.update(_pair_changed_rows(free_rows, free_nodes, keys))
+    return pairs
+
+
+def _without_unprinted_parents(nodes: Sequence[Node], row_counts: Counter[str]) -> list[Node]:
+    """Return *nodes* without each parent that has its child's title, if the table lacks a row for both.
+
+    A content that was made around a single row has the title of that row, and no row of its own.
+    """
+    node_counts = Counter(node.key for node in nodes)
+    unprinted = {
+        node.parents[0]
+        for node in nodes
+        if node.parents
+        and node.key == node.parents[0].key
+        and row_counts[node.key] < node_counts[node.key]
+    }
+    return [node for node in nodes if node not in unprinted]
+
+
+def _pair_changed_rows(
+    rows: Sequence[PrintedRow], nodes: Sequence[Node], keys: Mapping[PrintedRow, str]
+) -> dict[PrintedRow, Node]:
+    """Give each row the first free node that has its title, or else its number and its standard points.
+
+    The number need only end the node's id: a table may print "2" for the criterion `1.2`.
+    """
+    pairs = {}
+    free_nodes = {node: Label(node.part.id).parts for node in nodes}
+    for row in rows:
+        row_number = Label(row.label.id).parts
+        for node, node_number in free_nodes.items():
+            has_number = bool(row_number) and node_number[-len(row_number) :] == row_number
+            if node.key == keys[row] or (has_number and row.points == node.part.points):
+                pairs[row] = node
+                del free_nodes[node]
+                break
     return pairs
 
 
 def _is_detail(row: PrintedRow, node: Node, matching: Matching) -> bool:
-    """Say whether *row* stands under a criterion, and not beside it or beside one of its headings."""
-    if not node.is_criterion or (matching.totals and matching.totals[-1][1] is node):
+    """Say whether *row* is a detail of the *node* above it, and no criterion or heading that the covenant lacks."""
+    if not node.is_criterion:
         return False
-    own = matching.rows[node].label
-    if row.label.parts:
-        labels = [
-            matching.rows[above].label for above in node.parents[:1] if above in matching.rows
-        ]
-        return row.label.style != own.style and not any(map(row.label.follows, labels))
-    return True
+    if matching.totals:
+        _, node_above_total = matching.totals[-1]
+        if node_above_total is node:  # a total has closed it
+            return False
+    if not row.label.parts:  # it has no number
+        return True
+    # After the criterion "1.2", "a)" is a detail, but "1.3" is its neighbour.
+    if row.label.style == matching.rows[node].label.style:
+        return False
+    # Under the heading "I", "II" begins the next one.
+    parent_row = matching.rows.get(node.parents[0])
+    return parent_row is None or not row.label.follows(parent_row.label)

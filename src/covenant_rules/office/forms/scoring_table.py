@@ -1,10 +1,17 @@
-"""The scoring table itself as a report: units hand it in with their self-scores, appraisers add theirs."""
+"""Read the scoring table itself as a report: units hand it in with their self-scores, and appraisers add theirs.
+
+A `Grid` is a worksheet, or a table of a Word file. A *copy* is the tables that together print the covenant once; a file
+may hold a copy for each unit. A `Matching` says which row of a copy is which *node*: a content, heading or criterion.
+The rows under a criterion are its `details`. A *scorer* is the unit, stage and period of a column of scores.
+`table.columns` has the columns of the covenant itself, such as `text` for the titles and `points` for the standard,
+and `table.hint` says what a column's header suggests.
+"""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterator, Mapping, Sequence
 from itertools import islice
 
 from attrs import evolve
@@ -17,7 +24,7 @@ from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import PERSON, column_role
 from covenant_rules.files.tabular.vocabulary import Vocabulary
 from covenant_rules.office.forms.scoring_columns import Scorer, numeric_columns, score_columns
-from covenant_rules.office.forms.scoring_points import ColumnReader, entered_line
+from covenant_rules.office.forms.scoring_points import ColumnReader, graded_line
 from covenant_rules.office.forms.scoring_rows import Matching, match_rows, nodes_of, row_key
 from covenant_rules.office.scoring_tables.header import Hint, hint_of
 from covenant_rules.office.scoring_tables.printed import match_points
@@ -36,7 +43,8 @@ COLUMN_NOT_READ = "W959"
 
 MAX_ROWS = 4_000  # twice the lines that a covenant may have
 MAX_LETTERHEAD_ROWS = 6
-_NUMBER = re.compile(r"[-+]?\d[\d.,/ ]*([eE][-+]?\d+|%)?")
+_NUMBER = re.compile(r"[-+]?\d[\d.,/ ]*([eE][-+]?\d+|%)?")  # "1.250,5", "1e3" or "95%"
+_SCORE = re.compile(r"[-–+ ]*\d[\d.,/ ]*(điểm|đ)?")  # "8/10" or "- 2 điểm"
 Copy = dict[ScoringTable, list[PrintedRow]]  # the tables that print the covenant once
 
 
@@ -49,132 +57,168 @@ def read_scoring_tables(
     copies = []
     for copy in _copies(visible, vocabulary):
         matching = match_rows([row for rows in copy.values() for row in rows], bloc.covenant)
-        if _holds_scores(next(iter(copy)), matching, vocabulary):
+        if _is_table_of_scores(_first_table(copy), matching, vocabulary):
             copies.append((copy, matching))
     if not copies:
         return None
     cells: list[Cell] = []
     for copy, matching in copies:
-        first = next(iter(copy))
+        first = _first_table(copy)
         grid = _with_letterhead(first.grid, first.preamble, grids)
         if len(copies) == 1 and not vocabulary.unit_titles:
-            grid = evolve(grid, sheet=None)  # every unit's file has the same worksheet name
+            # With nobody registered, the worksheet's name is no unit's: every unit's file has the same.
+            grid = evolve(grid, sheet=None)
         cells += _read_copy(copy, matching, grid, vocabulary, problems)
-    read = {table.grid for copy, _ in copies for table in copy}
-    for grid in grids:
-        if grid in read and (count := len(grid.hidden_rows) + len(grid.hidden_columns)):
-            problems.append(diagnostic(HIDDEN_CELLS, grid.span(1, 1), count=count))
-        elif grid not in read and grid.sheet and _has_figures(grid):
-            problems.append(diagnostic(TABLE_NOT_READ, grid.span(1, 1), sheet=grid.sheet.name))
+    read_grids = {table.grid for copy, _ in copies for table in copy}
+    problems += _grid_warnings(grids, read_grids)
     return cells
 
 
+def _first_table(copy: Copy) -> ScoringTable:
+    return next(iter(copy))
+
+
+def _grid_warnings(grids: Sequence[Grid], read_grids: Container[Grid]) -> Iterator[Diagnostic]:
+    """Yield a warning for hidden rows or columns in a grid that was read, and for numbers in one that was not."""
+    for grid in grids:
+        if grid in read_grids:
+            if count := len(grid.hidden_rows) + len(grid.hidden_columns):
+                yield diagnostic(HIDDEN_CELLS, grid.span(1, 1), count=count)
+        elif grid.sheet and _has_figures(grid):
+            yield diagnostic(TABLE_NOT_READ, grid.span(1, 1), sheet=grid.sheet.name)
+
+
 def _has_figures(grid: Grid) -> bool:
+    """Say whether a grid has something like points outside its first column, which may just number the rows."""
     rows = islice(grid.values.values(), MAX_ROWS)
     return any(match_points(str(value)) for row in rows for value in row[1:] if value is not None)
 
 
 def _copies(grids: Sequence[Grid], vocabulary: Vocabulary) -> Iterator[Copy]:
-    """Group the tables that name criteria; one that begins with the first again is another unit's."""
+    """Group the tables that name criteria into copies. A table that mostly repeats criteria begins the next copy."""
 
     def own_unit(grid: Grid, preamble: Sequence[str]) -> str:
         return read_caption(_with_letterhead(grid, preamble, grids), (), vocabulary).unit
 
-    known = Counter(node.key for node in nodes_of(vocabulary.covenant) if node.is_criterion)
+    # Titles are counted, since several criteria may have the same.
+    all_titles = Counter(node.key for node in nodes_of(vocabulary.covenant) if node.is_criterion)
     copy: Copy = {}
-    left = known
+    unseen_titles = all_titles
     for table in find_scoring_tables(grids, vocabulary=vocabulary, own_unit=own_unit):
         rows = [*printed_rows(table)]
-        named = Counter(row_key(row, known) for row in rows) & known
-        if not (named or (copy and table.is_continuation)):
+        titles = Counter(row_key(row, all_titles) for row in rows) & all_titles
+        continues_copy = bool(copy) and table.is_continuation  # as after a page break
+        if not (titles or continues_copy):
             continue
-        if 2 * (named & left).total() < named.total():
+        unseen_count = (titles & unseen_titles).total()
+        if 2 * unseen_count < titles.total():
             yield copy
             copy = {}
-            left = known
+            unseen_titles = all_titles
         copy[table] = rows
-        left = left - named
+        unseen_titles = unseen_titles - titles
     if copy:
         yield copy
 
 
-def _holds_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabulary) -> bool:
-    """Say whether the numbers of a table are points. Measures may have the titles of their criteria."""
+def _is_table_of_scores(table: ScoringTable, matching: Matching, vocabulary: Vocabulary) -> bool:
+    """Say whether a table is meant for points, and not for figures whose measures have the titles of their criteria."""
+    layout = table.columns
     criteria = [node.part for node in matching.rows if isinstance(node.part, Criterion)]
-    strangers = [row for row in matching.strangers if row.points]
-    hint = table.hint(table.columns.points)
-    has_standard = hint in (Hint.STANDARD, Hint.POINTS, Hint.WEIGHT) or not table.columns.points
-    if len(criteria) <= len(strangers) or not (has_standard or hint is Hint.SCORE):
+    unknown_rows = [row for row in matching.unknown if row.points]
+    if len(criteria) <= len(unknown_rows):  # it is mostly about something else
         return False
-    if any(
-        column_role(text) in (UNIT, PERSON)
-        for column in table.columns.groups
-        for text in table.headers[column]
-    ):
+    hint = table.hint(layout.points)
+    has_standard = hint in (Hint.STANDARD, Hint.POINTS, Hint.WEIGHT) or not layout.points
+    if not (has_standard or hint is Hint.SCORE):  # its numbers are headed "Kết quả" (result), say
         return False
-    numeric = numeric_columns(table) - {table.columns.points}
-    scored = score_columns(table, vocabulary).keys() & {*numeric, table.columns.points}
+    if _names_units_in_rows(table):
+        return False
+    numeric = numeric_columns(table) - {layout.points}
+    scored = score_columns(table, vocabulary).keys() & {*numeric, layout.points}
     if not scored:
-        return has_standard and numeric <= {
-            *table.columns.numbers,
-            table.columns.detail,
-            table.columns.bonus,
-            table.columns.penalty,
-        }
-    headers = [
-        text for column in scored for text in table.headers[column] if text not in table.unit_names
-    ]
-    sums = [row for node, row in matching.rows.items() if not node.is_criterion]
-    sums += [row for row, _ in matching.totals]
+        # It is a scoring table that nobody filled in, if all its numbers are the covenant's own.
+        covenant_columns = {*layout.numbers, layout.detail, layout.bonus, layout.penalty}
+        return has_standard and numeric <= covenant_columns
     return (
-        all(map(entered_line, criteria))
-        or any(row.cell(column) for row in sums for column in scored)
-        or any(
-            "diem" in fold_for_search(text) or (has_standard and hint_of(text) is Hint.SCORE)
-            for text in headers
-        )
+        all(map(graded_line, criteria))  # their figures are points anyway
+        or _has_sums(matching, scored)
+        or _is_headed_as_points(table, scored, has_standard=has_standard)
+    )
+
+
+def _names_units_in_rows(table: ScoringTable) -> bool:
+    """Say whether a column left of the titles is headed "Đơn vị" (unit) or the like, as in a long table of figures."""
+    headers = (text for column in table.columns.groups for text in table.headers[column])
+    return any(column_role(text) in (UNIT, PERSON) for text in headers)
+
+
+def _has_sums(matching: Matching, columns: Collection[int]) -> bool:
+    """Say whether *columns* are filled beside a content, a heading or a total, where no figure would stand."""
+    sum_rows = [row for node, row in matching.rows.items() if not node.is_criterion]
+    sum_rows += [row for row, _ in matching.totals]
+    return any(row.cell(column) for row in sum_rows for column in columns)
+
+
+def _is_headed_as_points(
+    table: ScoringTable, columns: Collection[int], *, has_standard: bool
+) -> bool:
+    """Say whether a header of *columns* has "điểm" (points). Beside a standard, "Tự chấm" (self-scored) is enough."""
+    headers = [
+        text for column in columns for text in table.headers[column] if text not in table.unit_names
+    ]
+    return any(
+        "diem" in fold_for_search(text) or (has_standard and hint_of(text) is Hint.SCORE)
+        for text in headers
     )
 
 
 def _with_letterhead(table: Grid, preamble: Sequence[str], grids: Sequence[Grid]) -> Grid:
-    """Return the grid with all that stands above the header as its caption; a letterhead is a table."""
+    """Return *table* with all that stands above its header as its caption, where its unit and period are sought.
+
+    That is its *preamble*, whose cells are parted by tabs, and the small tables right before it: a letterhead is one.
+    Each cell becomes a line, but a label stays with its value, as in "Đơn vị: An Bình".
+    """
     lines = [line.replace(":\t", ": ").replace("\t", "\n") for line in preamble]
-    for grid in reversed(grids[: grids.index(table)]):
+    earlier_grids = grids[: grids.index(table)]
+    for grid in reversed(earlier_grids):
         if len(grid.values) > MAX_LETTERHEAD_ROWS or _has_figures(grid):
             break
         cells = (
             grid.text(row, column) for row in grid.values for column in grid.filled_columns(row)
         )
-        lines[:0] = [grid.caption, "\n".join(cells).replace(":\n", ": ")]
+        letterhead = "\n".join(cells).replace(":\n", ": ")
+        lines = [grid.caption, letterhead, *lines]
     return evolve(table, caption="\n".join(lines))
 
 
 def _read_copy(
     copy: Copy, matching: Matching, grid: Grid, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> Iterator[Cell]:
+    """Yield the cells of each filled column. The caption of *grid* gives the unit and period that a header lacks."""
     covenant = vocabulary.covenant
-    location = next(iter(copy)).grid.span(1, 1)
+    registered = vocabulary.unit_titles
+    location = _first_table(copy).grid.span(1, 1)
     caption = read_caption(grid, (), vocabulary)
     filled = _filled_columns(copy, matching, vocabulary, problems)
     if not filled:
         problems.append(diagnostic(NOT_FILLED, location))
         return
-    problems += _differences(matching)
+    problems += _changed_row_warnings(matching)
     for (scorer, _), columns in filled.items():
         name = scorer.unit or caption.unit
         unit = vocabulary.unit(name) or name
         period = scorer.period or caption.period
-        if not unit or (
-            vocabulary.unit_titles and not scorer.unit and unit not in vocabulary.unit_titles
-        ):
-            examples = Text.joined(", ", islice(vocabulary.unit_titles.values(), 10))
+        caption_names_no_unit = bool(registered) and not scorer.unit and unit not in registered
+        if not unit or caption_names_no_unit:
+            examples = Text.joined(", ", islice(registered.values(), 10))
             problems.append(diagnostic(NO_UNIT, location, units=examples))
             return
         if covenant.periods and not period:
             periods = Text.joined(", ", (period.title for period in covenant.periods))
             problems.append(diagnostic(NO_PERIOD, location, periods=periods))
             return
-        title = vocabulary.unit_titles.get(unit, Text.same(unit))
+        title = registered.get(unit, Text.same(unit))
         resolved = Scorer(unit, scorer.stage, period)
         yield from ColumnReader(covenant, matching, columns, resolved, title, problems).read()
 
@@ -182,21 +226,24 @@ def _read_copy(
 def _filled_columns(
     copy: Copy, matching: Matching, vocabulary: Vocabulary, problems: list[Diagnostic]
 ) -> dict[tuple[Scorer, int], dict[ScoringTable, int]]:
-    """Return the column of each scorer in each table. Two with one header stay two, and are refused later."""
-    scored = {row for node, row in matching.rows.items() if node.is_criterion}
-    scored.update(*matching.details.values())
-    sections = {*matching.rows.values()} - scored
+    """Return, for each scorer who has written a score, the column in each table; warn of numbers in other columns.
+
+    A scorer comes with its occurrence, from 1: two columns with one header stay two, and are refused later.
+    """
+    criterion_rows = {row for node, row in matching.rows.items() if node.is_criterion}
+    criterion_rows.update(*matching.details.values())
+    section_rows = {*matching.rows.values()} - criterion_rows
     filled: dict[tuple[Scorer, int], dict[ScoringTable, int]] = {}
     for table, rows in copy.items():
         scorers = score_columns(table, vocabulary)
-        repeats: Counter[Scorer] = Counter()
+        occurrences: Counter[Scorer] = Counter()
         for column, scorer in scorers.items():
-            repeats[scorer] += 1
-            texts = [row.cell(column) for row in rows if row in scored]
-            # Above an empty column, the sums of Excel show zero.
-            texts += [row.cell(column).strip("0.,") for row in rows if row in sections]
-            if any(re.fullmatch(r"[-–+ ]*\d[\d.,/ ]*(điểm|đ)?", text) for text in texts):
-                filled.setdefault((scorer, repeats[scorer]), {})[table] = column
+            occurrences[scorer] += 1
+            texts = [row.cell(column) for row in rows if row in criterion_rows]
+            # Above an empty column, the sums of Excel show "0" or "0,00", which is no score.
+            texts += [row.cell(column).strip("0.,") for row in rows if row in section_rows]
+            if any(map(_SCORE.fullmatch, texts)):
+                filled.setdefault((scorer, occurrences[scorer]), {})[table] = column
         for column in _unread_numbers(table, scorers):
             location = table.grid.span(rows[0].number, column)
             header = " ".join(table.headers.get(column, ()))
@@ -209,7 +256,7 @@ def _unread_numbers(table: ScoringTable, scorers: Mapping[int, Scorer]) -> list[
     layout = table.columns
     numeric = numeric_columns(table) - {layout.detail}
     if any(scorer.unit for scorer in scorers.values()):
-        # Any of them may be a unit's, even if its numbers are written in a way that points are not.
+        # Units head the columns, so any of them may be a unit's, even if its numbers do not look like points.
         for cells in table.body.values():
             numeric.update(column for column, text in cells.items() if _NUMBER.fullmatch(text))
     return [
@@ -217,16 +264,18 @@ def _unread_numbers(table: ScoringTable, scorers: Mapping[int, Scorer]) -> list[
     ]
 
 
-def _differences(matching: Matching) -> Iterator[Diagnostic]:
-    """Name the rows whose title or standard points a unit changed."""
+def _changed_row_warnings(matching: Matching) -> Iterator[Diagnostic]:
+    """Yield a warning for each row whose title or standard points are not the covenant's."""
     for node, row in matching.rows.items():
         part = node.part
         columns = row.table.columns
         has_standard = row.table.hint(columns.points) is not Hint.SCORE and bool(part.points)
-        is_level = any(not detail.text for detail in matching.details.get(node, ()))
-        is_maximum = not is_level and "/" not in row.points_text
-        other_points = has_standard and is_maximum and row.points not in (None, part.points)
-        if other_points or row_key(row, {node.key}) != node.key:
+        # Above details without a text, a row prints only its first level. Nor is "5/lần" (5 each time) a maximum.
+        is_first_level = any(not detail.text for detail in matching.details.get(node, ()))
+        prints_maximum = not is_first_level and "/" not in row.points_text
+        has_other_points = has_standard and prints_maximum and row.points not in (None, part.points)
+        has_other_title = row_key(row, {node.key}) != node.key
+        if has_other_points or has_other_title:
             location = row.table.grid.span(row.number, columns.text)
             yield diagnostic(
                 ROW_DIFFERS, location, node=part.id, title=part.title, points=part.points

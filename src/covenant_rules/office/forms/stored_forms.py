@@ -1,4 +1,8 @@
-"""What would be lost if a new form were written over a file."""
+"""Whether a form on disk has entries, which would be lost if a new form were written over it.
+
+A form has a *passport*, the hidden sheet with its stage and language. Its *pages* name their columns in a hidden
+row; the sheet of tasks has no such row. A file that is no readable form counts as one with entries, to be safe.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from covenant_rules.files.tabular.cells import UNIT
 from covenant_rules.files.tabular.formats import read_grids
 from covenant_rules.files.tabular.grid import Grid
 from covenant_rules.files.tabular.labels import LIST, PERIOD
-from covenant_rules.office.forms.filled_forms import FORM, OF, Passport, marked_columns
+from covenant_rules.office.forms.filled_forms import OWNER, PASSPORT_TITLE, Passport, named_columns
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, say
 
@@ -28,38 +32,49 @@ class StoredForm:
 
 
 def stored_form(path: Path) -> StoredForm:
-    """Look at a file without its covenant, which may have changed since."""
+    """Return the stage of the form at *path*, and whether it has entries.
+
+    The file is read without its covenant, which may have changed since.
+    """
     if not path.is_file() or not path.stat().st_size:
         return StoredForm(None, has_entries=False)
     try:
         grids = read_grids(read_data(path, path.name), path.name)
     except CovenantError:
         return StoredForm(None, has_entries=True)
-    hidden = next((grid for grid in grids if grid.text(1, 1) == FORM), None)
-    passport = None if hidden is None else Passport.of(hidden)
+    passport_sheet = next((grid for grid in grids if grid.text(1, 1) == PASSPORT_TITLE), None)
+    passport = None if passport_sheet is None else Passport.of(passport_sheet)
     if passport is None:
         return StoredForm(None, has_entries=True)
-    pages = (grid for grid in grids if grid is not hidden)
-    return StoredForm(passport.stage, any(_has_entries(page, passport.language) for page in pages))
+    sheets = (grid for grid in grids if grid is not passport_sheet)
+    has_entries = any(_has_entries(sheet, passport.language) for sheet in sheets)
+    return StoredForm(passport.stage, has_entries)
 
 
-def _has_entries(page: Grid, language: Language) -> bool:
-    if page.warnings:  # what is struck through was also typed by somebody
+def _has_entries(sheet: Grid, language: Language) -> bool:
+    """Say whether anybody filled in a cell of a page, or of the sheet of tasks."""
+    if sheet.warnings:  # what is struck through was also typed by somebody
         return True
-    marked = marked_columns(page)
-    if marked is None:
-        printed = {say(f"files.task_head_{role}", language) for role in (UNIT, LIST, PERIOD)}
-        return any(
-            page.text(TASK_HEADER_ROW, column) not in printed
-            for row in page.values
-            if row > TASK_HEADER_ROW
-            for column in page.filled_columns(row)
-        )
-    header_row, columns = marked
-    if OF not in columns:
+    header = named_columns(sheet)
+    if header is None:
+        return _lists_tasks(sheet, language)
+    header_row, columns = header
+    if OWNER not in columns:  # without it, the table's rows cannot be told from its titles
         return True
-    answers = [
+    input_columns = [
         column for name in COLUMNS[PRINTED_COLUMN_COUNT:] for column in columns.get(name, ())
     ]
-    rows = (row for row in page.values if row > header_row and page.text(row, columns[OF][0]))
-    return any(page.text(row, column) for row in rows for column in answers)
+    owner_column = columns[OWNER][0]
+    table_rows = (row for row in sheet.values if row > header_row and sheet.text(row, owner_column))
+    return any(sheet.text(row, column) for row in table_rows for column in input_columns)
+
+
+def _lists_tasks(sheet: Grid, language: Language) -> bool:
+    """Say whether the sheet of tasks holds more than the unit, list and period that its rows come with."""
+    preprinted_heads = {say(f"files.task_head_{role}", language) for role in (UNIT, LIST, PERIOD)}
+    return any(
+        sheet.text(TASK_HEADER_ROW, column) not in preprinted_heads
+        for row in sheet.values
+        if row > TASK_HEADER_ROW
+        for column in sheet.filled_columns(row)
+    )

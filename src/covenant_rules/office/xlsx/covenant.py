@@ -1,12 +1,17 @@
-"""`covenant.xlsx` as it is written: a bloc-year as offices draw it, with lists to choose from."""
+"""Write `covenant.xlsx`: the YAML files of a bloc's year become the rows of worksheets, as offices draw them.
+
+The files come as plain dicts. Each worksheet *takes* its part out of a copy of them, and what is left over goes to the
+worksheet General, so nothing is written twice or lost. A row is a dict, and comes after its *depth*, which sets its
+style: that of a content, of a criterion, or of a line and any other row. The *policy* is `awards.yaml`.
+`layout` is the workbook's reader, which defines the columns.
+"""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
-from datetime import date
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
@@ -15,36 +20,27 @@ from covenant_rules.compiled.targets import targets_of
 from covenant_rules.compiler.documents.in_memory import to_yaml_text
 from covenant_rules.compiler.documents.problems import Problems
 from covenant_rules.compiler.documents.yaml_parser import MAX_UNIT_VALUES, parse_yaml
-from covenant_rules.compiler.policy.structuring import CONDITION_KINDS
-from covenant_rules.compiler.ready_targets import describe_indicator
 from covenant_rules.files.compiled_definition import read_covenant
-from covenant_rules.files.tabular.values import may_be_thousands
 from covenant_rules.formula.units_of_measure import FINE_DECIMALS
 from covenant_rules.office.covenant_xlsx import reader as layout
 from covenant_rules.office.covenant_xlsx import slots
 from covenant_rules.office.covenant_xlsx.amount_decimals import AMOUNT_DECIMALS
 from covenant_rules.office.covenant_xlsx.cell_syntax import (
-    CORRECTS,
     cell_text,
-    choice_words,
-    correction_in_words,
     facts_in_lines,
-    flatten_award_parts,
-    ids_to_words,
     rename_values,
     words_to_ids,
 )
 from covenant_rules.office.covenant_xlsx.earlier_awards import EARLIER, earlier_in_lines
-from covenant_rules.office.covenant_xlsx.links import COLUMNS, LINKS, link_rows
-from covenant_rules.office.covenant_xlsx.membership import MEMBER_OF, move_groups_to_rows
+from covenant_rules.office.covenant_xlsx.links import COLUMNS as LINK_COLUMNS
+from covenant_rules.office.covenant_xlsx.links import LINKS, link_rows
+from covenant_rules.office.covenant_xlsx.membership import move_groups_to_rows
 from covenant_rules.office.covenant_xlsx.reader import (
     AWARDS,
-    DAYS,
     ELECTION_KEYS,
     KEY,
     KIND,
     MERGED,
-    MORE,
     RESULT,
     RESULTS,
     SORT,
@@ -52,16 +48,20 @@ from covenant_rules.office.covenant_xlsx.reader import (
     VALUE,
 )
 from covenant_rules.office.covenant_xlsx.targets import TargetColumn, take_target, target_columns
+from covenant_rules.office.xlsx.covenant_book import (
+    NOTE,
+    REMARK,
+    TARGET_KEY,
+    CovenantBook,
+    Values,
+    expand_title,
+)
 from covenant_rules.office.xlsx.review import take_review_rows, write_review
-from covenant_rules.office.xlsx.writer import DIGITS, LONGEST_TEXT, Book, fit, page
-from covenant_rules.rules.ready import all_settings, day_text, indicator_of
-from covenant_rules.rules.standing import is_expiring_or_superseded, last_day_in_force
-from covenant_rules.text.diagnostics import ReportError, SpecError, diagnostic, errors_among
-from covenant_rules.text.language import Language, Text, id_of, say, word, words
+from covenant_rules.text.diagnostics import SpecError, errors_among
+from covenant_rules.text.language import Language, Text, id_of, say
 from covenant_rules.wording.targets import describe_target
 
 if TYPE_CHECKING:
-    from covenant_rules.formula.reading import Parameter
     from covenant_rules.rules.registry import Registry
 
 SETTINGS = (
@@ -72,41 +72,10 @@ SETTINGS = (
     "awards.facts.decided", "corrects", "themed", "awards.facts.withdrawn", "awards.facts.disqualified",
 )  # fmt: skip
 """What the covenant and the awards say as a whole; each has a row, also where nothing is written yet."""
-REMARK, NOTE = (
-    "remark",
-    "note",
-)  # columns without a key: which measures a line is scored by, and what people note
-DAY = "dd/mm/yyyy"
-WIDTHS = {
-    "title.vi": 46, "title.en": 30, "rule": 30, "with.table": 22, "with.levels": 22, "with": 20, "from": 24, "id": 14,
-    MORE: 24, KIND: 18, "meaning": 56, VALUE: 46, KEY: 22, "points": 9, REMARK: 30, NOTE: 44, MERGED: 30, "because": 30,
-    SORT: 16, "when": 34, "otherwise": 16, "quota.of": 20, "quota.order": 14, "quota.ties": 18, "quota.unused": 16,
-    "quota.rounding": 18, RESULT: 30, "link.kind": 22, "link.from": 14, "link.path": 28, "link.name": 26,
-    "link.take": 16, "link.of": 28, "not_applicable": 22, "post": 18, "wording": 50, "documents": 40,
-    MEMBER_OF: 22,
-    **dict.fromkeys((*slots.RULE_COLUMNS, slots.BETTER, slots.NUMBER), 22), slots.BODY: 34, slots.INDICATOR: 90,
-}  # fmt: skip
-TARGET_KEY = "target_"  # before the number of a column of targets
-TARGET_WIDTH = 22
 MAX_HEADER_TITLE = 60
-MAX_CHOICE = 255  # Excel cuts a longer entry of a list, which would lose its id
-SPARE = 300  # rows below the last in which there is a list to choose from
-_NUMBER = re.compile(r"-?(0|[1-9][0-9]*)(\.[0-9]*[1-9])?")
-_STYLES = (
-    ("band", "band_number"), ("strong", "strong_number"), ("text", "number"), ("aside", "number"),
-)  # fmt: skip
-"""The formats of words and of numbers, by how deep a row stands."""
-_IN_WORDS = (
-    "id",
-    "edition",
-    "covenant",
-    "title.vi",
-    "title.en",
-    "wording",
-    "documents",
-    slots.CRITERION,
-    *COLUMNS,
-)
+_CONTENT_DEPTH, _CRITERION_DEPTH, _LINE_DEPTH = 0, 1, 2
+
+Measures = Sequence[tuple[str, Values]]  # each declaration after its id
 
 
 def bloc_workbook(
@@ -120,94 +89,74 @@ def bloc_workbook(
         ReportError: a text is longer than a cell can hold.
     """
     files = deepcopy({name: dict(values) for name, values in parts.items()})
-    body, signed = files["covenant.yaml"], files.get("registrations.yaml", {})
-    covenant = _compiled(body, registry)
+    body = files["covenant.yaml"]
+    registrations = files.get("registrations.yaml", {})
+    policy = files.get("awards.yaml", {})
+    units = registrations.get("units", ())
     # A draft with errors gets no Review, and its columns of targets keep the titles of their criteria.
-    review = []
-    described = {}
-    if covenant is not None:
-        review = take_review_rows(body, covenant, language)
-        described = _described_targets(covenant)
-    contents, declared = body.pop("contents"), body.pop("measures", None) or {}
-    measures = [*declared.items()]
-    measures += [one for one in (signed.get("measures") or {}).items() if one not in measures]
-    has_periods = bool(body.get("periods"))
-    book = _Book(say("worksheets.criteria", language), registry, language, has_periods=has_periods)
-    titles = {name: one.title.in_(language) for name, one in registry.measures.items()}
-    for name, one in measures:
-        _titled(one)
-        titles[name] = one["title"].get(language) or next(iter(one["title"].values()))
+    covenant = _compile(body, registry)
+    review_rows = [] if covenant is None else take_review_rows(body, covenant, language)
+    descriptions = {} if covenant is None else _target_descriptions(covenant)
+
+    contents = body.pop("contents")
+    measures = _take_measures(body, registrations)
     targets = {
         f"{TARGET_KEY}{number}": column for number, column in enumerate(target_columns(contents))
     }
-    headers = {key: _target_header(column, described, language) for key, column in targets.items()}
-    slot_rules, slot_targets = slots.take_slot_rows(
-        contents, signed.get("units", ()), dict(measures)
-    )
-    rows = _criteria_rows(contents, titles, language)
-    beside = layout.CRITERIA.index("from") + 1
-    columns = (*layout.CRITERIA[:beside], REMARK, NOTE, *layout.CRITERIA[beside:])
-    book.table("criteria", columns, rows)
-    units = [(2, _unit(one)) for one in signed.get("units", ())]
-    other_titles = [_title(row["title"], "vi") for _, row in (*units, *measures)]
-    for _, unit in units:
-        unit.update({key: take_target(unit, column) for key, column in targets.items()})
-    policy = files.get("awards.yaml", {})
-    move_groups_to_rows(policy.get("facts", {}).get("groups", {}), [unit for _, unit in units])
-    name, *others = layout.UNITS
-    book.table("units", (name, *targets, *others), units, headers)
-    decided = [
-        (2, {SORT: say(f"worksheets.sort_{section}", language), **one})
-        for section, one in _policy(policy)
-    ]
-    _call_by_titles([rule for _, rule in decided], other_titles)
-    book.table(AWARDS, layout.POLICY, decided)
-    given = _general_values(body, policy)
-    settings = [
-        {"meaning": book.meaning(key), VALUE: value, KEY: key} for key, value in given.items()
-    ]
-    book.table("settings", layout.HEAD, [(2, one) for one in settings])
-    book.table("measures", layout.MEASURES, [(2, {"id": name, **one}) for name, one in measures])
+    target_heads = {
+        key: _target_head(column, descriptions, language) for key, column in targets.items()
+    }
+    slot_rules, slot_targets = slots.take_slot_rows(contents, units, dict(measures))
+
+    has_periods = bool(body.get("periods"))
+    title = say("worksheets.criteria", language)
+    book = CovenantBook(title, registry, language, has_periods=has_periods)
+    _write_criteria(book, contents, measures)
+    unit_rows = [_unit_row(unit) for unit in units]
+    # Taken now, since writing a row empties it.
+    other_titles = [_title(row["title"], "vi") for row in unit_rows]
+    other_titles += [_title(measure["title"], "vi") for _, measure in measures]
+    for row in unit_rows:
+        row.update({key: take_target(row, column) for key, column in targets.items()})
+    move_groups_to_rows(policy.get("facts", {}).get("groups", {}), unit_rows)
+    name_column, *other_columns = layout.UNITS
+    unit_columns = (name_column, *targets, *other_columns)
+    book.write_table("units", unit_columns, _flat(unit_rows), target_heads)
+    _write_awards(book, policy, other_titles)
+    _write_general(book, body, policy)
+    measure_rows = ({"id": name, **measure} for name, measure in measures)
+    book.write_table("measures", layout.MEASURES, _flat(measure_rows))
     links = link_rows(files.get("links.yaml", {}), language)
-    book.table(LINKS, COLUMNS, [(2, {"link": row}) for row in links])
-    book.table("slot_rules", slots.RULE_COLUMNS, [(2, row) for row in slot_rules])
-    book.table("slot_targets", slots.TARGET_COLUMNS, [(2, row) for row in slot_targets])
-    book.rules()
-    if review:
-        write_review(book, review, language)
-    return book.data()
+    book.write_table(LINKS, LINK_COLUMNS, _flat({"link": link} for link in links))
+    book.write_table("slot_rules", slots.RULE_COLUMNS, _flat(slot_rules))
+    book.write_table("slot_targets", slots.TARGET_COLUMNS, _flat(slot_targets))
+    book.write_rules()
+    if review_rows:
+        write_review(book, review_rows, language)
+    return book.to_bytes()
 
 
-def _general_values(body: dict[str, Any], policy: dict[str, Any]) -> dict[str, Any]:
-    """Return the value of each row of General by its key, from what the other worksheets left of the files."""
-    _titled(body)
-    given = dict.fromkeys(SETTINGS) | dict(_leaves(body, ""))
-    facts = policy.pop("facts", None) or {}
-    given |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
-    given |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, one) for key, one in facts.items()}
-    given[EARLIER] = earlier_in_lines(facts.get("earlier"))
-    given[AMOUNT_DECIMALS] = str(FINE_DECIMALS)
-    return given
-
-
-def _criteria_rows(
-    contents: Sequence[dict[str, Any]], titles: Mapping[str, str], language: Language
-) -> list[tuple[int, dict[str, Any]]]:
-    """Return each row of Criteria with its depth; its remark has the *titles* of the measures that it reads."""
-    rows = []
-    for depth, kind, one in _rows(contents):
-        used = re.findall(r"[\w.-]+", " ".join(map(cell_text, (one.get("from") or {}).values())))
-        named = "; ".join(dict.fromkeys(titles[name] for name in used if name in titles))
-        said = {KIND: kind.in_(language), REMARK: named}
-        rows.append((depth, said | one))
-    return rows
+def _flat(rows: Iterable[Values]) -> list[tuple[int, Values]]:
+    """Return the rows of a worksheet that has no nesting, each at the depth of ordinary text."""
+    return [(_LINE_DEPTH, row) for row in rows]
 
 
 def _title(title: str | Mapping[str, str], language: Language) -> str:
+    """Return a title in *language*, or else in the first language that it has."""
     return title if isinstance(title, str) else title.get(language) or next(iter(title.values()))
 
 
-def _compiled(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
+def _take_measures(body: Values, registrations: Values) -> Measures:
+    """Take the measures out of the covenant's *body*, and return them with those of the registrations."""
+    measures = list((body.pop("measures", None) or {}).items())
+    registered = (registrations.get("measures") or {}).items()
+    measures += [entry for entry in registered if entry not in measures]
+    for _, measure in measures:
+        expand_title(measure)
+    return measures
+
+
+def _compile(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
     """Return the covenant that *body* defines, or None if it has errors."""
     try:
         document = parse_yaml(to_yaml_text(_without_notes(body)), "-", limit=MAX_UNIT_VALUES)
@@ -222,35 +171,98 @@ def _compiled(body: Mapping[str, Any], registry: Registry) -> Covenant | None:
 
 
 def _without_notes(value: Any, key: str = "") -> Any:
-    """Return a covenant's values without the remarks that `import` puts beside its rows."""
+    """Return the *value* under *key* without the `note` that `import` puts into contents, criteria and lines."""
     if isinstance(value, list):
-        is_row = key in ("contents", "criteria", "lines")
-        members = (
-            {k: v for k, v in one.items() if k != "note"} if is_row else one for one in value
-        )
-        return [_without_notes(member) for member in members]
+        if key in ("contents", "criteria", "lines"):
+            value = [{name: row[name] for name in row if name != "note"} for row in value]
+        return [_without_notes(member) for member in value]
     if isinstance(value, dict):
         return {name: _without_notes(inner, name) for name, inner in value.items()}
     return value
 
 
-def _described_targets(covenant: Covenant) -> dict[tuple[str, str], Text]:
-    """Return the description of each target, by its line or its criterion and by its setting."""
-    described = {}
+# Criteria
+
+
+def _write_criteria(book: CovenantBook, contents: Sequence[Values], measures: Measures) -> None:
+    """Write the worksheet Criteria. The remark of a row has the titles of the measures that it reads."""
+    language = book.language
+    titles = {name: measure.title.in_(language) for name, measure in book.registry.measures.items()}
+    titles |= {name: _title(measure["title"], language) for name, measure in measures}
+    rows = []
+    for depth, kind, values in _take_criteria_rows(contents):
+        # Under `from` stands an id, or a formula over several, such as a ratio.
+        sources = " ".join(map(cell_text, (values.get("from") or {}).values()))
+        names = re.findall(r"[\w.-]+", sources)
+        remark = "; ".join(dict.fromkeys(titles[name] for name in names if name in titles))
+        rows.append((depth, {KIND: kind.in_(language), REMARK: remark} | values))
+    after_from = layout.CRITERIA.index("from") + 1
+    columns = (*layout.CRITERIA[:after_from], REMARK, NOTE, *layout.CRITERIA[after_from:])
+    book.write_table("criteria", columns, rows)
+
+
+def _take_criteria_rows(contents: Sequence[Values]) -> Iterator[tuple[int, Text, Values]]:
+    """Yield each content, heading, criterion and line: its depth, the word for its kind, and its own values."""
+    for content in contents:
+        criteria = content.pop("criteria")
+        yield _CONTENT_DEPTH, layout.kind_text(_CONTENT_DEPTH, "content"), content
+        for level, criterion in _take_nested(criteria):
+            lines = criterion.pop("lines", None) or ()
+            if "use" in criterion:  # a ready criterion is chosen in the column of rules
+                criterion["rule"] = f"{layout.READY} {criterion.pop('use')}"
+            yield _CRITERION_DEPTH, layout.nested_kind_text(level), criterion
+            for line in lines:
+                yield from _take_line_rows(line)
+
+
+def _take_nested(criteria: Sequence[Values], level: int = 0) -> Iterator[tuple[int, Values]]:
+    """Yield each heading and criterion, without its children, after the number of headings above it."""
+    for criterion in criteria:
+        children = criterion.pop("criteria", None) or ()
+        yield level, criterion
+        yield from _take_nested(children, level + 1)
+
+
+def _take_line_rows(line: Values) -> Iterator[tuple[int, Text, Values]]:
+    """Yield the row of a line, or that of a group of lines and then those of its members."""
+    kind = next(key for key in layout.LINES if key in line)
+    label = layout.kind_text(_LINE_DEPTH, kind)
+    if kind not in layout.GROUPS:  # such as `bonus: core.declining`
+        yield _LINE_DEPTH, label, {"rule": line.pop(kind), **line}
+        return
+    members = line.pop(kind)  # such as `best_of: [...]`
+    if any("sum" in member for member in members):
+        # A group within a group has no kind of row, so all of it stays in the outer one's.
+        yield _LINE_DEPTH, label, {**line, kind: members}
+        return
+    yield _LINE_DEPTH, label, line
+    for member in members:
+        effect = next(key for key in layout.LINES if key in member)
+        label = layout.kind_text(layout.IN_GROUP, effect)
+        yield layout.IN_GROUP, label, {"rule": member.pop(effect), **member}
+
+
+# Units
+
+
+def _target_descriptions(covenant: Covenant) -> dict[tuple[str, str], Text]:
+    """Return the description of each target that units register, by its line or its criterion and by its setting."""
+    descriptions = {}
     for criterion in covenant.criteria:
         for line in criterion.lines:
             for target in targets_of(line):
-                if target.setting not in line.settings:
-                    text = describe_target(target, covenant).text
-                    described[line.id, target.setting] = text
-                    described.setdefault((criterion.id, target.setting), text)
-    return described
+                if target.setting not in line.settings:  # the covenant leaves it open
+                    description = describe_target(target, covenant).text
+                    descriptions[line.id, target.setting] = description
+                    descriptions.setdefault((criterion.id, target.setting), description)
+    return descriptions
 
 
-def _target_header(
-    column: TargetColumn, described: Mapping[tuple[str, str], Text], language: Language
+def _target_head(
+    column: TargetColumn, descriptions: Mapping[tuple[str, str], Text], language: Language
 ) -> str:
-    description = described.get((column.lines[0], column.setting))
+    """Return the head of a column of targets: the words by which it is read, then what the target is about."""
+    description = descriptions.get((column.lines[0], column.setting))
     if description is None:
         title = shorten(_title(column.title, language), MAX_HEADER_TITLE, placeholder="…")
     else:
@@ -258,11 +270,74 @@ def _target_header(
     return f"{column.header.in_(language)}: {title}"
 
 
-def _call_by_titles(rules: Sequence[dict[str, Any]], other_titles: Sequence[str]) -> None:
-    """Put back into conditions the titles that ids were made from, where they read the same."""
+def _unit_row(unit: Values) -> Values:
+    """Return the row of a registration.
+
+    The units that were merged into it are listed by their former names, if each name gives the id: "Xã Đông" gives
+    `xa-dong`. The names then need no key of their own.
+    """
+    former_names = unit.get("former_names") or {}
+    names_give_ids = all(
+        isinstance(name, str) and id_of(name) == former for former, name in former_names.items()
+    )
+    if former_names and names_give_ids:
+        del unit["former_names"]
+        unit[MERGED] = [former_names.get(former, former) for former in unit[MERGED]]
+    return {"id": unit.pop("unit"), **unit}
+
+
+# Awards and General
+
+
+def _write_awards(book: CovenantBook, policy: Values, other_titles: Sequence[str]) -> None:
+    """Write the worksheet of classes, awards, ballots and the like, which are taken out of *policy*."""
+    rows = [
+        {SORT: say(f"worksheets.sort_{section}", book.language), **rule}
+        for section, rule in _take_policy_rules(policy)
+    ]
+    _use_titles_in_conditions(rows, other_titles)
+    book.write_table(AWARDS, layout.POLICY, _flat(rows))
+
+
+def _take_policy_rules(policy: Values) -> Iterator[tuple[str, Values]]:
+    """Take the rules out of *policy*, each after its section, such as `awards` or `ballots`.
+
+    Some sections have a kind of fact that stands in their rows, such as the votes of a ballot. It is taken out too.
+    """
+    for section, fact_kind in RESULTS.items():
+        facts_by_rule = (policy.get("facts") or {}).get(fact_kind) or {}
+        for rule in policy.pop(section, None) or ():
+            quota = _take_quota(rule, section)
+            row = {**rule, "quota": quota}
+            if rule["id"] in facts_by_rule:
+                row[RESULT] = facts_in_lines(str(fact_kind), facts_by_rule.pop(rule["id"]))
+                if not facts_by_rule:
+                    del policy["facts"][fact_kind]
+            yield section, row
+
+
+def _take_quota(rule: Values, section: str) -> Values:
+    """Take out of a rule what the columns of a quota show. An election has its seats and ties there."""
+    quota = {}
+    if section == "elections":
+        for column, key in ELECTION_KEYS.items():
+            quota[column.removeprefix("quota.")] = rule.pop(key)
+    quota |= rule.pop("quota", {})
+    kind, _, names = quota.get("of", "").partition(" ")
+    if names:  # `class good` becomes `{"class": "good"}`
+        quota["of"] = {kind: names}
+    return quota
+
+
+def _use_titles_in_conditions(rules: Sequence[Values], other_titles: Sequence[str]) -> None:
+    """Let the conditions of *rules* name each other by title instead of id, where the title reads back as that id.
+
+    That needs a title from which the id was made, which nothing else has, and which is no word of the workbook.
+    *other_titles* are those of units and measures.
+    """
     titles = [_title(rule["title"], "vi") for rule in rules]
     counts = Counter([*titles, *other_titles])
-    names = {
+    title_by_id = {
         rule["id"]: title
         for rule, title in zip(rules, titles, strict=True)
         if rule["id"] == id_of(title)
@@ -271,314 +346,32 @@ def _call_by_titles(rules: Sequence[dict[str, Any]], other_titles: Sequence[str]
     }
     for rule in rules:
         if "when" in rule:
-            rule["when"] = rename_values(rule["when"], lambda name: names.get(name, name))
+            rule["when"] = rename_values(rule["when"], lambda name: title_by_id.get(name, name))
 
 
-def _unit(unit: dict[str, Any]) -> dict[str, Any]:
-    """Return the row of a unit; those merged into it are called by the names that give their ids."""
-    former = unit.get("former_names") or {}
-    if former and all(isinstance(name, str) and id_of(name) == one for one, name in former.items()):
-        del unit["former_names"]
-        unit[MERGED] = [former.get(one, one) for one in unit[MERGED]]
-    return {"id": unit.pop("unit"), **unit}
+def _write_general(book: CovenantBook, body: Values, policy: Values) -> None:
+    """Write the worksheet General: a row for each setting that the other worksheets left in *body* and *policy*."""
+    expand_title(body)
+    settings = dict.fromkeys(SETTINGS) | dict(_with_dotted_keys(body))
+    facts = policy.pop("facts", None) or {}
+    settings |= {f"{AWARDS}.{key}": value for key, value in policy.items() if key != "covenant"}
+    settings |= {f"{AWARDS}.facts.{key}": facts_in_lines(key, fact) for key, fact in facts.items()}
+    settings[EARLIER] = earlier_in_lines(facts.get("earlier"))
+    settings[AMOUNT_DECIMALS] = str(FINE_DECIMALS)
+    rows = (
+        {"meaning": book.meaning(key), VALUE: value, KEY: key} for key, value in settings.items()
+    )
+    book.write_table("settings", layout.HEAD, _flat(rows))
 
 
-def _policy(policy: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
-    """Take the rules of *policy* out of it, each with its section and the facts that stand in its row."""
-    for section, fact in RESULTS.items():
-        known = (policy.get("facts") or {}).get(fact) or {}
-        for one in policy.pop(section, None) or ():
-            quota = {
-                key.removeprefix("quota."): one.pop(said)
-                for key, said in ELECTION_KEYS.items()
-                if section == "elections"
-            }
-            quota |= one.pop("quota", {})
-            kind, _, names = quota.get("of", "").partition(" ")
-            of = {"of": {kind: names}} if names else {}
-            name = one["id"]
-            result = {RESULT: facts_in_lines(str(fact), known.pop(name))} if name in known else {}
-            yield section, {**one, "quota": quota | of, **result}
-            if result and not known:
-                del policy["facts"][fact]
+def _with_dotted_keys(values: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]:
+    """Yield the innermost values with their paths. What one cell holds as lines, such as `tasks`, stays whole.
 
-
-def _format(key: str) -> str:
-    """Return the number format of a column: what is typed as an id or a band stays as it is typed."""
-    if key in DAYS:
-        return DAY
-    if key in ("id", slots.CRITERION, *STRUCTURED, *COLUMNS):
-        return "@"
-    return ""
-
-
-def _rows(contents: Sequence[dict[str, Any]]) -> Iterator[tuple[int, Text, dict[str, Any]]]:
-    """Yield each content, criterion, line and line of a group: how deep it stands, its kind, and the rest of it."""
-    for content in contents:
-        criteria = content.pop("criteria")
-        yield 0, layout.kind_text(0, "content"), content
-        for level, criterion in _nested(criteria):
-            lines = criterion.pop("lines", None) or ()
-            if "use" in criterion:
-                criterion["rule"] = f"{layout.READY} {criterion.pop('use')}"
-            yield 1, layout.nested_kind_text(level), criterion
-            for line in lines:
-                kind = next(key for key in layout.LINES if key in line)
-                inner = line.pop(kind)
-                label = layout.kind_text(2, kind)
-                if kind in layout.GROUPS and any("sum" in member for member in inner):
-                    yield 2, label, {**line, kind: inner}
-                    continue
-                yield 2, label, line if kind in layout.GROUPS else {"rule": inner, **line}
-                for member in inner if kind in layout.GROUPS else ():
-                    effect = next(key for key in layout.LINES if key in member)
-                    label = layout.kind_text(layout.IN_GROUP, effect)
-                    yield layout.IN_GROUP, label, {"rule": member.pop(effect), **member}
-
-
-def _nested(
-    criteria: Sequence[dict[str, Any]], level: int = 0
-) -> Iterator[tuple[int, dict[str, Any]]]:
-    """Yield each criterion with the number of headings above it."""
-    for criterion in criteria:
-        children = criterion.pop("criteria", None) or ()
-        yield level, criterion
-        yield from _nested(children, level + 1)
-
-
-def _titled(body: dict[str, Any]) -> None:
-    if isinstance(body.get("title"), str):
-        body["title"] = {"vi": body["title"]}
-
-
-def _taken(body: dict[str, Any], key: str) -> Any:
-    """Take what stands under *key*, such as `limits.bonus`, out of *body*; None where nothing does."""
-    around, _, inner = key.partition(".")
-    held = body.get(around)
-    if not inner or not isinstance(held, dict):
-        return None if inner else body.pop(key, None)
-    found = held.pop(inner, None)
-    if not held:
-        del body[around]
-    return found
-
-
-def _leaves(body: Mapping[str, Any], around: str) -> Iterator[tuple[str, Any]]:
-    for key, value in body.items():
+    >>> list(_with_dotted_keys({"rounding": {"decimals": 2}}))
+    [('rounding.decimals', 2)]
+    """
+    for key, value in values.items():
         if isinstance(value, dict) and key not in STRUCTURED:
-            yield from _leaves(value, f"{around}{key}.")
+            yield from _with_dotted_keys(value, f"{prefix}{key}.")
         else:
-            yield f"{around}{key}", value
-
-
-class _Book(Book):
-    """The workbook while it is written."""
-
-    def __init__(
-        self, title: str, registry: Registry, language: Language, *, has_periods: bool
-    ) -> None:
-        super().__init__(title)
-        self.has_periods = has_periods
-        self.registry, self.language = registry, language
-        current_first = sorted(
-            registry.ready_criteria, key=lambda one: is_expiring_or_superseded(one, registry)
-        )
-        self.ready = {f"{layout.READY} {one.id}": one for one in current_first}
-        self.indicators = [name for name, one in self.ready.items() if indicator_of(one)]
-
-    def meaning(self, key: str) -> str:
-        """Return what a key of the covenant means."""
-        if (name := f"settings.{key}") in words("worksheets"):
-            return say(f"worksheets.{name}", self.language)
-        *_, around, last = ("sheet", *key.replace(".facts.", ".year.").split("."))
-        said = {**words("caps"), **words("keys")}
-        names = (f"{around}_{last}", f"any_{last}", last, f"any_{around}")
-        return next((said[name].in_(self.language) for name in names if name in said), key)
-
-    def label(self, rule: str) -> str:
-        """Return a rule as it is chosen: its title, then its id, which alone is read."""
-        known = self.registry.rules.get(rule) or self.ready.get(rule)
-        if known is None:
-            return rule
-        title = known.title
-        until = last_day_in_force(self.ready[rule], self.registry) if rule in self.ready else None
-        if until is not None:
-            title = word("commands.until").filled(title, day_text(until))
-        return f"{title.in_(self.language)} — {rule}"
-
-    def indicator_label(self, name: str) -> str:
-        """Return a ready indicator as it is chosen, with the description of its target before the id."""
-        label = self.label(name)
-        target = describe_indicator(self.ready[name], self.registry) if name in self.ready else None
-        if target is None:
-            return label
-        ending = f" — {name}"
-        title = label.removesuffix(ending)
-        text = target.text.in_(self.language)
-        if self.has_periods:
-            text = say("targets.in_each_period", self.language, text)
-        room = MAX_CHOICE - len(ending)
-        if not text.startswith(title) and len(f"{title}: {text}") <= room:
-            text = f"{title}: {text}"
-        return shorten(text, room, placeholder="…") + ending
-
-    def table(
-        self,
-        name: str,
-        keys: Sequence[str],
-        rows: Sequence[tuple[int, dict[str, Any]]],
-        targets: Mapping[str, str] | None = None,
-    ) -> None:
-        """Write a worksheet: the keys, which are hidden, the heads, and *rows* with how deep each stands."""
-        sheet = self.sheet(say(f"worksheets.{name}", self.language))
-        targets = targets or {}
-        widths = [TARGET_WIDTH if key in targets else WIDTHS.get(key, 11) for key in keys]
-        heads = [
-            targets.get(key) or layout.column_heading(name, key).in_(self.language) for key in keys
-        ]
-        last = len(rows) + SPARE
-        for column, (key, head, width) in enumerate(zip(keys, heads, widths, strict=True)):
-            sheet.set_column(column, column, width, self.style("plain", _format(key)))
-            sheet.write_string(
-                0, column, "" if key in (REMARK, NOTE, *targets) else key, self.style("plain")
-            )
-            sheet.write_string(1, column, head, self.style("head"))
-            if source := self.choices(key):
-                sheet.data_validation(2, column, last, column, source)
-        sheet.set_row(0, None, None, {"hidden": True})
-        fit(sheet, 1, heads, widths)
-        for number, (depth, body) in enumerate(rows, 2):
-            _titled(body)
-            about = str(body.get(KEY, ""))  # of a row that says one thing of the whole
-            taken = {key: _taken(body, key) for key in keys if key != MORE}
-            texts = [
-                self.text(
-                    about if key == VALUE else key,
-                    (flatten_award_parts(body) or None) if key == MORE else taken[key],
-                    awards=AWARDS in (name, about.partition(".")[0]),
-                )
-                for key in keys
-            ]
-            for column, (key, said) in enumerate(zip(keys, texts, strict=True)):
-                self.cell(sheet, number, column, about if key == VALUE else key, said, depth)
-            if about and (source := self.choices(about)):
-                sheet.data_validation(number, 1, number, 1, source)
-            fit(sheet, number, texts, widths)
-        page(sheet, footer=say(f"worksheets.{name}", self.language), head_row=1)
-        if targets:  # the name of a unit stays in view beside its last target
-            sheet.freeze_panes(2, 1)
-
-    def cell(self, sheet: Any, row: int, column: int, key: str, said: str, depth: int) -> None:
-        """Write one cell: a day or a number as such, else text."""
-        words_style, number_style = _STYLES[depth]
-        if key == NOTE and said.startswith((word("drafting.open").vi, word("drafting.open").en)):
-            words_style = "fill_text"
-        if key in DAYS and said:
-            sheet.write_datetime(
-                row, column, date.fromisoformat(said), self.style(words_style, DAY)
-            )
-        elif key.startswith((slots.NUMBER, TARGET_KEY)) and may_be_thousands(said):
-            # As a number, a count of `1.225` would become a decimal.
-            sheet.write_string(row, column, said, self.style(words_style))
-        elif _NUMBER.fullmatch(said) and len(said) < DIGITS and key not in _IN_WORDS:
-            sheet.write_number(row, column, float(said), self.style(number_style))
-        else:
-            sheet.write_string(row, column, said, self.style(words_style, _format(key)))
-
-    def text(self, key: str, value: Any, *, awards: bool = False) -> str:
-        """Return what a cell says.
-
-        Raises:
-            ReportError: no cell holds as much.
-        """
-        if value is None:
-            return ""
-        if value == []:
-            return say("worksheets.nothing", self.language)
-        key = key.removeprefix(f"{AWARDS}.")
-        if key == slots.INDICATOR:
-            found = self.indicator_label(value)
-        elif key == CORRECTS and (correction := correction_in_words(value)):
-            return correction.in_(self.language)
-        elif key == "rule":
-            found = self.label(value)
-        else:
-            found = ids_to_words(value, key, self.language, awards=awards)
-        if not isinstance(found, str) or key in STRUCTURED:
-            found = cell_text(found, key)
-        if len(found) > LONGEST_TEXT:
-            raise ReportError(diagnostic("E946", text=found[:40], limit=LONGEST_TEXT))
-        return str(found)
-
-    def choices(self, key: str) -> dict[str, Any] | None:
-        """Return the list from which the values of *key* are chosen; others may be typed."""
-        rules = len(self.registry.rules) + len(self.ready)
-        lists = {"rule": ("A", rules), KIND: ("D", len(layout.KINDS))}
-        said = (
-            choice_words(key.removeprefix(f"{AWARDS}.")).values() if key not in STRUCTURED else ()
-        )
-        source: Any = [one.in_(self.language) for one in said]
-        if key == CORRECTS:
-            source = [one.in_(self.language) for one in choice_words(key).values()]
-        if key == SORT:
-            source = [say(f"worksheets.sort_{one}", self.language) for one in RESULTS]
-        if key == slots.INDICATOR and self.indicators:
-            lists[key] = ("G", len(self.indicators))
-        if key in lists:
-            column, count = lists[key]
-            source = (
-                f"='{say('worksheets.rules', self.language)}'!${column}$2:${column}${count + 1}"
-            )
-        return {"validate": "list", "source": source, "show_error": False} if source else None
-
-    def asked(self, one: Parameter) -> str:
-        """Return what a rule wants as one of its settings, or as evidence."""
-        if one.table is not None:
-            return say(
-                f"worksheets.with.{'levels' if one.name == 'levels' else 'table'}", self.language
-            )
-        return ", ".join(
-            ids_to_words([*one.choices], "with", self.language)
-        ) or one.quantity.name.in_(self.language)
-
-    def rules(self) -> None:
-        """Write the worksheet of all kinds of scoring, with what each asks for."""
-        sheet, widths = self.sheet(say("worksheets.rules", self.language)), (60, 50, 50, 24, 24, 60)
-        heads = ("rule", "from", "with", KIND, "condition", "meaning")
-        for column, (head, width) in enumerate(zip(heads, widths, strict=True)):
-            sheet.set_column(column, column, width)
-            sheet.write_string(
-                0, column, say(f"worksheets.{head}", self.language), self.style("head")
-            )
-        for row, rule in enumerate(self.registry.rules.values(), 1):
-            asked = [
-                "\n".join(
-                    f"{ids_to_words(one.name, key, self.language)}: {self.asked(one)}"
-                    for one in part
-                )
-                for key, part in (("from", rule.evidence), ("with", rule.settings))
-            ]
-            for column, text in enumerate((self.label(rule.id), *asked)):
-                sheet.write_string(row, column, text, self.style("text"))
-            fit(sheet, row, (self.label(rule.id), *asked), widths)
-        for row, (name, ready) in enumerate(self.ready.items(), 1 + len(self.registry.rules)):
-            settings = "\n".join(
-                str(ids_to_words(one, "with", self.language)) for one in all_settings(ready)
-            )
-            texts = (self.label(name), ready.source.text.in_(self.language), settings)
-            for column, text in enumerate(texts):
-                sheet.write_string(row, column, text, self.style("text"))
-            fit(sheet, row, texts, widths)
-        for row, kind in enumerate(layout.KINDS, 1):
-            sheet.write_string(
-                row, 3, layout.kind_text(*kind).in_(self.language), self.style("text")
-            )
-        # Column G only feeds the list on the worksheet of targets.
-        sheet.set_column(len(heads), len(heads), None, None, {"hidden": True})
-        for row, name in enumerate(self.indicators, 1):
-            sheet.write_string(row, len(heads), self.indicator_label(name))
-        for row, asked_for in enumerate(CONDITION_KINDS, 1):
-            said = choice_words(AWARDS)[asked_for], word(f"keys.condition_{asked_for}")
-            for column, one in enumerate(said, 4):
-                sheet.write_string(row, column, one.in_(self.language), self.style("text"))
-        page(sheet, footer=say("worksheets.rules", self.language), head_row=0)
+            yield f"{prefix}{key}", value

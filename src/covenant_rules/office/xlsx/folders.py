@@ -1,4 +1,7 @@
-"""The table of many folders as a workbook to filter: one row of headers, then a row for each unit."""
+"""The results of many folders as a workbook to filter: one row of headers, then a row for each unit.
+
+A `ScoredFolder` is one bloc's year with its rows; one that has errors is left out of the table.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,14 @@ from fractions import Fraction
 
 from covenant_rules.account.mid_year import mid_year_notice
 from covenant_rules.folders.results import COLUMNS, FolderRow, ScoredFolder
-from covenant_rules.office.xlsx.writer import LINE_HEIGHT, Book, as_number, fit, page, text
+from covenant_rules.office.xlsx.writer import (
+    LINE_HEIGHT,
+    Book,
+    as_number,
+    clean_text,
+    fit_row,
+    set_up_page,
+)
 from covenant_rules.text.diagnostics import ReportError, diagnostic, render_diagnostics
 from covenant_rules.text.language import Language, Text, say
 from covenant_rules.text.stages import stage_name
@@ -23,25 +33,29 @@ def folders_workbook(folders: Iterable[ScoredFolder], language: Language) -> byt
     Raises:
         ReportError: as soon as there are more rows than Excel holds.
     """
-    kept = []
-    count = 0
+    scored_folders = []
+    row_count = 0
     for scored in folders:
-        count += len(scored.rows)
-        if count > MAX_ROWS:
+        row_count += len(scored.rows)
+        if row_count > MAX_ROWS:
             raise ReportError(diagnostic("E592", limit=MAX_ROWS))
-        kept.append(scored)
+        scored_folders.append(scored)
 
     book = Book(say("folders.results", language))
     widths = {column: 16 if column in NARROW_COLUMNS else 30 for column in COLUMNS}
-    rows = (_cells(row, scored, language) for scored in kept for row in scored.rows)
+    rows = (_cells(row, scored, language) for scored in scored_folders for row in scored.rows)
     _write_worksheet(book, "results", widths, rows, language)
-    notes = [(scored.folder, note) for scored in kept for note in _notes(scored, language)]
+    notes = [
+        (scored.folder, note) for scored in scored_folders for note in _notes(scored, language)
+    ]
     if notes:
         _write_worksheet(book, "notes", {"folder": 30, "note": 120}, notes, language)
-    return book.data()
+    return book.to_bytes()
 
 
 def _cells(row: FolderRow, scored: ScoredFolder, language: Language) -> Collection[object]:
+    """Return a unit's values in the order of `COLUMNS`, with words in place of ids."""
+
     def titled(ids: Sequence[str], titles: Mapping[str, Text]) -> str:
         return "; ".join(titles[name].in_(language) for name in ids)
 
@@ -58,10 +72,11 @@ def _cells(row: FolderRow, scored: ScoredFolder, language: Language) -> Collecti
 
 
 def _notes(scored: ScoredFolder, language: Language) -> Iterator[str]:
+    """Yield that a folder is left out, at mid-year or only an example, and the problems that affect its results."""
     if scored.errors:
         yield say("folders.left_out", language)
     if scored.rows:
-        first = scored.rows[0]
+        first = scored.rows[0]  # all rows of a folder have the same stage
         if notice := mid_year_notice(first.stage, themed=first.themed):
             yield notice.in_(language)
     if scored.illustrative:
@@ -78,29 +93,30 @@ def _write_worksheet(
     rows: Iterable[Collection[object]],
     language: Language,
 ) -> None:
+    """Write a table with a filter. *key* names its title in the catalogue, and *widths* has its columns by name."""
     title = say(f"folders.{key}", language)
-    worksheet = book.sheet(title)
+    worksheet = book.add_sheet(title)
     for column, (name, width) in enumerate(widths.items()):
         worksheet.set_column(column, column, width)
-        worksheet.write_string(
-            0, column, say(f"folders.column_{name}", language), book.style("head")
-        )
+        head = say(f"folders.column_{name}", language)
+        worksheet.write_string(0, column, head, book.style("head"))
     worksheet.set_row(0, 2 * LINE_HEIGHT)
-    line = 0
-    for line, cells in enumerate(rows, 1):
+    row = 0  # in the end the last, also if there is none under the headers
+    for row, cells in enumerate(rows, 1):
         for column, value in enumerate(cells):
             if value is None or value == "":
-                worksheet.write_blank(line, column, None, book.style("text"))
+                worksheet.write_blank(row, column, None, book.style("text"))
             elif isinstance(value, Decimal | int) and as_number(Fraction(value)) is not None:
                 style = book.style("number", _number_format(Decimal(value)))
-                worksheet.write_number(line, column, float(value), style)
-            else:
-                worksheet.write_string(line, column, text(str(value)), book.style("text"))
-        fit(worksheet, line, [str(value or "") for value in cells], widths.values())
-    worksheet.autofilter(0, 0, line, len(widths) - 1)
-    page(worksheet, footer=title, head_row=0)
+                worksheet.write_number(row, column, float(value), style)
+            else:  # words, or a number with more digits than a cell holds
+                worksheet.write_string(row, column, clean_text(str(value)), book.style("text"))
+        fit_row(worksheet, row, [str(value or "") for value in cells], widths.values())
+    worksheet.autofilter(0, 0, row, len(widths) - 1)
+    set_up_page(worksheet, footer=title, head_row=0)
 
 
 def _number_format(number: Decimal) -> str:
+    """Return Excel's format that shows just the decimals of *number*: "0.00" for 91.50, and "0" for 3."""
     decimals = format(number, "f").partition(".")[2]
     return f"0.{'0' * len(decimals)}".rstrip(".")

@@ -1,4 +1,12 @@
-"""The worksheet Review: each criterion in the office's words, beside its reading and examples."""
+"""Write the worksheet Review of `covenant.xlsx`: each criterion in the office's words, beside how it is scored.
+
+A row shows the office's *wording*; the *reading*, which is the rule in fixed sentences; examples; a *state* to choose,
+such as open or confirmed; and a cell in which to type a *correction*. That cell starts with the *proposal*, a reading
+that `import` suggested but did not apply. A hidden key records what the row showed, so that edits can be found.
+
+Criteria with a target often follow one *shared rule*. It gets a row of its own, to which the rows of these *members*
+refer. A criterion's `values` are its dict in the YAML file, and `layout` names the columns.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +33,14 @@ from covenant_rules.office.rule_text.shared_rule import (
 )
 from covenant_rules.office.rule_text.target_sentence import has_blanks
 from covenant_rules.office.rule_text.typed import scored_criteria
-from covenant_rules.office.xlsx.writer import FONT, FORMATS, MAX_HEIGHT, Book, page, text
+from covenant_rules.office.xlsx.writer import (
+    FONT,
+    FORMATS,
+    MAX_HEIGHT,
+    Book,
+    clean_text,
+    set_up_page,
+)
 from covenant_rules.text.language import Language, number_text, say
 from covenant_rules.wording.methods import Method
 from covenant_rules.wording.slot_rules import slot_rule_texts
@@ -42,14 +57,23 @@ _WORDS_WIDTH = 50  # of the title and the wording together
 _MIN_WORDS_WIDTH = 16
 # A row cannot be higher than `MAX_HEIGHT`, so long words get a smaller font.
 _FONT_SIZES = (11, 9, 8, 7, 6)
-_HEAD_ROW = 2
+_HEAD_ROW = 2  # under the hidden names of the columns, and the hint
+_ROW_PADDING = 4  # points
+# Only their presence in a row's key is read: it tells today's workbooks from those of older releases.
+_RELEASE_FLAGS = {layout.PERCENTS: "kept", layout.UNSEEN: "unconfirmed"}
 _TAB_COLOUR = "#F4B183"
 _OPEN_COLOUR = "#FCE4D6"
 
 
 @frozen
 class ShownRow:
-    """The cells of one criterion or shared rule by column, and the list in the cell of its state."""
+    """The row of one criterion or shared rule.
+
+    Attributes:
+        cells: its texts by column.
+        is_open: whether somebody must still look at it, so that its state is coloured.
+        choices: the list in the cell of its state.
+    """
 
     cells: Mapping[str, str]
     is_open: bool
@@ -73,80 +97,91 @@ def _rows(
     measures: Mapping[str, Any],
     language: Language,
 ) -> Iterator[ShownRow]:
-    """Yield the row of each criterion, then those of shared rules, which so move no cell as they come and go."""
-    readings = [target_reading(values, measures, _proposal(values)) for values in criteria]
+    """Yield the row of each criterion with its hidden key, then the rows of the shared rules.
+
+    Those stand last, so that they move no other cell as they come and go.
+    """
+    targets = [target_reading(values, measures, _proposal(values)) for values in criteria]
     above = [_titles_above(criterion, covenant) for criterion in covenant.criteria]
-    rules = find_shared_rules(criteria, readings, [tuple(titles) for titles in above], language)
+    rules = find_shared_rules(criteria, targets, [tuple(titles) for titles in above], language)
     rule_at = {position: rule for rule in rules for position in rule.members}
     rows = [
-        _row(criterion, values, covenant, measures, language)
+        _criterion_row(criterion, values, covenant, measures, language)
         for criterion, values in zip(covenant.criteria, criteria, strict=True)
     ]
-    shared: dict[str, ShownRow] = {}
-    for position, reading in enumerate(readings):
+    shared_rows: dict[str, ShownRow] = {}
+    for position, target in enumerate(targets):
         row = rows[position]
-        more = {layout.PERCENTS: "kept", layout.UNSEEN: "unconfirmed"}
-        if reading is not None:
-            row = evolve(row, choices=[*_directions(reading, language), *row.choices])
-            more[shared_rules.FOLLOWS] = ""
+        key_entries = dict(_RELEASE_FLAGS)
+        if target is not None:  # the criterion is scored against a target, or is proposed to be
+            row = evolve(row, choices=[*_direction_choices(target, language), *row.choices])
+            key_entries[shared_rules.FOLLOWS] = ""
             if rule := rule_at.get(position):
                 name = f"shared rule {rule.members[0]}"
-                if name not in shared:
-                    shared[name] = _shared_row(name, rule, rows, language)
-                row = _as_member(row, reading, rule, language)
-                more[shared_rules.FOLLOWS] = name
-        key = layout.row_key(criteria[position], row.cells, above[position], **more)
+                if name not in shared_rows:
+                    shared_rows[name] = _shared_row(name, rule, rows, language)
+                row = _as_member(row, target, rule, language)
+                key_entries[shared_rules.FOLLOWS] = name
+        key = layout.row_key(criteria[position], row.cells, above[position], **key_entries)
         yield evolve(row, cells={**row.cells, layout.ROW_KEY: key})
-    yield from shared.values()
+    yield from shared_rows.values()
 
 
 def _proposal(values: Mapping[str, Any]) -> str:
     return str((values.get(layout.REVIEW) or {}).get("proposed") or "")
 
 
-def _directions(reading: TargetReading, language: Language) -> list[str]:
-    traits: list[Sequence[str]] = []
-    if not reading.question.endswith("(%)”"):
-        traits += shared_rules.TRAITS_OF_AMOUNTS
-    if reading.question.endswith(("(%)”", "?)”")):
-        traits += shared_rules.TRAITS_OF_RATES
-    return [shared_rules.traits_label(one, language) for one in traits]
+def _direction_choices(target: TargetReading, language: Language) -> list[str]:
+    """Return the choices on whether more or less is better; for an amount, also whether it is summed or averaged."""
+    # The question ends with its unit: “Tỷ lệ hộ nghèo (%)” is a rate, and “Rừng (ha)” an amount.
+    is_rate = target.question.endswith("(%)”")
+    is_unit_blank = target.question.endswith("?)”")  # “Rừng (đơn vị tính?)” may be either
+    options: list[Sequence[str]] = []
+    if not is_rate:
+        options += shared_rules.TRAITS_OF_AMOUNTS
+    if is_rate or is_unit_blank:
+        options += shared_rules.TRAITS_OF_RATES
+    return [shared_rules.traits_label(traits, language) for traits in options]
 
 
 def _shared_row(
     name: str, rule: SharedRule, rows: Sequence[ShownRow], language: Language
 ) -> ShownRow:
+    """Return the row of a shared *rule*, whose members are among the *rows* of all criteria."""
     members = [rows[position].cells for position in rule.members]
     numbers = "; ".join(cells[layout.NUMBER] or cells[layout.TITLE] for cells in members)
-    is_waiting = any(cells[layout.CORRECTION] for cells in members)
-    state = "exception" if rule.is_exception else "applied"
-    if is_waiting:
+    has_proposals = any(cells[layout.CORRECTION] for cells in members)
+    if has_proposals:  # some member still waits for the rule, which may not even have words yet
         state = "proposed" if rule.text else "unstated"
+    else:
+        state = "exception" if rule.is_exception else "applied"
     cells = {
         layout.TITLE: say("rule_review.shared_title", language, numbers),
         layout.WORDING: rule.paragraph,
         layout.READING: say("rule_review.shared_model", language),
         layout.STATE: say(f"rule_review.shared_{state}", language),
-        layout.CORRECTION: rule.text and f"{upper_first(rule.text)}.",
+        layout.CORRECTION: f"{upper_first(rule.text)}." if rule.text else "",
     }
-    cells = {column: text(words) for column, words in cells.items()}
+    cells = {column: clean_text(words) for column, words in cells.items()}
     cells[layout.ROW_KEY] = shared_rules.shared_key(name, cells, is_exception=rule.is_exception)
-    return ShownRow(cells, is_waiting, _state_labels(shared_rules.SHARED_CHOICES, language))
+    choices = _state_labels(shared_rules.SHARED_CHOICES, language)
+    return ShownRow(cells, is_open=has_proposals, choices=choices)
 
 
 def _as_member(
-    row: ShownRow, reading: TargetReading, rule: SharedRule, language: Language
+    row: ShownRow, target: TargetReading, rule: SharedRule, language: Language
 ) -> ShownRow:
-    """Return *row* with a reference in place of what the row of its *rule* says."""
+    """Return *row* with a reference, "theo quy tắc chung" (by the shared rule), in place of what that *rule* says."""
     cells = dict(row.cells)
-    if cells[layout.CORRECTION]:
-        proposal = evolve(reading, rule=say("reading.target_shared", reading.language))
-        cells[layout.CORRECTION] = text(proposal.text)
-    elif rule.is_exception:  # typing the reference must be an edit, since it ends the exception
+    if cells[layout.CORRECTION]:  # a proposal keeps its own question and direction
+        proposal = evolve(target, rule=say("reading.target_shared", target.language))
+        cells[layout.CORRECTION] = clean_text(proposal.text)
+    elif rule.is_exception:
+        # It departs from another shared rule, and shows its own. Typing the reference is then an edit, which ends that.
         cells[layout.CORRECTION] = f"{upper_first(rule.text)}."
     else:
         cells[layout.CORRECTION] = upper_first(say("reading.target_shared", language))
-    if rule.paragraph and cells[layout.WORDING] == text(rule.paragraph):
+    if rule.paragraph and cells[layout.WORDING] == clean_text(rule.paragraph):
         cells[layout.WORDING] = say("rule_review.shared_words", language)
     return evolve(row, cells=cells)
 
@@ -155,38 +190,40 @@ def _state_labels(choices: Sequence[str], language: Language) -> list[str]:
     return [say(f"rule_review.state_{choice}", language) for choice in choices]
 
 
-def _row(
+def _criterion_row(
     criterion: Criterion,
     values: Mapping[str, Any],
     covenant: Covenant,
     measures: Mapping[str, Any],
     language: Language,
 ) -> ShownRow:
+    """Return the row of a criterion, still without its key and any reference to a shared rule."""
     verdict = verdict_on(criterion, values, covenant)
+    # There is none, and so no examples, where the points depend on other units or on a registration.
     scorer = scorer_of(criterion, covenant)
-    proposed = _proposal(values)
-    state = [say(f"rule_review.state_{verdict.state}", language)]
-    if verdict.difference is not None:
-        state.append(say("rule_review.differs", language, verdict.difference))
+    proposal = _proposal(values)
+    can_apply_proposal = bool(proposal) and not has_blanks(proposal)
+    state_lines = [say(f"rule_review.state_{verdict.state}", language)]
+    if verdict.difference is not None:  # the wording says something else than the rule
+        state_lines.append(say("rule_review.differs", language, verdict.difference))
     if verdict.doubt is not None:
-        state.append(verdict.doubt.in_(language))
-    is_usable = bool(proposed) and not has_blanks(proposed)
-    if is_usable:
-        state.append(say("rule_review.proposal", language))
+        state_lines.append(verdict.doubt.in_(language))
+    if can_apply_proposal:
+        state_lines.append(say("rule_review.proposal", language))
+    reading = reading_of(values, measures, language)
     cells = {
         layout.NUMBER: printed_number(criterion.id),
         layout.TITLE: criterion.title.vi,
         layout.POINTS: number_text(criterion.points, language),
         layout.WORDING: criterion.wording or "",
-        layout.READING: reading_of(values, measures, language)
-        or "\n".join(_as_on_forms(criterion, covenant, language)),
+        layout.READING: reading or "\n".join(_rule_as_on_forms(criterion, covenant, language)),
         layout.EXAMPLES: "" if scorer is None else "\n".join(example_texts(scorer, language)),
-        layout.STATE: "\n".join(map(upper_first, state)),
-        layout.CORRECTION: proposed,  # it counts only once it is edited or chosen
+        layout.STATE: "\n".join(map(upper_first, state_lines)),
+        layout.CORRECTION: proposal,  # it counts only once it is edited or chosen
     }
-    cells = {column: text(words) for column, words in cells.items()}
+    cells = {column: clean_text(words) for column, words in cells.items()}
     is_open = verdict.state is State.OPEN or verdict.difference is not None
-    choices = [choice for choice in layout.CHOICES if is_usable or choice != "proposed"]
+    choices = [choice for choice in layout.CHOICES if can_apply_proposal or choice != "proposed"]
     return ShownRow(cells, is_open, _state_labels(choices, language))
 
 
@@ -199,92 +236,95 @@ def _titles_above(criterion: Criterion, covenant: Covenant) -> dict[str, str]:
     return titles | {heading.id: heading.title.vi for heading in criterion.headings}
 
 
-def _as_on_forms(criterion: Criterion, covenant: Covenant, language: Language) -> Iterator[str]:
-    """Yield a rule that has no fixed sentences in the words of forms, which cannot be typed back."""
+def _rule_as_on_forms(
+    criterion: Criterion, covenant: Covenant, language: Language
+) -> Iterator[str]:
+    """Yield the lines for a rule that has no reading: the words of the units' forms, which cannot be typed back."""
     slot_rule = slot_rule_texts(criterion, language)
     yield say("rule_review.slot_not_typed" if slot_rule else "rule_review.not_typed", language)
-    if criterion.slot is not None:
+    if criterion.slot is not None:  # each unit registers what is measured
         yield say("rule_review.registered", language)
         yield from slot_rule
     method = Method(criterion, covenant, language)
     yield from method.texts()
     yield from method.limits()
-    asked = dict.fromkeys(name for line in criterion.lines for name in line.measures)
+    names = dict.fromkeys(name for line in criterion.lines for name in line.measures)
     titles = [
-        covenant.measures[name].title.in_(language) for name in asked if name in covenant.measures
+        covenant.measures[name].title.in_(language) for name in names if name in covenant.measures
     ]
     if titles:
         yield say("rule_review.asked", language, "; ".join(titles))
 
 
 def write_review(book: Book, rows: Sequence[ShownRow], language: Language) -> None:
-    """Add the worksheet to *book*."""
+    """Add the worksheet to *book*: the hidden names of its columns, a hint, the heads, and *rows*."""
     name = say("rule_review.worksheet", language)
-    worksheet = book.sheet(name)
+    worksheet = book.add_sheet(name)
     widths = _widths(rows)
     styles = _Styles(book, {})
+    usual_size = _FONT_SIZES[0]
     for column, key in enumerate(layout.REVIEW_COLUMNS):
         worksheet.set_column(column, column, widths.get(key), None, {"hidden": key not in widths})
         worksheet.write_string(0, column, key, book.style("plain"))
         head = layout.column_head(key).in_(language)
-        worksheet.write_string(_HEAD_ROW, column, head, styles.of("head", _FONT_SIZES[0]))
+        worksheet.write_string(_HEAD_ROW, column, head, styles.of("head", usual_size))
     worksheet.set_row(0, None, None, {"hidden": True})
-    book.merged(worksheet, 1, list(widths.values()), _hint(rows, language), "hint")
-    worksheet.set_row(_HEAD_ROW, 2 * _line_height(_FONT_SIZES[0]) + 4)
+    book.write_merged(worksheet, 1, list(widths.values()), _hint(rows, language), "hint")
+    worksheet.set_row(_HEAD_ROW, 2 * _line_height(usual_size) + _ROW_PADDING)
+    state_column = layout.REVIEW_COLUMNS.index(layout.STATE)
     for number, row in enumerate(rows, _HEAD_ROW + 1):
         size, height = _size_and_height(row, widths)
         worksheet.set_row(number, height)
         for column, key in enumerate(layout.REVIEW_COLUMNS):
             style = styles.of_cell(key, size, is_open=row.is_open)
             worksheet.write_string(number, column, row.cells.get(key, ""), style)
-        column = layout.REVIEW_COLUMNS.index(layout.STATE)
-        worksheet.data_validation(
-            number,
-            column,
-            number,
-            column,
-            {"validate": "list", "source": list(row.choices), "show_error": False},
-        )
-    column = layout.REVIEW_COLUMNS.index(layout.CORRECTION)
+        drop_down = {"validate": "list", "source": list(row.choices), "show_error": False}
+        worksheet.data_validation(number, state_column, number, state_column, drop_down)
+    # This validation refuses nothing. It only shows advice when a cell for a correction is selected.
     prompt = {"validate": "any", "input_message": say("rule_review.prompt", language)}
+    column = layout.REVIEW_COLUMNS.index(layout.CORRECTION)
     worksheet.data_validation(_HEAD_ROW + 1, column, _HEAD_ROW + len(rows), column, prompt)
     worksheet.set_tab_color(_TAB_COLOUR)
-    page(worksheet, footer=name, head_row=_HEAD_ROW)
+    set_up_page(worksheet, footer=name, head_row=_HEAD_ROW)
 
 
 def _hint(rows: Sequence[ShownRow], language: Language) -> str:
+    """Return the advice above the table, which first points to the row where the shared rules begin, if any."""
     hint = say("rule_review.hint", language)
-    for number, row in enumerate(rows, _HEAD_ROW + 2):
-        if layout.NUMBER not in row.cells:
+    for number, row in enumerate(rows, _HEAD_ROW + 2):  # as Excel shows them, from 1
+        is_shared_rule = layout.NUMBER not in row.cells
+        if is_shared_rule:
             return f"{say('rule_review.shared_hint', language, str(number))} {hint}"
     return hint
 
 
 def _widths(rows: Sequence[ShownRow]) -> dict[str, int]:
-    """Return the visible columns' widths. Some tables say everything in their titles, others beside them."""
-    titles, wordings = (
-        sum(len(row.cells[key]) for row in rows) for key in (layout.TITLE, layout.WORDING)
-    )
-    title = _WORDS_WIDTH * titles // (titles + wordings + 1)
-    title = min(max(title, _MIN_WORDS_WIDTH), _WORDS_WIDTH - _MIN_WORDS_WIDTH)
-    return {**_WIDTHS, layout.TITLE: title, layout.WORDING: _WORDS_WIDTH - title}
+    """Return the widths of the visible columns.
+
+    Title and wording share their room by how much text each has, since some tables say everything in their titles.
+    """
+    title_length = sum(len(row.cells[layout.TITLE]) for row in rows)
+    wording_length = sum(len(row.cells[layout.WORDING]) for row in rows)
+    title_width = _WORDS_WIDTH * title_length // (title_length + wording_length + 1)
+    title_width = min(max(title_width, _MIN_WORDS_WIDTH), _WORDS_WIDTH - _MIN_WORDS_WIDTH)
+    return {**_WIDTHS, layout.TITLE: title_width, layout.WORDING: _WORDS_WIDTH - title_width}
 
 
 def _size_and_height(row: ShownRow, widths: Mapping[str, int]) -> tuple[int, int]:
-    """Return the largest font in which all of a row is seen, and the height that the row then needs."""
+    """Return the largest font in which all of a row is seen, or else the smallest, and the row's height in it."""
     for size in _FONT_SIZES:
-        # A column counts digits of the workbook's font, and letters are narrower than those.
-        line_counts = (
-            sum(
-                len(wrap(line, width * 13 // size)) or 1
-                for line in row.cells.get(key, "").split("\n")
-            )
-            for key, width in widths.items()
-        )
-        height = max(line_counts) * _line_height(size) + 4
+        lines = max(_line_count(row.cells.get(key, ""), widths[key], size) for key in widths)
+        height = lines * _line_height(size) + _ROW_PADDING
         if height <= MAX_HEIGHT:
             break
     return size, min(height, MAX_HEIGHT)
+
+
+def _line_count(text: str, width: int, size: int) -> int:
+    """Return how many lines *text* takes in a column of *width*, in a font of *size*."""
+    # A column counts digits of the workbook's font, of 12 points, and letters are narrower than those.
+    letters = width * 13 // size
+    return sum(max(len(wrap(paragraph, letters)), 1) for paragraph in text.split("\n"))
 
 
 def _line_height(size: int) -> int:
@@ -296,14 +336,15 @@ class _Styles:
     """The formats of the worksheet, which come in several sizes."""
 
     book: Book
-    made: dict[tuple[str, int, str], Format]
+    formats: dict[tuple[str, int, str], Format]
 
     def of(self, name: str, size: int, colour: str = "") -> Format:
-        if (name, size, colour) not in self.made:
+        """Return the workbook's style *name* for text in a font of *size*, perhaps on another *colour*."""
+        if (name, size, colour) not in self.formats:
             fill = {"bg_color": colour} if colour else {}
-            keys = {**FONT, **FORMATS[name], "font_size": size, "num_format": "@", **fill}
-            self.made[name, size, colour] = self.book.workbook.add_format(keys)
-        return self.made[name, size, colour]
+            properties = {**FONT, **FORMATS[name], "font_size": size, "num_format": "@", **fill}
+            self.formats[name, size, colour] = self.book.workbook.add_format(properties)
+        return self.formats[name, size, colour]
 
     def of_cell(self, column: str, size: int, *, is_open: bool) -> Format:
         if column == layout.ROW_KEY:

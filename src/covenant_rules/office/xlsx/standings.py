@@ -1,8 +1,12 @@
-"""The results of a bloc as a workbook: standings, contents, stages, awards, an account of every unit."""
+"""The results of a bloc as a workbook: standings, contents, periods, stages, awards, and each unit's account.
+
+A `PointsTable` is a list of *series*. Each is one criterion, content, period or sum, with a cell for every unit.
+A `Table` is the worksheet that is being written, and a *head* is a column's title with its width.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping, Sequence
 from fractions import Fraction
 from itertools import pairwise
 from typing import TYPE_CHECKING
@@ -42,12 +46,17 @@ from covenant_rules.text.stages import stage_name
 
 if TYPE_CHECKING:
     from covenant_rules.account.ledger import Ledger
+    from covenant_rules.awards.reasons import Verdict
     from covenant_rules.compiled.covenant import Content
     from covenant_rules.scoring.standing import Standings
 
 
 MAX_UNIT_COLUMNS = 12  # more units stand under one another
-STYLES: Mapping[str, str] = {
+RANGE_WIDTH = 14  # of a column that shows a range of points
+MIN_POINTS_WIDTH = (
+    54  # of all columns of points together, since the name of the state stands above them
+)
+SUM_STYLES: Mapping[str, str] = {
     RowKind.CONTENT: "band",
     RowKind.TOTAL: "band",
     RowKind.SUBTOTAL: "strong",
@@ -61,26 +70,28 @@ def standings_workbook(
     book = Book(standings.covenant.title.in_(language))
     is_staff = body_of(office, standings.covenant) is Body.STAFF
     writer = _Writer(sort_best_first(standings), language, book, is_staff)
-    for name, part in standings_by_bloc(standings).items():
+    for name, bloc_standings in standings_by_bloc(standings).items():
         heading = letterhead(office, body_of(office, standings.covenant, name), language, name)
-        writer.standings_sheet(name, part, heading)
+        writer.write_standings(name, bloc_standings, heading)
     for content in standings.covenant.contents:
-        writer.content_sheet(content)
-    if len(terms_of(standings.covenant)) > 1:
-        writer.periods_sheet()
+        writer.write_content(content)
+    if len(terms_of(standings.covenant)) > 1:  # the year is scored in periods
+        writer.write_periods()
     if len(standings.bloc.stages) > 1:
-        writer.stages_sheet()
+        writer.write_stages()
     if standings.bloc.awards is not None:
-        writer.awards_sheet(conclude(standings))
+        writer.write_awards(conclude(standings))
     if not writer.is_large:
         for result in standings:
-            writer.account_sheet(result.ledger)
-    writer.receipt_sheet()
-    return book.data()
+            writer.write_account(result.ledger)
+    writer.write_receipt()
+    return book.to_bytes()
 
 
 @frozen
 class _Writer:
+    """Adds the worksheets to *book*. With *is_staff*, the units are people."""
+
     standings: Standings
     language: Language
     book: Book
@@ -88,40 +99,45 @@ class _Writer:
 
     @property
     def is_large(self) -> bool:
-        """Whether the details of each unit are left to its own account."""
+        """Whether there are so many units that the workbook leaves out the details of each."""
         return len(self.standings) > MAX_ACCOUNTS
 
-    def __call__(self, key: str, *values: object) -> str:
+    def _say(self, key: str, *values: object) -> str:
         return say(f"papers.{key}", self.language, *values)
 
-    def _title(self) -> str:
-        stage = self("stage", stage_name(self.standings.stage))
+    def _title_with_stage(self) -> str:
+        stage = self._say("stage", stage_name(self.standings.stage))
         return f"{self.standings.covenant.title.in_(self.language)}, {stage}"
 
-    def _table(
+    def _heads(self, **widths: int) -> list[tuple[str, int]]:
+        """Return the heads of some columns, which are given by their keys in the catalogue."""
+        return [(self._say(key), width) for key, width in widths.items()]
+
+    def _new_table(
         self,
         name: str,
         titles: tuple[str, str],
-        *heads: tuple[str, int],
+        heads: Sequence[tuple[str, int]],
         heading: Mapping[str, str] | None = None,
     ) -> Table:
         decimals = self.standings.covenant.rounding.decimals
         return Table(self.book, name, titles, heads, decimals, self.language, heading)
 
     def _finish(self, table: Table) -> None:
-        table.finish(f"{self._title()} · {check_code(self.standings)}")
+        table.finish(footer=f"{self._title_with_stage()} · {check_code(self.standings)}")
 
-    def standings_sheet(self, bloc: str, standings: Standings, heading: Mapping[str, str]) -> None:
-        """Write the ranking of one bloc, ready to sign."""
+    def write_standings(self, bloc: str, standings: Standings, heading: Mapping[str, str]) -> None:
+        """Write the ranking of one bloc under the letterhead *heading*, ready to sign."""
         points = ranking_table(standings)
-        name = f"{self('standings')} {bloc}".strip()
-        table = self._unit_rows(name, (self("heading"), self._title()), standings, points, heading)
+        name = f"{self._say('standings')} {bloc}".strip()
+        titles = (self._say("heading"), self._title_with_stage())
+        table = self._table_with_unit_rows(name, titles, standings, points, heading)
         notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
         for note in filter(None, (*points.legend(), *standings_notes(standings), notice)):
-            table.note(note.in_(self.language))
+            table.add_note(note.in_(self.language))
         self._finish(table)
 
-    def _unit_rows(
+    def _table_with_unit_rows(
         self,
         name: str,
         titles: tuple[str, str],
@@ -129,157 +145,152 @@ class _Writer:
         points: PointsTable,
         heading: Mapping[str, str] | None = None,
     ) -> Table:
+        """Begin a worksheet with a row for each unit: its rank, its name, and a column for each series."""
         language = self.language
-        who = "minutes.staff_name" if self.is_staff else "standings.unit"
-        heads = [(say("standings.rank", language), 8), (say(who, language), 42)]
-        has_ranges = any(
-            cell.points and cell.points.exact is None
-            for series in points.series
-            for cell in series.cells
-        )
-        least = 14 if has_ranges else 9 + max(points.decimals, 2)
-        width = max(least, 54 // len(points.series))  # the name of the state stands above them
+        name_head = say("minutes.staff_name" if self.is_staff else "standings.unit", language)
+        heads = [(say("standings.rank", language), 8), (name_head, 42)]
+        width = _series_width(points)
         heads += [(series.head.in_(language), width) for series in points.series]
-        table = self._table(name, titles, *heads, heading=heading)
+        table = self._new_table(name, titles, heads, heading)
         styles = [
             "strong" if series.kind in (RowKind.SUBTOTAL, RowKind.TOTAL) else "number"
             for series in points.series
         ]
-        for result, *cells in zip(
-            standings, *(series.cells for series in points.series), strict=True
-        ):
-            table.put(
+        columns = [series.cells for series in points.series]
+        for result, *cells in zip(standings, *columns, strict=True):
+            table.add_row(
                 [result.position.shown, result.title.in_(language), *cells],
                 ["center", "text", *styles],
             )
+        # The heads are short, so notes give each one's title and standard points.
         for series in points.series:
             if series.standard is not None and series.kind != RowKind.TOTAL:
                 standard = format_points(series.standard, language)
-                table.note(
+                table.add_note(
                     f"{series.head.in_(language)}: {series.title.in_(language)} ({standard})"
                 )
         return table
 
-    def content_sheet(self, content: Content) -> None:
-        """Write the criteria of one content for all units."""
+    def _table_with_unit_columns(
+        self, name: str, titles: tuple[str, str], points: PointsTable
+    ) -> Table:
+        """Begin a worksheet with a row for each series: its number, title and standard, and a column for each unit."""
+        heads = self._heads(item=8, criterion=44, standard=11)
+        heads += [(result.title.in_(self.language), 15) for result in self.standings]
+        table = self._new_table(name, titles, heads)
+        for series in points.series:
+            standard = None if series.standard is None else Interval.point(series.standard)
+            sum_style = SUM_STYLES.get(series.kind)
+            styles = [sum_style] if sum_style else ["center", "text", "number"]
+            title = series.title.in_(self.language)
+            table.add_row([printed_number(series.id), title, standard, *series.cells], styles)
+        return table
+
+    def write_content(self, content: Content) -> None:
+        """Write the points of all units for the criteria of one content."""
         language = self.language
+        covenant = self.standings.covenant
         points = content_table(self.standings, content)
-        number = content_number(self.standings.covenant, content.id)
-        name = self("content", number)
-        titles = (self("points_of", number), f"{content.title.in_(language)}. {self._title()}")
+        number = content_number(covenant, content.id)
+        name = self._say("content", number)
+        subtitle = f"{content.title.in_(language)}. {self._title_with_stage()}"
+        titles = (self._say("points_of", number), subtitle)
         if len(self.standings) > MAX_UNIT_COLUMNS:
-            table = self._unit_rows(name, titles, self.standings, points)
+            table = self._table_with_unit_rows(name, titles, self.standings, points)
         else:
-            units = [(result.title.in_(language), 15) for result in self.standings]
-            table = self._table(
-                name,
-                titles,
-                (self("item"), 8),
-                (self("criterion"), 44),
-                (self("standard"), 11),
-                *units,
-            )
-            for series in points.series:
-                standard = None if series.standard is None else Interval.point(series.standard)
-                styles = (
-                    [STYLES[series.kind]] if series.kind in STYLES else ["center", "text", "number"]
-                )
-                table.put(
-                    [
-                        printed_number(series.id),
-                        series.title.in_(language),
-                        standard,
-                        *series.cells,
-                    ],
-                    styles,
-                )
-        standards = sum((criterion.points for criterion in content.criteria), Fraction(0))
-        if standards != content.points:
-            table.note(upper_first(self("standards_sum", format_points(standards, language))))
-        stated = [
+            table = self._table_with_unit_columns(name, titles, points)
+        standards_sum = sum((criterion.points for criterion in content.criteria), Fraction(0))
+        if standards_sum != content.points:  # as where the content is a mean of its criteria
+            note = self._say("standards_sum", format_points(standards_sum, language))
+            table.add_note(upper_first(note))
+        with_stated_points = [
             series.id for series in points.series if any(cell.stated for cell in series.cells)
         ]
-        if stated:
-            table.note(
-                say("standings.stated", language, node_names(self.standings.covenant, stated))
-            )
-        for note in points.legend():
-            table.note(note.in_(language))
+        if with_stated_points:
+            names = node_names(covenant, with_stated_points)
+            table.add_note(say("standings.stated", language, names))
+        for explanation in points.legend():
+            table.add_note(explanation.in_(language))
         self._finish(table)
 
-    def periods_sheet(self) -> None:
+    def write_periods(self) -> None:
         """Write the total of each period, quarter and half-year."""
         points = periods_table(self.standings)
-        titles = (self("periods").upper(), self._title())
-        self._finish(self._unit_rows(self("periods"), titles, self.standings, points))
+        name = self._say("periods")
+        titles = (name.upper(), self._title_with_stage())
+        self._finish(self._table_with_unit_rows(name, titles, self.standings, points))
 
-    def stages_sheet(self) -> None:
-        """Write every unit's points at every stage, and what changed."""
-        found = review_for_stage(self.standings.bloc, self.standings.stage)
-        speaker = ReviewWording(found)
-        names = [name.in_(self.language) for name in speaker.names]
-        deltas = [self("delta", b, a) for a, b in pairwise(names)]
-        title = self.standings.covenant.title.in_(self.language)
-        table = self._table(
-            self("stages"), (self("stages_heading"), title),
-            (self("item"), 9), (self("title"), 50), *((name, 14) for name in (*names, *deltas)),
-        )  # fmt: skip
-        for unit in speaker.found.units:
+    def write_stages(self) -> None:
+        """Write every unit's points at every stage, and the difference from each stage to the next."""
+        language = self.language
+        wording = ReviewWording(review_for_stage(self.standings.bloc, self.standings.stage))
+        review = wording.found  # with the points rounded as they are printed
+        stages = [name.in_(language) for name in wording.names]
+        differences = [self._say("delta", later, earlier) for earlier, later in pairwise(stages)]
+        heads = self._heads(item=9, title=50) + [(head, 14) for head in (*stages, *differences)]
+        titles = (self._say("stages_heading"), self.standings.covenant.title.in_(language))
+        table = self._new_table(self._say("stages"), titles, heads)
+        for unit in review.units:
             total = unit.rows[0]
-            table.put(["", unit.title.in_(self.language), *total.points, *total.deltas], ["band"])
+            table.add_row(["", unit.title.in_(language), *total.points, *total.deltas], ["band"])
             if self.is_large:
                 continue
-            for depth, row in speaker.rows(unit):
-                table.put(
-                    [row.node, row.title.in_(self.language), *row.points, *row.deltas],
-                    ["text", "text", "number"] if depth else ["strong"],
+            for depth, row in wording.rows(unit):
+                table.add_row(
+                    [row.node, row.title.in_(language), *row.points, *row.deltas],
+                    ["strong"] if depth == 0 else ["text", "text", "number"],
                 )
-            for said in speaker.notes(unit):
-                table.note(f"- {said.in_(self.language)}")
+            for note in wording.notes(unit):
+                table.add_note(f"- {note.in_(language)}")
         self._finish(table)
 
-    def awards_sheet(self, conclusions: Conclusions) -> None:
-        """Write every decision about classes and awards, with its reasons."""
+    def write_awards(self, conclusions: Conclusions) -> None:
+        """Write every decision about classes and awards, with its reasons; a large bloc has no refusals or reasons."""
+        language = self.language
         grounds = Grounds(conclusions)
-        elected = {award.id for award in conclusions.policy.awards if award.elected}
-        title = title_at_stage(self.standings.covenant.title, self.standings.stage).in_(
-            self.language
-        )
-        table = self._table(
-            self("awards"), (self("awards_heading"), title),
-            (self("award"), 40), (self("who"), 42), (self("state"), 18), (self("why"), 66),
-        )  # fmt: skip
-        for one in conclusions.verdicts:
-            if self.is_large and one.state is State.REFUSED:
+        elections = {award.id for award in conclusions.policy.awards if award.elected}
+        subtitle = title_at_stage(self.standings.covenant.title, self.standings.stage)
+        titles = (self._say("awards_heading"), subtitle.in_(language))
+        heads = self._heads(award=40, who=42, state=18, why=66)
+        table = self._new_table(self._say("awards"), titles, heads)
+        for verdict in conclusions.verdicts:
+            if self.is_large and verdict.state is State.REFUSED:
                 continue
-            given, kind = one.state is State.GIVEN, one.sort
-            if kind == "award" and one.name in elected:
-                kind = "election"
-            state = self(f"given_{kind}") if given else say(f"awards.{one.state}", self.language)
-            reasons = () if self.is_large else grounds.reasons(one)
-            why = "\n".join(
-                f"{SIGNS[r.state]} {grounds.obstacle(r).in_(self.language)}" for r in reasons
-            )
-            # Programs find a decision by its row, so one that is no failure is explained, not left out.
-            if not self.is_large and grounds.is_below_own_class(one):
-                why = say("awards.class_above", self.language)
-            style = "strong" if given else "text"
-            award, who = conclusions.policy.title(one.name), grounds.names[one.who]
-            cells = [award.in_(self.language), who.in_(self.language), state, why]
-            table.put(cells, [style, style, style, "text"])
+            award = conclusions.policy.title(verdict.name).in_(language)
+            candidate = grounds.names[verdict.who].in_(language)
+            state = self._state_text(verdict, elections)
+            reasons = "" if self.is_large else self._reasons_text(verdict, grounds)
+            style = "strong" if verdict.state is State.GIVEN else "text"
+            table.add_row([award, candidate, state, reasons], [style, style, style, "text"])
         self._finish(table)
 
-    def account_sheet(self, ledger: Ledger) -> None:
+    def _state_text(self, verdict: Verdict, elections: Container[str]) -> str:
+        """Return the state of a decision in words. "Given" has its own word for a class, an award and an election."""
+        if verdict.state is not State.GIVEN:
+            return say(f"awards.{verdict.state}", self.language)
+        is_election = verdict.sort == "award" and verdict.name in elections
+        return self._say("given_election" if is_election else f"given_{verdict.sort}")
+
+    def _reasons_text(self, verdict: Verdict, grounds: Grounds) -> str:
+        """Return a line for each reason of a decision, after a sign for whether it holds."""
+        # A class below the unit's own is no failure. It keeps its row, since programs find a decision by that.
+        if grounds.is_below_own_class(verdict):
+            return say("awards.class_above", self.language)
+        return "\n".join(
+            f"{SIGNS[reason.state]} {grounds.obstacle(reason).in_(self.language)}"
+            for reason in grounds.reasons(verdict)
+        )
+
+    def write_account(self, ledger: Ledger) -> None:
         """Write the account of one unit: a sentence for each criterion."""
         name = ledger.card.title.in_(self.language)
-        table = self._table(
-            name, (self("account"), f"{name}. {self._title()}"),
-            (self("item"), 9), (self("criterion"), 44), (self("standard"), 11), (self("points"), 14),
-            (self("sentence"), 84),
-        )  # fmt: skip
+        titles = (self._say("account"), f"{name}. {self._title_with_stage()}")
+        heads = self._heads(item=9, criterion=44, standard=11, points=14, sentence=84)
+        table = self._new_table(name, titles, heads)
         for row in statement_rows(ledger, self.language):
             standard = None if row.standard is None else Interval.point(row.standard)
-            style = "band" if row.depth == 0 else STYLES.get(row.kind)
+            sum_style = "band" if row.depth == 0 else SUM_STYLES.get(row.kind)
+            styles = [sum_style] if sum_style else ["text", "text", "number", "number", "text"]
             cells: list[Value] = [
                 printed_number(row.id),
                 row.title,
@@ -287,17 +298,33 @@ class _Writer:
                 Cell(row.points),
                 "\n".join(row.sentences),
             ]
-            table.put(cells, [style] if style else ["text", "text", "number", "number", "text"])
+            table.add_row(cells, styles)
         self._finish(table)
 
-    def receipt_sheet(self) -> None:
-        """Write what the result was computed from."""
+    def write_receipt(self) -> None:
+        """Write what the result was computed from: the engine, and the digests of covenant, reports and rules."""
         receipt = self.standings.receipt
-        titles = (self("computed"), self._title())
-        table = self._table(self("source"), titles, (self("what"), 44), (self("digest"), 80))
-        rows = {key: getattr(receipt, key) for key in ("engine", "covenant", "reports")}
-        for name, digest in ({self(k): v for k, v in rows.items()} | dict(receipt.rules)).items():
-            table.put([name, digest], ["text"])
+        titles = (self._say("computed"), self._title_with_stage())
+        table = self._new_table(self._say("source"), titles, self._heads(what=44, digest=80))
+        digests = {
+            self._say("engine"): receipt.engine,
+            self._say("covenant"): receipt.covenant,
+            self._say("reports"): receipt.reports,
+            **dict(receipt.rules),
+        }
+        for name, digest in digests.items():
+            table.add_row([name, digest], ["text"])
         if self.is_large:
-            table.note(say("standings.accounts_apart", self.language, MAX_ACCOUNTS))
+            table.add_note(say("standings.accounts_apart", self.language, MAX_ACCOUNTS))
         self._finish(table)
+
+
+def _series_width(points: PointsTable) -> int:
+    """Return the width of each column of points: enough for its numbers or ranges, and more if there are few."""
+    has_ranges = any(
+        cell.points and cell.points.exact is None
+        for series in points.series
+        for cell in series.cells
+    )
+    needed = RANGE_WIDTH if has_ranges else 9 + max(points.decimals, 2)
+    return max(needed, MIN_POINTS_WIDTH // len(points.series))

@@ -1,4 +1,8 @@
-"""A table of results on a worksheet of its own; a cell holds the number that it shows."""
+"""A table of results on a worksheet of its own; a cell holds the number that it shows.
+
+Points come as an `Interval`, whose `exact` is None while they are still a range, or as a `Cell`. That has its
+`points`, says whether its criterion `applies`, and may have a `mark` that a note under the table explains.
+"""
 
 from __future__ import annotations
 
@@ -9,21 +13,31 @@ from textwrap import wrap
 
 from covenant_rules.compiled.printed_numbers import format_points, to_finite_decimal
 from covenant_rules.formula.interval import Interval
-from covenant_rules.office.xlsx.writer import LINE_HEIGHT, MAX_HEIGHT, Book, fit, page, text
+from covenant_rules.office.xlsx.writer import (
+    LINE_HEIGHT,
+    MAX_HEIGHT,
+    Book,
+    clean_text,
+    fit_row,
+    set_up_page,
+)
 from covenant_rules.output.wording.tables import Cell
 from covenant_rules.text.language import Language, decimal_places, say
 
-MAX_LINES = MAX_HEIGHT // LINE_HEIGHT - 1
+MAX_LINES = MAX_HEIGHT // LINE_HEIGHT - 1  # of text in one row
 MAX_IN_LANDSCAPE = 30  # rows of a table to sign
 MAX_ON_ONE_PAGE = 70
 ROWS_ON_A_PAGE = 60
-ROWS_ABOVE_SIGNATURES = 5
+ROWS_ABOVE_SIGNATURES = 5  # of the table, that are to stand on the same page
 ROOM_TO_SIGN = 4  # rows
 Value = str | Interval | Cell | None
 
 
 class Table:
-    """Rows under two *titles* and *heads*, each with its width; with a *letterhead* it can be signed."""
+    """A worksheet that is written from the top: a title and a subtitle, the *heads* with their widths, rows and notes.
+
+    With a *letterhead* it is a paper to sign. `row` is the next free row, and `table_end` the first under the table.
+    """
 
     def __init__(
         self,
@@ -36,7 +50,7 @@ class Table:
         letterhead: Mapping[str, str] | None = None,
     ) -> None:
         self.book = book
-        self.sheet = book.sheet(name)
+        self.sheet = book.add_sheet(name)
         self.widths = [width for _, width in heads]
         self.decimals = decimals
         self.language = language
@@ -45,93 +59,104 @@ class Table:
         self.table_end = 0
         for column, width in enumerate(self.widths):
             self.sheet.set_column(column, column, width)
-        if letterhead:
+        if letterhead:  # the office on the left, the state's name and motto on the right
             self._side_by_side(
                 letterhead["parent"].upper(), say("minutes.nation", language), "subtitle"
             )
             self._side_by_side(letterhead["name"].upper(), say("minutes.motto", language))
             self.row += 1
-        self.note(titles[0], "title")
-        self.note(titles[1], "subtitle")
+        title, subtitle = titles
+        self.add_note(title, "title")
+        self.add_note(subtitle, "subtitle")
         self.head_row = self.row
-        self.put([head for head, _ in heads], ["head"])
+        self.add_row([head for head, _ in heads], ["head"])
 
-    def put(self, cells: Sequence[Value], styles: Sequence[str]) -> None:
-        """Write a row, the last of *styles* for all further cells; text too long for Excel goes on below."""
-        columns: list[Sequence[Value]] = [
-            _split(value, width) if isinstance(value, str) else [value]
+    def add_row(self, cells: Sequence[Value], styles: Sequence[str]) -> None:
+        """Write a row; the last of *styles* holds for all further cells. A text too long for one row goes on below."""
+        parts_by_column: list[Sequence[Value]] = [
+            _split_over_rows(value, width) if isinstance(value, str) else [value]
             for value, width in zip(cells, self.widths, strict=True)
         ]
-        for values in zip_longest(*columns):
+        for values in zip_longest(*parts_by_column):
             texts = [
-                self._write(column, value, styles[min(column, len(styles) - 1)])
+                self._write_cell(column, value, styles[min(column, len(styles) - 1)])
                 for column, value in enumerate(values)
             ]
-            fit(self.sheet, self.row, texts, self.widths)
+            fit_row(self.sheet, self.row, texts, self.widths)
             self.row += 1
         self.table_end = self.row
 
-    def note(self, words: str, style: str = "note") -> None:
+    def add_note(self, words: str, style: str = "note") -> None:
         """Write a line across the table."""
-        for part in _split(words, sum(self.widths)):
-            self.book.merged(self.sheet, self.row, self.widths, part, style)
+        for part in _split_over_rows(words, sum(self.widths)):
+            self.book.write_merged(self.sheet, self.row, self.widths, part, style)
             self.row += 1
 
     def finish(self, footer: str) -> None:
         """Add the signatures, and set the worksheet up for printing."""
-        page(self.sheet, footer=footer, head_row=self.head_row)
+        set_up_page(self.sheet, footer=footer, head_row=self.head_row)
         if self.letterhead:
             self._sign(self.letterhead)
         self.sheet.freeze_panes(self.head_row + 1, 2)
         self.sheet.print_area(0, 0, self.row - 1, len(self.widths) - 1)
 
-    def _write(self, column: int, value: Value, style: str) -> str:
+    def _write_cell(self, column: int, value: Value, style: str) -> str:
+        """Write a cell of the current row, and return its text for the row's height; a number has none."""
         if isinstance(value, Interval):
             value = Cell(value)
-        if isinstance(value, Cell):
-            style = style if style.endswith("number") else f"{style}_number"
-            points = value.points
-            if points is None:
-                value = "—" if value.applies else say("standings.exempt", self.language)
-            elif points.exact is None:
-                value = value.mark + format_points(points, self.language)
-            else:
-                number = to_finite_decimal(points.exact)
-                decimals = max(self.decimals, decimal_places(number) or 0)
-                mark = f'"{value.mark}"' if value.mark else ""
-                number_format = f"{mark}0.{'0' * decimals}".rstrip(".")
-                self.sheet.write_number(
-                    self.row, column, float(number), self.book.style(style, number_format)
-                )
-                return ""
-        words = text(value or "")
+        if not isinstance(value, Cell):
+            return self._write_text(column, value or "", style)
+        if not style.endswith("number"):  # points stand on the right, as in `band_number`
+            style = f"{style}_number"
+        points = value.points
+        if points is None:
+            words = "—" if value.applies else say("standings.exempt", self.language)
+            return self._write_text(column, words, style)
+        if points.exact is None:
+            return self._write_text(
+                column, value.mark + format_points(points, self.language), style
+            )
+        number = to_finite_decimal(points.exact)
+        decimals = max(self.decimals, decimal_places(number) or 0)
+        # The mark is part of the format, so that the cell stays a number.
+        mark = f'"{value.mark}"' if value.mark else ""
+        number_format = f"{mark}0.{'0' * decimals}".rstrip(".")
+        self.sheet.write_number(
+            self.row, column, float(number), self.book.style(style, number_format)
+        )
+        return ""
+
+    def _write_text(self, column: int, words: str, style: str) -> str:
+        words = clean_text(words)
         self.sheet.write_string(self.row, column, words, self.book.style(style))
         return words
 
     def _side_by_side(
         self, left: str, right: str, left_style: str = "sign", right_style: str = "sign"
     ) -> None:
-        self.book.merged(self.sheet, self.row, self.widths[:2], left, left_style)
-        self.book.merged(self.sheet, self.row, self.widths[2:], right, right_style, first=2)
-        # Bold capitals are wider than `fit` counts letters.
-        fit(
-            self.sheet,
-            self.row,
-            [left, right],
-            [sum(self.widths[:2]) * 3 // 4, sum(self.widths[2:]) * 3 // 4],
-        )
+        """Write a row with *left* across the first two columns, and *right* across the rest."""
+        left_widths, right_widths = self.widths[:2], self.widths[2:]
+        self.book.write_merged(self.sheet, self.row, left_widths, left, left_style)
+        self.book.write_merged(self.sheet, self.row, right_widths, right, right_style, first=2)
+        # Bold capitals are wider than `fit_row` counts letters.
+        room = [sum(left_widths) * 3 // 4, sum(right_widths) * 3 // 4]
+        fit_row(self.sheet, self.row, [left, right], room)
         self.row += 1
 
     def _page_breaks(self) -> list[int]:
-        """Return even pages, since Excel cannot keep the last rows together with the signatures."""
-        pages = ceil(self.row / ROWS_ON_A_PAGE)
-        breaks = [self.row * page // pages for page in range(1, pages)]
-        last_units = self.table_end - ROWS_ABOVE_SIGNATURES
-        if self.row - last_units <= ROWS_ON_A_PAGE:
-            breaks[-1] = min(breaks[-1], last_units)
+        """Return the rows at which pages of equal length begin. The last begins earlier if it would lack units.
+
+        Excel cannot itself keep the last rows of the table together with the signatures.
+        """
+        page_count = ceil(self.row / ROWS_ON_A_PAGE)
+        breaks = [self.row * page // page_count for page in range(1, page_count)]
+        latest_break = self.table_end - ROWS_ABOVE_SIGNATURES
+        if self.row - latest_break <= ROWS_ON_A_PAGE:  # all from there on fits one page
+            breaks[-1] = min(breaks[-1], latest_break)
         return breaks
 
     def _sign(self, letterhead: Mapping[str, str]) -> None:
+        """Write the date and the places to sign, and choose the pages by the length of the whole paper."""
         self._side_by_side("", letterhead["dateline"], right_style="date")
         self._side_by_side(
             say("papers.form_made", self.language), letterhead["signer_title"].upper()
@@ -147,8 +172,9 @@ class Table:
             self.sheet.set_portrait()
 
 
-def _split(words: str, width: int) -> list[str]:
-    """Return *words* in as many parts as rows are needed for them."""
+def _split_over_rows(words: str, width: int) -> list[str]:
+    """Return *words* in parts of at most `MAX_LINES` lines of *width*, since Excel limits the height of a row."""
+    # A wrapped line is on average at least half full, so a short text need not be wrapped to tell.
     if 2 * len(words) // width + words.count("\n") < MAX_LINES:
         return [words]
     lines = [line for paragraph in words.split("\n") for line in wrap(paragraph, width)]

@@ -1,4 +1,7 @@
-"""Workbooks that are written: formats and A4 pages; text always stays text."""
+"""What all written workbooks share: named styles, A4 pages and row heights. Text always stays text.
+
+Rows and columns are counted from 0, as in xlsxwriter, and widths are in characters.
+"""
 
 from __future__ import annotations
 
@@ -18,15 +21,15 @@ from covenant_rules.output.atomic_write import DAY_ZERO
 from covenant_rules.text.language import decimal_places, normalise
 
 FONT = {"font_name": "Times New Roman", "font_size": 12}
-A4 = 9
+A4 = 9  # Excel's code for that paper
 LONGEST_NAME = 31  # of a sheet
 LONGEST_TEXT = 32_000  # Excel holds 32 767 characters in a cell
-DIGITS = 15
+DIGITS = 15  # that a cell holds exactly
 LINE_HEIGHT = 16  # points, for a line of the font
 MARGINS = (15, 10, 15, 18)  # left, right, top, bottom, in millimetres
 MAX_HEIGHT = 409  # points, the most that Excel allows a row
-MAX_FOOTER = 220
-_FORBIDDEN = re.compile(r"[\[\]:*?/\\\x00-\x1f]")
+MAX_FOOTER = 220  # Excel holds 255 characters, with the codes for font and page number
+_FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\\x00-\x1f]")
 _FIXED_HEIGHT = re.compile(rb'(<row [^>]*) customHeight="1"')
 
 _CELL = {"border": 1, "border_color": "#808080", "valign": "top", "text_wrap": True}
@@ -75,28 +78,31 @@ class Book:
         self.workbook = Workbook(self.stream, options)
         self.workbook.set_properties({"title": title, "created": DAY_ZERO})
         self.formats: dict[tuple[str, str], Format] = {}
-        self.names = {"history"}  # which Excel keeps for itself
+        self.taken_names = {"history"}  # of sheets; Excel keeps this one for itself
 
-    def style(self, name: str, number: str = "") -> Format:
-        """Return a format by its name, with a number format of its own where one is given."""
-        if (name, number) not in self.formats:
-            given = {**FONT, **FORMATS[name], **({"num_format": number} if number else {})}
-            self.formats[name, number] = self.workbook.add_format(given)
-        return self.formats[name, number]
+    def style(self, name: str, number_format: str = "") -> Format:
+        """Return the format *name* of `FORMATS`, with *number_format* in place of its own where one is given."""
+        if (name, number_format) not in self.formats:
+            properties = {**FONT, **FORMATS[name]}
+            if number_format:
+                properties["num_format"] = number_format
+            self.formats[name, number_format] = self.workbook.add_format(properties)
+        return self.formats[name, number_format]
 
-    def sheet(self, name: str) -> Worksheet:
-        """Return a new sheet under *name*, made short, allowed and unique as Excel asks."""
-        allowed = _FORBIDDEN.sub(" ", normalise(name)).strip().strip("' ") or "-"
-        shown = _cut(allowed, LONGEST_NAME).rstrip("' ")
+    def add_sheet(self, name: str) -> Worksheet:
+        """Add a sheet under *name*, made short, allowed and unique as Excel asks: a second "A/B" is "A B (2)"."""
+        # A name may neither begin nor end with an apostrophe, nor be empty.
+        allowed = _FORBIDDEN_IN_NAME.sub(" ", normalise(name)).strip().strip("' ") or "-"
+        unique = _cut(allowed, LONGEST_NAME).rstrip("' ")
         number = 1
-        while shown.casefold() in self.names:
+        while unique.casefold() in self.taken_names:
             number += 1
-            end = f" ({number})"
-            shown = _cut(allowed, LONGEST_NAME - len(end)).strip() + end
-        self.names.add(shown.casefold())
-        return self.workbook.add_worksheet(shown)
+            suffix = f" ({number})"
+            unique = _cut(allowed, LONGEST_NAME - len(suffix)).strip() + suffix
+        self.taken_names.add(unique.casefold())
+        return self.workbook.add_worksheet(unique)
 
-    def merged(
+    def write_merged(
         self,
         sheet: Worksheet,
         row: int,
@@ -108,11 +114,11 @@ class Book:
         """Write *words* across the columns of *widths*, from the column *first* on."""
         last = first + len(widths) - 1
         sheet.merge_range(row, first, row, last, "", self.style(style))
-        sheet.write_string(row, first, text(words), self.style(style))
-        fit(sheet, row, [words], [sum(widths)])
+        sheet.write_string(row, first, clean_text(words), self.style(style))
+        fit_row(sheet, row, [words], [sum(widths)])
 
-    def data(self) -> bytes:
-        """Return the whole file."""
+    def to_bytes(self) -> bytes:
+        """Close the workbook, and return the whole file."""
         self.workbook.close()
         return _with_growing_rows(self.stream)
 
@@ -137,8 +143,8 @@ def _with_growing_rows(package: BytesIO) -> bytes:
     return rewritten.getvalue()
 
 
-def text(value: str) -> str:
-    """Return *value* as a cell can hold it."""
+def clean_text(value: str) -> str:
+    """Return *value* normalised, and cut to what a cell can hold."""
     return normalise(value)[:LONGEST_TEXT]
 
 
@@ -153,22 +159,23 @@ def as_number(value: Fraction) -> float | None:
     return float(value)
 
 
-def page(sheet: Worksheet, *, footer: str, head_row: int) -> None:
-    """Set *sheet* up for A4: as wide as the page, its head on every page, pages counted."""
+def set_up_page(sheet: Worksheet, *, footer: str, head_row: int) -> None:
+    """Set *sheet* up for A4: as wide as the page, its head on every page and always in view, pages counted."""
     sheet.set_paper(A4)
     sheet.set_landscape()
-    sheet.set_margins(*(millimetres * 10 / 254 for millimetres in MARGINS))
-    sheet.fit_to_pages(1, 0)
+    sheet.set_margins(*(millimetres * 10 / 254 for millimetres in MARGINS))  # in inches
+    sheet.fit_to_pages(1, 0)  # one page wide, and as many long as it takes
     sheet.repeat_rows(head_row)
     sheet.freeze_panes(head_row + 1, 0)
-    # Digits right after `&8` would be read as the font size. Excel holds 255 characters, and the digest stands last.
+    # An ampersand is written twice. A long footer loses its middle, since the digest stands last.
     if len(footer) + footer.count("&") > MAX_FOOTER:
         footer = f"{footer[:80]}…{footer[-20:]}"
+    # In 8 points: the footer on the left, "page/pages" on the right. The space keeps digits apart from that size.
     sheet.set_footer(f"&L&8 {footer.replace('&', '&&')}&R&8&P/&N")
-    sheet.hide_gridlines(2)
+    sheet.hide_gridlines(2)  # on the screen and in print
 
 
-def fit(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[int]) -> None:
+def fit_row(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[int]) -> None:
     """Make *row* as high as its texts need in columns of *widths*.
 
     A row of one line is left alone, so that Excel still grows it with what is typed there.
@@ -176,12 +183,15 @@ def fit(sheet: Worksheet, row: int, texts: Iterable[str], widths: Iterable[int])
     lines = 1
     for words, width in zip(texts, widths, strict=False):
         if len(words) > width or "\n" in words:
-            lines = max(lines, _lines(words, width))
+            lines = max(lines, _line_count(words, width))
     if lines > 1:
         sheet.set_row(row, min(LINE_HEIGHT * lines + 2, MAX_HEIGHT))
 
 
-def _lines(words: str, width: int) -> int:
-    """Return how many lines *words* take: letters are a little narrower than a column counts them."""
-    room = width * 21 // 20
-    return sum(1 if len(line) <= room else len(wrap(line, room)) or 1 for line in words.split("\n"))
+def _line_count(words: str, width: int) -> int:
+    """Return how many lines *words* take in a column of *width*."""
+    room = width * 21 // 20  # letters are a little narrower than a column counts them
+    count = 0
+    for paragraph in words.split("\n"):
+        count += 1 if len(paragraph) <= room else max(len(wrap(paragraph, room)), 1)
+    return count
