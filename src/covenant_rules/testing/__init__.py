@@ -1,4 +1,4 @@
-"""What tests of covenants, rules and plugins stand on; the only package that needs Hypothesis."""
+"""Test kits for covenants, rules and plugins; the only package that needs Hypothesis."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from covenant_rules.testing.years.strategy import bloc_years
     from covenant_rules.testing.years.year import BlocYear
 
-_HOMES = {
+_MODULES = {
     "BlocYear": "years.year",
     "bloc_years": "years.strategy",
     "conformance": "kit",
@@ -25,6 +25,6 @@ _HOMES = {
 
 def __getattr__(name: str) -> Any:
     """Import the kit when it is first used: pytest loads this package at every start."""
-    if name not in _HOMES:
+    if name not in _MODULES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"{__name__}.{_HOMES[name]}"), name)
+    return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)

@@ -67,7 +67,7 @@ class CasesShape:
 
 @frozen
 class Case:
-    """A case with the rule that it is about and the place where it stands."""
+    """A case as it is written, its *shape*, with the rule that it is about and its *path* in the *document*."""
 
     rule: Rule
     shape: CaseShape
@@ -81,67 +81,77 @@ class Case:
         Raises:
             SpecError: the case is not written as the rule needs it.
         """
-        points = self._points()
-        wanted = self._wanted()
-        found = []
-        if points != wanted:
-            found.append(f"the rule gives {self._shown(points)}, the case says {self.shape.gives}")
+        actual = self._actual()
+        failures = []
+        if actual != self._expected():
+            failures.append(
+                f"the rule gives {self._result_text(actual)}, the case says {self.shape.gives}"
+            )
         printed = self.shape.printed
         if printed is not None:
-            rounded = round_exact(points, printed.decimals, printed.mode)
-            if (rounded == printed.value) != printed.agrees:
-                agrees = "agrees with" if printed.agrees else "differs from"
-                found.append(
-                    f"the case says that {exact_text(rounded)} {agrees} the printed"
+            rounded = round_exact(actual, printed.decimals, printed.mode)
+            does_agree = rounded == printed.value
+            if does_agree != printed.agrees:
+                claim = "agrees with" if printed.agrees else "differs from"
+                failures.append(
+                    f"the case says that {exact_text(rounded)} {claim} the printed"
                     f" {exact_text(printed.value)}"
                 )
-        return found
+        return failures
 
-    def _wanted(self) -> Fraction:
+    def _expected(self) -> Fraction:
+        """Return the value under `gives`: a number such as `7.5` or `1/3`, or else a level, an answer or a day."""
         with suppress(ValueError, ZeroDivisionError):
             return Fraction(self.shape.gives)
         span = self.document.places.of((*self.path, "gives"))
-        result = self.rule.reading.result
-        if result is None:
+        result_quantity = self.rule.reading.result
+        if result_quantity is None:  # the rule gives points, so only a number will do
             raise SpecError(diagnostic("E151", span, value=self.shape.gives))
         try:
-            return result.parse(self.shape.gives)
+            return result_quantity.parse(self.shape.gives)
         except CovenantError as error:
-            raise SpecError([evolve(one, span=span) for one in error.diagnostics]) from error
+            located = [evolve(problem, span=span) for problem in error.diagnostics]
+            raise SpecError(located) from error
 
-    def _shown(self, value: Fraction) -> str:
-        """Return what the rule gives; a level with its position, which is what a number under `gives` means."""
+    def _result_text(self, value: Fraction) -> str:
+        """Return a result for a message. A level reads "2 (good)", since a number under `gives` is its position."""
         result = self.rule.reading.result
         if result is None or result.unit not in UNITS_IN_WORDS:
             return exact_text(value)
         return f"{exact_text(value)} ({result.format(value, 'en')})"
 
-    def _points(self) -> Fraction:
+    def _actual(self) -> Fraction:
+        """Return what the rule gives for the case's evidence and settings, which are read as those of a covenant."""
         problems = Problems(self.document.places)
-        scope = LineScope(self.registry, problems, {})
+        self._require_evidence_names(problems)
         evidence: dict[str, Fraction] = {}
-        sources: dict[str, Source] = {}
-        names = list(self.shape.evidence)
-        wanted = names if self.rule.takes_every_evidence else [p.name for p in self.rule.evidence]
-        if set(names) != set(wanted):
-            problems.add(
-                "E242", (*self.path, "evidence"), rule=self.rule.id, names=", ".join(wanted)
-            )
-            raise SpecError(problems.found)
+        sources: dict[str, Source] = {}  # they tell the loader the units of the evidence
         for name, value in self.shape.evidence.items():
             quantity = self.rule.quantity_of(name)
             sources[name] = Source(Symbol(name, quantity), quantity)
-            text = value.text if isinstance(value, Scalar) else ""
+            text = value.text if isinstance(value, Scalar) else ""  # a list or a mapping is refused
             try:
                 evidence[name] = quantity.parse(text)
             except CovenantError as error:
                 problems.take(error, (*self.path, "evidence", name))
+        scope = LineScope(self.registry, problems, {})
         settings = settings_of(self.rule, self.shape.with_ or {}, sources, "case", self.path, scope)
         if problems.found or settings is None:
             raise SpecError(problems.found)
         settings[POINTS_SETTING] = constant(self.shape.points)
-        nodes = {name: constant(value) for name, value in evidence.items()}
-        return evaluate([bind_rule(self.rule, nodes, settings)], {})[0]
+        arguments = {name: constant(value) for name, value in evidence.items()}
+        return evaluate([bind_rule(self.rule, arguments, settings)], {})[0]
+
+    def _require_evidence_names(self, problems: Problems) -> None:
+        """Raise a `SpecError` unless the case has just the evidence that the rule asks for."""
+        if self.rule.takes_every_evidence:  # as a decision table does, under any names
+            return
+        names = [parameter.name for parameter in self.rule.evidence]
+        if set(self.shape.evidence) != set(names):
+            problems.add(
+                "E242", (*self.path, "evidence"), rule=self.rule.id, names=", ".join(names)
+            )
+            raise SpecError(problems.found)
 
 
 def read_cases(path: Path) -> tuple[Case, ...]:
@@ -157,7 +167,8 @@ def read_cases(path: Path) -> tuple[Case, ...]:
     shape = structure(document, CasesShape, problems)
     if shape is None:
         raise SpecError(problems.found)
-    registry = registry_with(shape.rule.partition(".")[0])
+    sector = shape.rule.partition(".")[0]  # `police` of `police.clearance_rate`
+    registry = registry_with(sector)
     try:
         rule = registry[shape.rule]
     except UnknownRuleError as error:

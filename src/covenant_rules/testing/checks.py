@@ -1,7 +1,11 @@
-"""K01 to K15: the laws that a sector keeps, each a function that returns what breaks it.
+"""K01 to K15: the checks of the conformance kit for one rule, each a function that yields its failures.
 
-Inputs come from the rule's own quantities by construction. A check is run for every rule, so that
-the closing line can say how many ran; what concerns the whole sector is looked up once.
+The *subject* is the sector under test. A rule is its author's Python *function*, and also the *formula* that the engine
+traced from it; `rule.reading` has what that tracing found. A `Call` is a drawn sample of evidence and settings, which
+can be evaluated either way. A *quantity* says which values are allowed, and its `grain` is their step, if any.
+
+Most checks stop at the first sample that fails. Each is run for every rule, so that the closing line can say how many
+ran; what concerns the whole sector is looked up once.
 """
 
 from __future__ import annotations
@@ -9,7 +13,7 @@ from __future__ import annotations
 import doctest
 import re
 import unicodedata
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cache
 from math import lcm
@@ -23,6 +27,7 @@ from covenant_rules.formula.direction import Direction, direction
 from covenant_rules.formula.levels import NEVER_FOUND
 from covenant_rules.formula.lowering import Shape, lower_to_program
 from covenant_rules.formula.program import UnsupportedFormulaError
+from covenant_rules.formula.quantity import Quantity
 from covenant_rules.formula.ranges import range_of
 from covenant_rules.formula.reading import ParameterKind, Yield
 from covenant_rules.formula.slips import HIDDEN_BAND, INEXACT_CONSTANT, REVERSED_CLAMP
@@ -33,10 +38,15 @@ from covenant_rules.rules.editions import edition_name
 from covenant_rules.rules.registry import CORE
 from covenant_rules.rules.rule import Better, Rule, build_rule, fits_declared_result
 from covenant_rules.rules.sector import IDENTIFIER
+from covenant_rules.testing.fresh_processes import (
+    fingerprints_beside_broken_plugin,
+    fingerprints_in_fresh_processes,
+    forbidden_imports,
+)
 from covenant_rules.testing.published import Publication
 from covenant_rules.testing.samples import Call, exact_value_text, quantity_of, samples
 from covenant_rules.testing.schemas import disagreements
-from covenant_rules.testing.subject import Subject, beside_broken, elsewhere, forbidden_imports
+from covenant_rules.testing.subject import Subject
 from covenant_rules.text.diagnostics import CovenantError
 from covenant_rules.text.language import Language, Text, exact_text, word
 
@@ -45,7 +55,7 @@ Failures = Iterator[str]
 
 @frozen
 class Check:
-    """A law with its code."""
+    """A check with its code, such as `K07`. *run* takes the subject, and the rule or other thing to check."""
 
     code: str
     run: Callable[[Subject, Any], Failures]
@@ -61,7 +71,7 @@ def _samples(rule: Rule) -> tuple[Call, ...]:
     return tuple(samples(rule))
 
 
-def _warned(rule: Rule, *codes: str) -> Failures:
+def _tracing_warnings(rule: Rule, *codes: str) -> Failures:
     for warning in rule.reading.warnings:
         if warning.code in codes:
             yield f"{warning.message('en')}: {warning.help('en')}"
@@ -78,6 +88,7 @@ def identity(subject: Subject, rule: Rule) -> Failures:
         yield f"`{rule.id}` is not in NFC"
 
 
+# "TODO: title", or no word at all, such as "...".
 _PLACEHOLDER = re.compile(r"\b(todo|fixme|xxx|tbd|lorem|placeholder)\b|^\W*$", re.IGNORECASE)
 
 
@@ -96,12 +107,12 @@ def words(subject: Subject, rule: Rule) -> Failures:
 
 
 def faithful(_: Subject, rule: Rule) -> Failures:
-    """Check that calling the author's function on exact numbers equals folding the formula."""
-    yield from _warned(rule, INEXACT_CONSTANT, NEVER_FOUND)
+    """Check that the author's function, called on exact numbers, gives what the formula gives."""
+    yield from _tracing_warnings(rule, INEXACT_CONSTANT, NEVER_FOUND)
     for call in _samples(rule):
         by_function, by_formula = call.by_function(), call.by_formula()
         if by_function != by_formula:
-            yield f"{_shown(call)}: the function gives {by_function}, the formula {by_formula}"
+            yield f"{_call_text(call)}: the function gives {by_function}, the formula {by_formula}"
             return
 
 
@@ -109,58 +120,75 @@ def total(_: Subject, rule: Rule) -> Failures:
     """Check that no value in range raises, and that every divisor is proved not to be zero."""
     for call in _samples(rule):
         try:
-            range_of(call.formula)
+            range_of(call.formula)  # raises if a divisor can be zero
             call.by_formula()
             call.by_function()
         except (Exception, SystemExit) as error:  # noqa: BLE001  (the function is its author's)
-            yield f"{_shown(call)}: {type(error).__name__}: {error}"
+            yield f"{_call_text(call)}: {type(error).__name__}: {error}"
             return
 
 
 def limited(_: Subject, rule: Rule) -> Failures:
-    """Check that the limits the rule promises are proved, and hold on samples."""
+    """Check that the points lie in the range proved for the formula, and that range within what the rule declares.
+
+    A rule declares it by its return type, for example from 0 to the standard points.
+    """
     for call in _samples(rule):
         proved, points = range_of(call.formula), call.by_formula()
         if not proved.contains(points):
-            yield f"{_shown(call)}: {exact_text(points)} is outside the proved {proved}"
+            yield f"{_call_text(call)}: {exact_text(points)} is outside the proved {proved}"
             return
-        tables = any(isinstance(value, Table) for value in call.settings.values())
-        if not tables and not fits_declared_result(rule.reading.promise, proved, call.standard):
-            yield f"{_shown(call)}: only {proved} is proved, the standard is {call.standard}"
+        if any(isinstance(value, Table) for value in call.settings.values()):
+            continue  # a drawn table has any points, whatever the standard is
+        if not fits_declared_result(rule.reading.promise, proved, call.standard):
+            yield f"{_call_text(call)}: only {proved} is proved, the standard is {call.standard}"
             return
 
 
-_HUGE = Fraction(2**61 - 1)
+_HUGE = Fraction(2**61 - 1)  # a factor that takes a few small figures beyond 64 bits
 
 
 def columnar(_: Subject, rule: Rule) -> Failures:
-    """Check that columns equal the exact fold row for row, beyond 64 bits too."""
+    """Check that the evaluator for data frames gives the formula's exact values, for huge figures too."""
     for call in _samples(rule)[:12]:
         formula = call.formula
-        rows = [call.evidence, {n: v * _HUGE for n, v in call.evidence.items()}]
-        kept = [(row, value) for row in rows if (value := _safely(formula, row)) is not None]
-        columns, shapes = {}, {}
-        for name in (symbol.name for symbol in symbols(formula)):
-            scale = lcm(*(row[name].denominator for row, _ in kept))
-            columns[name] = np.array([int(row[name] * scale) for row, _ in kept], object)
-            shapes[name] = Shape((min(columns[name]), max(columns[name])), scale)
-        try:
-            program = lower_to_program({"points": formula}, shapes)
-        except UnsupportedFormulaError:  # beyond its quantity a divisor may be zero
-            continue
-        if program.beyond:
-            continue
-        tops, bottoms = ColumnProgram(program).run(columns, len(kept))[0]["points"]
-        found = list(
-            map(Fraction, np.asarray(tops).tolist(), np.broadcast_to(bottoms, len(kept)).tolist())
-        )
-        if found != [value for _, value in kept]:
-            yield f"{_shown(call)}: columns give {found}, the exact fold {[v for _, v in kept]}"
+        huge = {name: value * _HUGE for name, value in call.evidence.items()}
+        rows, expected = [], []
+        for row in (call.evidence, huge):
+            value = _value_or_none(formula, row)
+            if value is not None:
+                rows.append(row)
+                expected.append(value)
+        actual = _evaluate_as_columns(formula, rows)
+        if actual is not None and actual != expected:
+            yield f"{_call_text(call)}: columns give {actual}, the exact fold {expected}"
             return
 
 
-def _safely(formula: Node, row: Mapping[str, Fraction]) -> Fraction | None:
-    """Return the exact value, or None where a value beyond its quantity has none."""
+def _evaluate_as_columns(
+    formula: Node, rows: Sequence[Mapping[str, Fraction]]
+) -> list[Fraction] | None:
+    """Return the value of *formula* for each of *rows* as a data frame gets it; None if columns cannot do it."""
+    columns, shapes = {}, {}
+    for name in (symbol.name for symbol in symbols(formula)):
+        # A column holds whole numbers over one common denominator.
+        denominator = lcm(*(row[name].denominator for row in rows))
+        columns[name] = np.array([int(row[name] * denominator) for row in rows], object)
+        shapes[name] = Shape((min(columns[name]), max(columns[name])), denominator)
+    try:
+        program = lower_to_program({"points": formula}, shapes)
+    except UnsupportedFormulaError:  # beyond its quantity a divisor may be zero
+        return None
+    if program.beyond:  # it has a function that only the exact evaluator knows
+        return None
+    results = ColumnProgram(program).run(columns, len(rows))[0]
+    numerators, denominators = results["points"]
+    denominators = np.broadcast_to(denominators, len(rows))  # all rows may share one
+    return list(map(Fraction, np.asarray(numerators).tolist(), denominators.tolist()))
+
+
+def _value_or_none(formula: Node, row: Mapping[str, Fraction]) -> Fraction | None:
+    """Return the exact value of *formula*, or None where it has none, as for a figure beyond its limits."""
     try:
         return evaluate([formula], row)[0]
     except (CovenantError, ArithmeticError):
@@ -173,46 +201,60 @@ def may_move_either_way(rule: Rule) -> bool:
 
 
 def directed(_: Subject, rule: Rule) -> Failures:
-    """Check that `better` is proved by the direction of the formula, or else holds on samples."""
+    """Check that the rule's `better` is true of its first evidence: proved from the formula, or else on samples."""
     if rule.better is None or not rule.evidence:
         return
-    wanted = 1 if rule.better is Better.HIGHER else -1
-    against = _move_against(rule, wanted)
-    if against is None:
+    sign = 1 if rule.better is Better.HIGHER else -1
+    counterexample = _find_counterexample(rule, sign)
+    if counterexample is None:
         return
     if not may_move_either_way(rule):
-        yield f'`better="{rule.better}"` is not true: {against}'
-    elif (along := _move_against(rule, -wanted)) is not None:
-        yield f"`better` needs a result that moves one way: {against}, but {along}"
+        yield f'`better="{rule.better}"` is not true: {counterexample}'
+        return
+    # An amount may be a penalty, where better figures give less. So it only fails if it moves both ways.
+    opposite = _find_counterexample(rule, -sign)
+    if opposite is not None:
+        yield f"`better` needs a result that moves one way: {counterexample}, but {opposite}"
 
 
-def _move_against(rule: Rule, wanted: int) -> str | None:
-    """Return a sample on which more of the first evidence moves the result against the sign *wanted*, if any."""
+def _find_counterexample(rule: Rule, sign: int) -> str | None:
+    """Return, in words, a sample on which the result does not follow the first evidence; None if there is none.
+
+    With *sign* 1 the result must never fall as that evidence rises, and with -1 it must never rise.
+    """
+    allowed = (Direction.STEADY, Direction.RISING if sign > 0 else Direction.FALLING)
     for call in _samples(rule):
         name = next(iter(call.evidence), None)
         if name is None:
             return None
-        moves = direction(call.formula, name)
-        if moves in (Direction.STEADY, Direction.RISING if wanted > 0 else Direction.FALLING):
+        if direction(call.formula, name) in allowed:  # proved for these settings
             continue
-        quantity, now = quantity_of(rule, name), call.evidence[name]
-        limits, grain = quantity.range, quantity.grain or Fraction(1, 4)
-        apart = (grain, Fraction(1), Fraction(10))
-        beside = {now + step for step in apart if (step / grain).denominator == 1}
-        ends = {end for end in (limits.low, limits.high) if end is not None}
-        for other in sorted(beside | ends):
-            if other == now or not limits.contains(other):
-                continue
-            moved = evaluate([call.formula], dict(call.evidence) | {name: other})[0]
-            change = (moved - call.by_formula()) * (1 if other > now else -1)
-            if change * wanted < 0:
-                before = f"{_shown(call)} gives {exact_text(call.by_formula())}"
-                return f"{before}, and with {name}={exact_value_text(other, quantity)} {exact_text(moved)}"
+        quantity = quantity_of(rule, name)
+        value = call.evidence[name]
+        for other in _values_to_compare(value, quantity):
+            other_result = evaluate([call.formula], dict(call.evidence) | {name: other})[0]
+            result = call.by_formula()
+            rise = other_result - result if other > value else result - other_result
+            if rise * sign < 0:
+                return (
+                    f"{_call_text(call)} gives {exact_text(result)}, and with"
+                    f" {name}={exact_value_text(other, quantity)} {exact_text(other_result)}"
+                )
     return None
 
 
+def _values_to_compare(value: Fraction, quantity: Quantity) -> list[Fraction]:
+    """Return other values that *quantity* allows: its two ends, and *value* plus one grain, plus 1 and plus 10."""
+    limits = quantity.range
+    grain = quantity.grain or Fraction(1, 4)
+    steps = (grain, Fraction(1), Fraction(10))
+    higher = {value + step for step in steps if step % grain == 0}
+    ends = {end for end in (limits.low, limits.high) if end is not None}
+    return [other for other in sorted(higher | ends) if other != value and limits.contains(other)]
+
+
 def pure(subject: Subject, rule: Rule) -> Failures:
-    """Check that reading again, elsewhere and otherwise seeded, gives the same fingerprint."""
+    """Check that tracing the rule again gives the same fingerprint, in this process and in fresh ones."""
     if rule.function is not None:
         again = build_rule(
             rule.id, rule.function, title=rule.title, origin=rule.origin, better=rule.better
@@ -222,37 +264,38 @@ def pure(subject: Subject, rule: Rule) -> Failures:
         if again.parameters != rule.parameters:
             yield "two readings have different parameters"
     name = edition_name(rule)
-    for seed, marks in elsewhere(subject.name).items():
-        if marks.get(name) != rule.fingerprint:
-            yield f"a fresh process ({seed}) reads {marks.get(name)}"
+    for environment, fingerprints in fingerprints_in_fresh_processes(subject.name).items():
+        if fingerprints.get(name) != rule.fingerprint:
+            yield f"a fresh process ({environment}) reads {fingerprints.get(name)}"
 
 
 def schema(_: Subject, rule: Rule) -> Failures:
     """Check that the JSON Schema of the settings accepts exactly what the loader accepts."""
     for call in _samples(rule)[:8]:
-        for found in disagreements(call):
-            yield found
+        for disagreement in disagreements(call):
+            yield disagreement
             return
 
 
 def explained(_: Subject, rule: Rule) -> Failures:
-    """Check that both languages tell every piece of evidence, and end with the points."""
-    known = {symbol.name for symbol in symbols(*rule.reading.formulas.values())}
+    """Check that all evidence is used, and that the account of a sample shows it and ends with the points."""
+    # A rule has a formula for each combination of its choices.
+    used_anywhere = {symbol.name for symbol in symbols(*rule.reading.formulas.values())}
     for parameter in rule.evidence:
-        if parameter.kind is ParameterKind.EVIDENCE and parameter.name not in known:
+        if parameter.kind is ParameterKind.EVIDENCE and parameter.name not in used_anywhere:
             yield f"`{parameter.name}` is asked for, but no formula uses it"
     for call in _samples(rule)[:8]:
         for language in get_args(Language):
             steps = steps_of(call.formula, call.evidence, language)
-            text = "\n".join(step.text for step in steps)
+            account = "\n".join(step.text for step in steps)
             used = {symbol.name for symbol in symbols(call.formula)}
             for name, value in call.evidence.items():
-                told = readable_value(value, quantity_of(rule, name), language)
-                if name in used and told not in text:
-                    yield f"{_shown(call)}: `{name}` is not told in {language}"
+                value_text = readable_value(value, quantity_of(rule, name), language)
+                if name in used and value_text not in account:
+                    yield f"{_call_text(call)}: `{name}` is not told in {language}"
                     return
             if steps[-1].value != call.by_formula():
-                yield f"{_shown(call)}: the last step is not the points"
+                yield f"{_call_text(call)}: the last step is not the points"
                 return
 
 
@@ -260,33 +303,38 @@ MOST_EDGES = 12
 
 
 def edges(_: Subject, rule: Rule) -> Failures:
-    """Check that on and beside each threshold the function and the formula are on the same side."""
-    yield from _warned(rule, HIDDEN_BAND, REVERSED_CLAMP)
-    for call in _samples(rule)[:12]:
-        for name in call.evidence:
-            for value in _near(call, rule, name):
-                beside = evolve(call, evidence=dict(call.evidence) | {name: value})
-                exact = _safely(beside.formula, beside.evidence)
-                if exact is not None and beside.by_function() != exact:
-                    yield f"{_shown(beside)}: function and formula differ at the edge"
+    """Check that the function and the formula agree on each threshold, and just beside it."""
+    yield from _tracing_warnings(rule, HIDDEN_BAND, REVERSED_CLAMP)
+    for sample in _samples(rule)[:12]:
+        for name in sample.evidence:
+            for value in _values_at_thresholds(sample, rule, name):
+                call = evolve(sample, evidence=dict(sample.evidence) | {name: value})
+                by_formula = _value_or_none(call.formula, call.evidence)
+                if by_formula is not None and call.by_function() != by_formula:
+                    yield f"{_call_text(call)}: function and formula differ at the edge"
                     return
 
 
-def _near(call: Call, rule: Rule, name: str) -> Iterator[Fraction]:
+def _values_at_thresholds(call: Call, rule: Rule, name: str) -> Iterator[Fraction]:
+    """Yield values of the evidence *name* on and beside the numbers in the formula: 4, 5 and 6 for a count and a 5."""
     quantity = quantity_of(rule, name)
     grain = quantity.grain or Fraction(1, 1000)
-    limits: set[Fraction] = set()
-    for node in arrange([call.formula]):  # settings are in place, beside the author's own numbers
+    numbers: set[Fraction] = set()
+    for node in arrange(
+        [call.formula]
+    ):  # all its nodes: the settings, and the author's own numbers
         if isinstance(node, Constant):
-            limits.add(node.value)
+            numbers.add(node.value)
         elif isinstance(node, Apply) and isinstance(node.data, Table):
-            limits |= {x for row in node.data.rows for band in row.bands for x in band.limits}
-    for limit in sorted(x for x in limits if quantity.range.contains(x))[:MOST_EDGES]:
+            bands = (band for row in node.data.rows for band in row.bands)
+            numbers.update(limit for band in bands for limit in band.limits)
+    thresholds = sorted(number for number in numbers if quantity.range.contains(number))
+    for threshold in thresholds[:MOST_EDGES]:
         # A constant may be a factor, such as 0.7, which no level or count can be.
-        edge = limit if quantity.grain is None else limit // grain * grain
-        for near in (edge - grain, edge, edge + grain):
-            if quantity.range.contains(near):
-                yield near
+        edge = threshold if quantity.grain is None else threshold // grain * grain
+        for value in (edge - grain, edge, edge + grain):
+            if quantity.range.contains(value):
+                yield value
 
 
 def documented(subject: Subject, rule: Rule) -> Failures:
@@ -295,41 +343,42 @@ def documented(subject: Subject, rule: Rule) -> Failures:
         yield "the rule has no docstring"
     parser, runner = doctest.DocTestParser(), doctest.DocTestRunner(verbose=False)
     test = parser.get_doctest(rule.doc, dict(vars(subject.module)), rule.id, None, 0)
-    said: list[str] = []
-    if runner.run(test, out=said.append).failed:
-        yield "an example of the docstring fails:\n" + "".join(said)
+    output: list[str] = []
+    if runner.run(test, out=output.append).failed:
+        yield "an example of the docstring fails:\n" + "".join(output)
 
 
 def light(subject: Subject, _: Rule) -> Failures:
     """Check that importing the plugin loads nothing heavy and nothing of a network."""
-    found = forbidden_imports(subject.name)
-    if found:
-        yield f"importing `{subject.module.__name__}` loads {', '.join(found)}"
+    modules = forbidden_imports(subject.name)
+    if modules:
+        yield f"importing `{subject.module.__name__}` loads {', '.join(modules)}"
 
 
 def isolated(subject: Subject, rule: Rule) -> Failures:
-    """Check that a broken neighbour changes nothing."""
+    """Check that the rule has the same fingerprint when another installed plugin is broken."""
     name = edition_name(rule)
-    alone, beside = beside_broken(subject.name)
+    alone, beside = fingerprints_beside_broken_plugin(subject.name)
     if name not in beside or beside[name] != alone.get(name):
         yield "beside a broken plugin the rule reads differently"
 
 
 def stable(subject: Subject, rule: Rule) -> Failures:
-    """Check that the rule is the committed one."""
+    """Check that a plugin's rule still means what its author committed to `fingerprints.json`."""
     if subject.name != CORE:
         yield from Publication(subject).faults([edition_name(rule)])
 
 
-def _shown(call: Call) -> str:
-    def shown(name: str, value: Fraction | Table | str) -> str:
+def _call_text(call: Call) -> str:
+    """Return a sample for a message, its evidence before its settings: `core.declining(count=1; each=2.5)`."""
+
+    def argument(name: str, value: Fraction | Table | str) -> str:
         if isinstance(value, Fraction):
             return f"{name}={exact_value_text(value, quantity_of(call.rule, name))}"
         return f"{name}={value}"
 
-    evidence, settings = (
-        ", ".join(map(shown, x, x.values())) for x in (call.evidence, call.settings)
-    )
+    evidence = ", ".join(argument(name, value) for name, value in call.evidence.items())
+    settings = ", ".join(argument(name, value) for name, value in call.settings.items())
     return f"{call.rule.id}({evidence}; {settings})"[:400]
 
 

@@ -1,4 +1,10 @@
-"""The runner of the conformance kit: one line for an author, and a count of what ran."""
+"""Run the conformance kit on a sector, with or without pytest, and count what ran.
+
+The *subject* is the sector under test. Each check has a code from K01 to K19, and is run on a rule, on a ready
+definition such as a criterion, or on the whole sector. `plugins check --commit` stores the sector's fingerprints in a
+file, `subject.committed`, with the code of the newest check. Only the checks up to that one are *binding*, so a newer
+kit fails no released plugin. An author may list *expected failures*, which then must fail.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +23,8 @@ from covenant_rules.testing.checks import CHECKS, Check, directed, may_move_eith
 from covenant_rules.testing.published import Publication
 from covenant_rules.testing.ready_checks import READY_CHECKS, READY_IS_STABLE, predates_fingerprints
 from covenant_rules.testing.ready_fingerprints import READY
-from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, Subject, subject
+from covenant_rules.testing.subject import LAST_CHECK, ConformanceFailure, Subject
+from covenant_rules.testing.subject import subject as load_subject
 from covenant_rules.text.language import Language, Text, say, word
 
 NO_FAILURES: Mapping[str, str] = {}
@@ -30,21 +37,21 @@ EASED_IN_0_8 = ("K15", "K17", "K18")
 Checked = Rule | Ready | LoadedSector
 
 
-def _all_else_is_kept(found: Subject, sector: LoadedSector) -> Iterator[str]:
-    """Check the definitions that K15 does not meet: measures, profiles, older editions and all that is gone."""
-    met = {edition_name(rule) for rule in sector.rules.values()}
-    met.update(kind + name for kind in (USE, INDICATOR) for name in sector.ready)
-    publication = Publication(found)
-    return publication.faults(name for name in publication.names if name not in met)
+def _all_else_is_kept(subject: Subject, sector: LoadedSector) -> Iterator[str]:
+    """Check that what K15 leaves out means what was committed: measures, profiles, older editions, all that is gone."""
+    checked_by_k15 = {edition_name(rule) for rule in sector.rules.values()}
+    checked_by_k15.update(prefix + name for prefix in (USE, INDICATOR) for name in sector.ready)
+    publication = Publication(subject)
+    return publication.faults(name for name in publication.names if name not in checked_by_k15)
 
 
 SECTOR_IS_STABLE = Check("K19", _all_else_is_kept)
 
 
 def _checked_name(check: Check, rule: Checked) -> str:
-    # K15 is also run on the rule of the same id.
-    kind = READY if check is READY_IS_STABLE else ""
-    return f"{kind}{rule.id}"
+    # K15 is run on a ready definition and on a rule, which may have the same id.
+    prefix = READY if check is READY_IS_STABLE else ""
+    return f"{prefix}{rule.id}"
 
 
 def _failure_name(check: Check, rule: Checked) -> str:
@@ -53,7 +60,10 @@ def _failure_name(check: Check, rule: Checked) -> str:
 
 @frozen
 class Outcome:
-    """One check of a rule, ready definition or sector: what it found, and whether it was expected to find something."""
+    """The result of one check on a rule, ready definition or sector.
+
+    *message* says why it failed, and is empty if it passed. *expected* says whether the author expects it to fail.
+    """
 
     check: Check
     rule: Checked
@@ -91,72 +101,70 @@ class Conformance:
         return bool(self.outcomes) and not any(outcome.is_bad for outcome in self.outcomes)
 
     def closing(self, language: Language = "en") -> str:
-        """Return how many rules and checks ran, and what came of them."""
+        """Return the last lines of the kit's report: how many checks ran, what came of them, and what to commit."""
         sector = self.subject.sector
+        bad = [outcome for outcome in self.outcomes if outcome.is_bad]
+        lines = []
+        if sector.ready:
+            if predates_fingerprints(self.subject):
+                lines.append(say("ready.uncommitted", language, sector.id))
+            failed = sum(isinstance(outcome.rule, Ready) for outcome in bad)
+            cases = sum(len(ready.cases) for ready in sector.ready.values())
+            lines.append(say("ready.conformance", language, len(sector.ready), cases, failed))
+        binding = {check.code for check, _ in _binding_checks(self.subject)}
+        not_run = sorted({check.code for check, _ in _every_check(self.subject)} - binding)
+        if not_run:
+            lines.append(say("ready.spared", language, ", ".join(not_run), sector.id))
+        lines.append(self._counts(language))
+        if any(outcome.check is SECTOR_IS_STABLE for outcome in bad):
+            lines.append(say("ready.not_as_committed", language))
+        return "\n".join(lines)
+
+    def _counts(self, language: Language) -> str:
+        """Return the line that counts the checks of the rules by their verdicts; of all checks, if there is no rule."""
+        sector = self.subject.sector
+        version = sector.origin.version if self.subject.installed else word("commands.absent_2")
+        if not sector.rules:  # a sector of ready definitions alone
+            passed = sum(outcome.verdict == "passed" for outcome in self.outcomes)
+            count = len(self.outcomes)
+            return say("commands.conformance_ready", language, sector.id, version, count, passed)
         of_rules = [outcome for outcome in self.outcomes if outcome.check in CHECKS]
         verdicts = [outcome.verdict for outcome in of_rules]
-        version = sector.origin.version if self.subject.installed else word("commands.absent_2")
-        rules = len(sector.rules)
-        closing = say(
-            "commands.conformance_one" if rules == 1 else "commands.conformance",
+        return say(
+            "commands.conformance_one" if len(sector.rules) == 1 else "commands.conformance",
             language,
             Text.same("{} {}").filled(sector.id, version),
-            rules,
+            len(sector.rules),
             len(CHECKS),
             len(verdicts),
             verdicts.count("passed"),
             verdicts.count("expected failure"),
             sum(outcome.is_bad for outcome in of_rules),
         )
-        if not rules:  # A sector of indicators alone is checked too.
-            passed = sum(outcome.verdict == "passed" for outcome in self.outcomes)
-            closing = say(
-                "commands.conformance_ready",
-                language,
-                sector.id,
-                version,
-                len(self.outcomes),
-                passed,
-            )
-        binding = {check.code for check, _ in _plan(self.subject)}
-        spared = sorted({check.code for check, _ in _every_check(self.subject)} - binding)
-        if spared:
-            waiting = say("ready.spared", language, ", ".join(spared), sector.id)
-            closing = f"{waiting}\n{closing}"
-        bad = [outcome for outcome in self.outcomes if outcome.is_bad]
-        if any(outcome.check is SECTOR_IS_STABLE for outcome in bad):
-            closing = f"{closing}\n{say('ready.not_as_committed', language)}"
-        if not sector.ready:
-            return closing
-        failed = sum(isinstance(outcome.rule, Ready) for outcome in bad)
-        cases = sum(len(ready.cases) for ready in sector.ready.values())
-        lines = [say("ready.conformance", language, len(sector.ready), cases, failed), closing]
-        if predates_fingerprints(self.subject):
-            lines.insert(0, say("ready.uncommitted", language, sector.id))
-        return "\n".join(lines)
 
 
 def check_one(
-    found: Subject, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
+    subject: Subject, check: Check, rule: Checked, expected: Mapping[str, str] = NO_FAILURES
 ) -> Outcome:
     """Run one check of one rule; *expected* names failures that are known, with their reasons."""
     try:
-        messages = list(check.run(found, rule))
+        messages = list(check.run(subject, rule))
     except (Exception, SystemExit) as error:  # noqa: BLE001  (the author's function runs in checks)
         messages = [f"the check stops with {type(error).__name__}: {error}"]
     is_expected = _failure_name(check, rule) in expected
-    if is_expected and not messages and _failed_wrongly_before(found, check, rule):
-        is_expected = False
+    if is_expected and not messages and _failed_wrongly_before(subject, check, rule):
+        is_expected = False  # it passes because the kit was fixed, which must not fail the plugin
     return Outcome(check, rule, "; ".join(messages), is_expected)
 
 
-def _failed_wrongly_before(found: Subject, check: Check, rule: Checked) -> bool:
+def _failed_wrongly_before(subject: Subject, check: Check, rule: Checked) -> bool:
     """Say whether the author may expect this failure only because the kit of the last `--commit` was wrong."""
     if check.code in EASED_IN_0_8:
-        return bool(found.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
-    # The kit of 0.4.0 took a penalty for a gain.
+        # K19 came with 0.8, so an earlier last check shows a commit by an older kit.
+        return bool(subject.committed.get(LAST_CHECK, "") < SECTOR_IS_STABLE.code)
+    # The kit of 0.4.0, which stored no last check, took a penalty for a gain.
     is_penalty = check.run is directed and isinstance(rule, Rule) and may_move_either_way(rule)
-    return is_penalty and LAST_CHECK not in found.committed
+    return is_penalty and LAST_CHECK not in subject.committed
 
 
 def run_conformance_checks(
@@ -167,41 +175,46 @@ def run_conformance_checks(
     Raises:
         ConformanceFailure: the sector is not there, cannot be loaded, or has no rules.
     """
-    found = _subject(name, expected_failures)
-    outcomes = [check_one(found, check, rule, expected_failures) for check, rule in _plan(found)]
-    return Conformance(found, tuple(outcomes))
+    subject = _checkable_subject(name, expected_failures)
+    outcomes = [
+        check_one(subject, check, rule, expected_failures)
+        for check, rule in _binding_checks(subject)
+    ]
+    return Conformance(subject, tuple(outcomes))
 
 
-def _plan(found: Subject) -> Iterator[tuple[Check, Checked]]:
-    """Yield the checks that the kit had at the plugin's last `--commit`; a newer one fails no released plugin."""
-    implied = LAST_CHECK_OF_0_3 if predates_fingerprints(found) else LAST_CHECK_OF_0_4
-    last = found.committed.get(LAST_CHECK, implied)
-    return ((check, rule) for check, rule in _every_check(found) if check.code <= last)
+def _binding_checks(subject: Subject) -> Iterator[tuple[Check, Checked]]:
+    """Yield the checks that the kit had at the plugin's last `--commit`, each with what it is run on."""
+    # Where the file names no last check, its entries show whether 0.3 or 0.4 wrote it.
+    implied = LAST_CHECK_OF_0_3 if predates_fingerprints(subject) else LAST_CHECK_OF_0_4
+    last = subject.committed.get(LAST_CHECK, implied)
+    return ((check, rule) for check, rule in _every_check(subject) if check.code <= last)
 
 
-def _every_check(found: Subject) -> Iterator[tuple[Check, Checked]]:
+def _every_check(subject: Subject) -> Iterator[tuple[Check, Checked]]:
     """Yield each check with each rule, ready definition or sector that it is for."""
-    for rule in found.sector.rules.values():
+    for rule in subject.sector.rules.values():
         yield from ((check, rule) for check in CHECKS)
-    for ready in found.sector.ready.values():
+    for ready in subject.sector.ready.values():
         yield from ((check, ready) for check in (READY_IS_STABLE, *READY_CHECKS))
-    if found.name != CORE:
-        yield SECTOR_IS_STABLE, found.sector
+    if subject.name != CORE:
+        yield SECTOR_IS_STABLE, subject.sector
 
 
-def _subject(name: str, expected: Mapping[str, str]) -> Subject:
-    found = subject(name)
-    if not (found.sector.rules or found.sector.ready):
+def _checkable_subject(name: str, expected: Mapping[str, str]) -> Subject:
+    """Load the sector *name*; refuse it if it is empty, or an *expected* failure is unknown or has no reason."""
+    subject = load_subject(name)
+    if not (subject.sector.rules or subject.sector.ready):
         raise ConformanceFailure(
             f"K01 identity: sector `{name}` has no rules, so nothing would be checked"
         )
-    known = {_failure_name(check, rule) for check, rule in _every_check(found)}
+    known = {_failure_name(check, rule) for check, rule in _every_check(subject)}
     for failure, reason in expected.items():
         if failure not in known:
             raise ConformanceFailure(f"the expected failure `{failure}` names no check of a rule")
         if not reason.strip():
             raise ConformanceFailure(f"the expected failure `{failure}` has no reason")
-    return found
+    return subject
 
 
 def conformance(
@@ -220,37 +233,37 @@ def conformance(
     """
     import pytest  # noqa: PLC0415  (the kit runs without pytest too)
 
-    found = _subject(name, expected_failures)
+    subject = _checkable_subject(name, expected_failures)
     cases = [
         pytest.param(check, rule, id=f"{check.code}-{check.title.en}-{_checked_name(check, rule)}")
-        for check, rule in _plan(found)
+        for check, rule in _binding_checks(subject)
     ]
 
     @pytest.mark.parametrize(("check", "rule"), cases)
     def test(check: Check, rule: Checked) -> None:
-        outcome = check_one(found, check, rule, expected_failures)
+        outcome = check_one(subject, check, rule, expected_failures)
         if outcome.is_bad:
-            told = outcome.message or outcome.verdict
-            raise ConformanceFailure(f"{outcome.name} ({check.title.en}): {told}")
+            reason = outcome.message or outcome.verdict
+            raise ConformanceFailure(f"{outcome.name} ({check.title.en}): {reason}")
 
     return test
 
 
-def commit(found: Subject) -> list[str]:
+def commit(subject: Subject) -> list[str]:
     """Write the fingerprints of a sector beside its module, and return the names whose meaning that overwrites.
 
     Raises:
         ConformanceFailure: the package has reached version 1, and a committed definition changed or is gone.
     """
-    publication = Publication(found)
+    publication = Publication(subject)
     changed = [name for name in publication.names if publication.change(name)]
-    if changed and found.is_released:
-        changes = map(publication.change, changed)
-        way_out = f"if it was never published, delete its lines in `{found.file.name}`"
-        raise ConformanceFailure("\n".join(f"K15 stable: {one}; {way_out}" for one in changes))
+    if changed and subject.is_released:
+        remedy = f"if it was never published, delete its lines in `{subject.file.name}`"
+        failures = (f"K15 stable: {publication.change(name)}; {remedy}" for name in changed)
+        raise ConformanceFailure("\n".join(failures))
     entries = publication.entries()
     entries[LAST_CHECK] = max(check.code for check in (*CHECKS, *READY_CHECKS, SECTOR_IS_STABLE))
     # With a line for each, a diff shows which definitions a release adds.
     lines = [f"  {json.dumps(key)}: {json.dumps(entry)}" for key, entry in entries.items()]
-    found.file.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
+    subject.file.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
     return changed

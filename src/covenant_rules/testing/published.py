@@ -1,4 +1,10 @@
-"""What was published keeps its meaning: a sector is compared with its `fingerprints.json`, in both directions."""
+"""What was published keeps its meaning: a sector is compared with its `fingerprints.json`, in both directions.
+
+A *definition* is an edition of a rule, such as `police.rate@1`, or a ready criterion, a measure or a profile. It is
+*declared* if the sector has it today, and *committed* if `plugins check --commit` wrote it into that file. Since 0.8
+the file holds each definition's `Meaning`, under `PUBLISHED` and its name; before, it held only fingerprints.
+A rule is *pinned* where it is named with its edition.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +49,7 @@ class Publication:
             elif name in self._definitions and not self._is_committed(name):
                 uncommitted.append(f"`{name}`")
             else:
-                yield from self._unpinned(name)
+                yield from self._unpinned_rules(name)
         if uncommitted:
             yield f"no committed fingerprint for {', '.join(uncommitted)}: run {command}"
 
@@ -55,11 +61,11 @@ class Publication:
         return self._change_of_former_fingerprint(name)
 
     def _change_of_former_fingerprint(self, name: str) -> str | None:
-        """Compare a definition with a file from before 0.8."""
+        """Return how a rule or a ready definition differs from its fingerprint in a file from before 0.8, or None."""
         definition = self._comparison.definition(name)
         if definition is None:
             return None
-        if name in self._committed and definition.kind == "rule":
+        if definition.kind == "rule" and name in self._committed:
             is_same = had_fingerprint(self._registry[name], self._committed[name])
             if not is_same:
                 return changed_formula(name)
@@ -71,14 +77,17 @@ class Publication:
         return None
 
     def entries(self) -> dict[str, Any]:
-        """Return what `--commit` writes. A rule stands under its former ids too, which must stay."""
+        """Return what `--commit` writes: the meaning of each definition, and for a rule also its fingerprint.
+
+        A renamed rule stands under its former ids too, which must stay.
+        """
         names = {*self._meanings, *self._definitions}
         for name in self.subject.sector.editions:
             names.update(self._former_names(name))
         entries: dict[str, Any] = {}
         for name in names:
             definition = self._comparison.definition(name)
-            if definition is None:
+            if definition is None:  # it was committed, and is gone
                 continue
             meaning = Meaning.of(definition, self._registry)
             entries[PUBLISHED + name] = meaning.to_json(self._registry)
@@ -105,6 +114,7 @@ class Publication:
 
     @cached_property
     def _registry(self) -> Registry:
+        """The installed sectors, with the one under test in place of any installed version of it."""
         sector = self.subject.sector
         installed = Registry.discover(strict=False).plugins
         others = [plugin for plugin in installed if plugin.sector != sector.id]
@@ -115,22 +125,27 @@ class Publication:
         return Comparison(self.subject.sector, self._committed, self._registry)
 
     def _former_names(self, name: str) -> list[str]:
+        """Return `police.old@2` for `police.new@2`, if that rule was formerly called `police.old`."""
         rule_id, _, edition = name.partition("@")
         return [f"{former}@{edition}" for former in self.subject.sector.rules[rule_id].formerly]
 
     def _is_committed(self, name: str) -> bool:
+        """Say whether the file has a declared definition: in today's form, the older one, or under a former id."""
         if name in self._meanings or former_key(name) in self._committed:
             return True
         if self._definitions[name].kind != "rule":
             return False
-        formers = (former for former in self._former_names(name) if former in self._committed)
-        return any(self.change(former) is None for former in formers)
+        former_names = (former for former in self._former_names(name) if former in self._committed)
+        return any(self.change(former) is None for former in former_names)
 
-    def _unpinned(self, name: str) -> Iterator[str]:
-        """Yield the bare names for which users would get a warning that only the author can end."""
+    def _unpinned_rules(self, name: str) -> Iterator[str]:
+        """Yield a fault for each rule that a committed definition names without an edition, though it has earlier ones.
+
+        Users would get a warning for it, which only the author can end.
+        """
         if name not in self._meanings or name not in self._definitions:
             return
-        for written in Meaning.of(self._definitions[name], self._registry).rules:
-            if may_have_meant_earlier_edition(written, self._registry[written]):
-                rule = pinned_rule_name(written, self._registry)
-                yield f'`{name}` names `{written}` without an edition: write "{rule}" in its place'
+        for rule_name in Meaning.of(self._definitions[name], self._registry).rules:
+            if may_have_meant_earlier_edition(rule_name, self._registry[rule_name]):
+                pinned = pinned_rule_name(rule_name, self._registry)
+                yield f'`{name}` names `{rule_name}` without an edition: write "{pinned}" in its place'

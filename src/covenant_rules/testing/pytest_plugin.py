@@ -15,8 +15,8 @@ import pytest
 if TYPE_CHECKING:
     from covenant_rules.testing.cases import Case
 
-RULE_OF_A_SECTOR = rb"""\brule["']?\s*:\s*["']?\w+\.\w+"""
-KEYS_OF_A_CASE = rb"""\b(evidence|gives)["']?\s*:"""
+RULE_OF_A_SECTOR = rb"""\brule["']?\s*:\s*["']?\w+\.\w+"""  # rule: police.clearance_rate
+KEYS_OF_A_CASE = rb"""\b(evidence|gives)["']?\s*:"""  # gives: 7.5
 
 # Before version 7 the hook has other arguments, and pytest would refuse to start.
 if hasattr(pytest, "version_tuple"):
@@ -32,7 +32,7 @@ if hasattr(pytest, "version_tuple"):
 def _holds_worked_cases(path: Path) -> bool:
     """Say whether a file has two of the three marks of ours: `rule: sector.name`, `evidence` and `gives`.
 
-    The text is searched, not parsed, so that an author's file with a slip in it is still collected and reported.
+    The text is searched, not parsed, so that an author's file with a typo in it is still collected and reported.
     """
     try:
         text = path.read_bytes()
@@ -63,8 +63,8 @@ class CaseFile(pytest.File):
 class CaseItem(pytest.Item):
     """One case."""
 
-    def __init__(self, *, case: Case, **given: object) -> None:
-        super().__init__(**given)  # type: ignore[arg-type]  # pytest passes its own arguments on
+    def __init__(self, *, case: Case, **kwargs: object) -> None:
+        super().__init__(**kwargs)  # type: ignore[arg-type]  # pytest passes its own arguments on
         self.case = case
 
     def runtest(self) -> None:
@@ -73,9 +73,9 @@ class CaseItem(pytest.Item):
         Raises:
             AssertionError: the rule, the case and the document do not agree.
         """
-        found = self.case.failures()
-        if found:
-            raise AssertionError("; ".join(found))
+        failures = self.case.failures()
+        if failures:
+            raise AssertionError("; ".join(failures))
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException]) -> str:  # type: ignore[override]
         """Return what is wrong, without a traceback."""

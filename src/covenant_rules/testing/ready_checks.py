@@ -1,6 +1,9 @@
 """The checks of a ready criterion, condition, quota or scorecard: it is unchanged, and its worked cases hold.
 
-Each case goes through a real covenant, so it tests the wiring as well as the rules.
+A *worked case* is a dict from the definition's author. Its `gives` is what must come out: the points of a criterion,
+whether a condition holds, or the number of places that a quota has among `of` units.
+Each case goes through a real covenant, so it tests the wiring as well as the rules. For conditions and quotas that is
+`COVENANT`, whose only criterion, `1.1`, takes a grade.
 """
 
 from __future__ import annotations
@@ -54,21 +57,22 @@ def worked(subject: Subject, ready: Ready) -> Iterator[str]:
             yield f"case {number} must have `gives`, and no keys but {', '.join(CASE_KEYS)}"
             continue
         try:
-            result = _RUN[ready.kind](ready, case, registry)
+            result = _RUN_CASE[ready.kind](ready, case, registry)
         except CovenantError as error:
-            yield f"case {number}: {'; '.join(one.message('en') for one in error.diagnostics)}"
+            messages = (problem.message("en") for problem in error.diagnostics)
+            yield f"case {number}: {'; '.join(messages)}"
             continue
-        wanted = case["gives"]
-        if ready.kind is not Kind.CONDITION:
-            wanted = to_exact_number(repr(wanted) if isinstance(wanted, float) else wanted)
+        expected = case["gives"]
+        if ready.kind is not Kind.CONDITION:  # a float counts as it is written: 0.1 is a tenth
+            expected = to_exact_number(repr(expected) if isinstance(expected, float) else expected)
         if result is None:
             yield f"case {number} lacks a figure"
-        elif result != wanted:
-            shown = exact_text(result) if isinstance(result, Fraction) else result
-            yield f"case {number} gives {shown}, and says {case['gives']}"
+        elif result != expected:
+            actual = exact_text(result) if isinstance(result, Fraction) else result
+            yield f"case {number} gives {actual}, and says {case['gives']}"
 
 
-def _points(ready: Ready, case: Case, registry: Registry) -> Fraction | None:
+def _criterion_points(ready: Ready, case: Case, registry: Registry) -> Fraction | None:
     points = points_of(ready, case)
     figures = case.get("figures", {})
     return evaluate(
@@ -76,28 +80,34 @@ def _points(ready: Ready, case: Case, registry: Registry) -> Fraction | None:
     ).points
 
 
-def _holds(ready: Ready, case: Case, registry: Registry) -> bool | None:
-    awards = _awards([{"holds": ready.id}], {"at_most": "none"})
+def _condition_holds(ready: Ready, case: Case, registry: Registry) -> bool | None:
+    """Say whether the case's unit gets an award that asks only for the condition; None if that is undecided."""
+    awards = _policy_of_one_award([{"holds": ready.id}], {"at_most": "none"})
     rows = [{**row_of(ready, case), "1.1": 1}]
     bloc = load(COVENANT, registry=registry, reports=rows, awards=awards)
     state = conclude(score(bloc)).verdict("award", "unit").state
     return None if state == "open" else state == "given"
 
 
-def _places(ready: Ready, case: Case, registry: Registry) -> int:
+def _quota_places(ready: Ready, case: Case, registry: Registry) -> int:
+    """Return how many of the case's units get an award under the quota, where all are candidates and none tie."""
     usual = {"of": "units", "order": "rank", "ties": "none", "unused": "lost"}
-    chosen = {key: value for key, value in usual.items() if key not in ready.definition}
-    awards = _awards([], {**chosen, **case.get("with", {}), "use": ready.id})
+    defaults = {key: value for key, value in usual.items() if key not in ready.definition}
+    awards = _policy_of_one_award([], {**defaults, **case.get("with", {}), "use": ready.id})
     rows = [{"unit": f"unit-{number}", "1.1": number} for number in range(case["of"])]
     bloc = load(COVENANT, registry=registry, reports=rows, awards=awards)
     conclusions = conclude(score(bloc))
-    return sum(bool(conclusions.of(row.unit)) for row in bloc.registrations)
+    return sum(bool(conclusions.of(registration.unit)) for registration in bloc.registrations)
 
 
-_RUN = {Kind.CRITERION: _points, Kind.CONDITION: _holds, Kind.QUOTA: _places}
+_RUN_CASE = {
+    Kind.CRITERION: _criterion_points,
+    Kind.CONDITION: _condition_holds,
+    Kind.QUOTA: _quota_places,
+}
 
 
-def _awards(when: list[dict[str, str]], quota: Mapping[str, object]) -> dict[str, Any]:
+def _policy_of_one_award(when: list[dict[str, str]], quota: Mapping[str, object]) -> dict[str, Any]:
     award = {"id": "award", "title": "award", "when": when, "quota": quota}
     return {"covenant": "case", "compare": "exact", "awards": [award]}
 

@@ -1,6 +1,8 @@
-"""The fingerprints that releases 0.4 to 0.7 committed for ready definitions.
+"""The fingerprints that releases 0.4 to 0.7 committed for ready definitions, such as a sector's criteria.
 
-They bind a plugin until its next `--commit`, which replaces them by those of `meanings.py`.
+They bind a plugin until its next `--commit`, which replaces them by those of `meanings.py`. So what is hashed here must
+stay exactly as it was: the definition as JSON, with what the names in it refer to. A rule has several *spellings*:
+its id or a former one, bare or *pinned* to an edition, as in `police.rate@2`.
 """
 
 from __future__ import annotations
@@ -31,32 +33,52 @@ def former_key(name: str) -> str:
 
 
 def had_ready_fingerprint(key: str, committed: str, sector: LoadedSector) -> bool:
-    """Say whether the definition *key* had that fingerprint, maybe before its rules were pinned or renamed."""
+    """Say whether the definition *key* had the fingerprint *committed*, maybe before its rules were pinned or renamed.
+
+    The hash does not tell how the rules were spelt then, so each combination of spellings is tried.
+    """
     ready = sector.ready[key.removeprefix(READY).removeprefix(INDICATOR)]
     if fingerprints_of(ready, sector)[key] == committed:
         return True
-    parts = _essence([ready.definition, ready.optional, ready.indicator])
-    known = {**sector.rules, **sector.editions}
-    texts = _texts([parts, _reached(parts, sector)])
-    applied = {name: known[name] for name in texts if name in known}
-    choices = [_spellings(rule, sector) for rule in applied.values()]
+    rules = _rules_named_by(ready, sector)
+    choices = [_spellings(rule, sector) for rule in rules.values()]
     for spellings in islice(product(*choices), MOST_SPELLINGS):
-        names = dict(zip(applied, spellings, strict=True))
-        bare = {names[name]: rule for name, rule in applied.items() if "@" not in names[name]}
-        measures = {
-            name: evolve(measure, computed=with_rules_renamed(measure.computed, names))
-            for name, measure in sector.measures.items()
-        }
-        former_sector = evolve(sector, rules={**sector.rules, **bare}, measures=measures)
+        former_names = dict(zip(rules, spellings, strict=True))
         former_ready = evolve(
             ready,
-            definition=with_rules_renamed(ready.definition, names),
-            optional=with_rules_renamed(ready.optional, names),
-            indicator=with_rules_renamed(ready.indicator, names),
+            definition=with_rules_renamed(ready.definition, former_names),
+            optional=with_rules_renamed(ready.optional, former_names),
+            indicator=with_rules_renamed(ready.indicator, former_names),
         )
+        former_sector = _respelt_sector(sector, rules, former_names)
         if fingerprints_of(former_ready, former_sector)[key] == committed:
             return True
     return False
+
+
+def _rules_named_by(ready: Ready, sector: LoadedSector) -> dict[str, Rule]:
+    """Return the sector's rules that a definition or its computed measures use, by the names written there."""
+    parts = _scoring_json([ready.definition, ready.optional, ready.indicator])
+    known = {**sector.rules, **sector.editions}
+    strings = _strings_in([parts, _referenced(parts, sector)])
+    return {name: known[name] for name in strings if name in known}
+
+
+def _respelt_sector(
+    sector: LoadedSector, rules: Mapping[str, Rule], former_names: Mapping[str, str]
+) -> LoadedSector:
+    """Return *sector* as it was when its measures called *rules* by their *former_names*.
+
+    A name without an edition then meant the edition that is pinned today.
+    """
+    unpinned = {
+        former_names[name]: rule for name, rule in rules.items() if "@" not in former_names[name]
+    }
+    measures = {
+        name: evolve(measure, computed=with_rules_renamed(measure.computed, former_names))
+        for name, measure in sector.measures.items()
+    }
+    return evolve(sector, rules={**sector.rules, **unpinned}, measures=measures)
 
 
 def _spellings(rule: Rule, sector: LoadedSector) -> list[str]:
@@ -65,74 +87,83 @@ def _spellings(rule: Rule, sector: LoadedSector) -> list[str]:
 
 
 def fingerprints_of(ready: Ready, sector: LoadedSector) -> dict[str, str]:
-    """Return the fingerprint of a definition, and that of its indicator, which it may be given later."""
+    """Return the fingerprints of a definition by key. Its indicator has one of its own, since it may be added later."""
     parts = [
         str(ready.kind),
-        _essence(ready.definition),
-        _settings(ready.defaults),
-        [[name, _essence(line)] for name, line in ready.optional.items()],
-        _in_order(ready.points),
+        _scoring_json(ready.definition),
+        _settings_json(ready.defaults),
+        [[name, _scoring_json(line)] for name, line in ready.optional.items()],
+        _ordered_json(ready.points),
     ]
-    marks = {READY + ready.id: _hash(parts, sector)}
+    fingerprints = {READY + ready.id: _hash(parts, sector)}
     if ready.indicator:
-        marks[INDICATOR + ready.id] = _hash(_essence(ready.indicator), sector)
-    return marks
+        fingerprints[INDICATOR + ready.id] = _hash(_scoring_json(ready.indicator), sector)
+    return fingerprints
 
 
 def _hash(parts: object, sector: LoadedSector) -> str:
-    return fingerprint(json.dumps([parts, _reached(parts, sector)], sort_keys=True))
+    return fingerprint(json.dumps([parts, _referenced(parts, sector)], sort_keys=True))
 
 
-def _reached(parts: object, sector: LoadedSector) -> dict[str, object]:
-    """Return what the names in *parts* stand for: the sector's computed measures, and rules without an edition."""
-    reached: dict[str, object] = {}
-    waiting = list(_texts(parts))
-    while waiting:
-        name = waiting.pop()
-        if name in reached:
+def _referenced(parts: object, sector: LoadedSector) -> dict[str, object]:
+    """Return what the names in *parts* stand for, directly or through other measures.
+
+    A computed measure of the sector stands for its definition, and a rule without an edition for today's edition.
+    """
+    referenced: dict[str, object] = {}
+    pending = list(_strings_in(parts))
+    while pending:
+        name = pending.pop()
+        if name in referenced:
             continue
         computed = sector.measures[name].computed if name in sector.measures else None
         if computed:
-            reached[name] = _essence(computed)
-            waiting.extend(_texts(reached[name]))
+            referenced[name] = _scoring_json(computed)
+            pending.extend(_strings_in(referenced[name]))
         elif name in sector.rules:
-            reached[name] = sector.rules[name].edition
-    return reached
+            referenced[name] = sector.rules[name].edition
+    return referenced
 
 
-def _essence(value: object) -> object:
+def _scoring_json(value: object) -> object:
     """Return part of a definition as JSON, without the keys that change no points."""
     if isinstance(value, Mapping):
         return {
-            str(key): _settings(inner) if key == SETTINGS else _essence(inner)
+            str(key): _settings_json(inner) if key == SETTINGS else _scoring_json(inner)
             for key, inner in value.items()
             if key not in WITHOUT_POINTS
         }
     if isinstance(value, list | tuple):
-        return [_essence(inner) for inner in value]
-    return _in_order(value)
+        return [_scoring_json(inner) for inner in value]
+    return _ordered_json(value)
 
 
-def _settings(settings: object) -> object:
+def _settings_json(settings: object) -> object:
+    """Return settings as JSON, in which the order of their names does not count, but that within each value does."""
     if not isinstance(settings, Mapping):
-        return _in_order(settings)
-    return {str(name): _in_order(value) for name, value in settings.items()}
+        return _ordered_json(settings)
+    return {str(name): _ordered_json(value) for name, value in settings.items()}
 
 
-def _in_order(value: object) -> object:
-    """Return a setting as JSON; the rows of a table keep their order, since the first that fits counts."""
+def _ordered_json(value: object) -> object:
+    """Return a setting as JSON. A table becomes pairs, which keep their order, since the first row that fits counts.
+
+    >>> _ordered_json({">= 90": 5, "otherwise": 0})
+    [['>= 90', '5'], ['otherwise', '0']]
+    """
     if isinstance(value, Mapping):
-        return [[str(key), _in_order(inner)] for key, inner in value.items()]
+        return [[str(key), _ordered_json(inner)] for key, inner in value.items()]
     if isinstance(value, list | tuple):
-        return [_in_order(inner) for inner in value]
+        return [_ordered_json(inner) for inner in value]
     return str(value)
 
 
-def _texts(value: object) -> Iterator[str]:
+def _strings_in(value: object) -> Iterator[str]:
+    """Yield every string in some JSON, the keys too."""
     if isinstance(value, dict):
-        yield from _texts([*value, *value.values()])
+        yield from _strings_in([*value, *value.values()])
     elif isinstance(value, list):
         for inner in value:
-            yield from _texts(inner)
+            yield from _strings_in(inner)
     elif isinstance(value, str):
         yield value

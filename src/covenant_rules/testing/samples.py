@@ -1,4 +1,11 @@
-"""Random calls of a rule: quantities, tables, settings, and evidence at and around their thresholds."""
+"""Random calls of a rule: its settings and tables, and evidence at and around their thresholds.
+
+All choices come from a `Tape` of bytes that Hypothesis draws, so their order decides what a seed gives.
+*Evidence* is the figures that a rule takes. A *quantity* says which values are allowed, and its `grain` is their step,
+if any. A rule that `takes_every_evidence`, such as a decision table, takes any number of figures under any names.
+
+A `Table` has a column for each figure, and rows with a `Band` of values for each column and the points that they earn.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +36,7 @@ _CHUNK = st.binary(min_size=96, max_size=96)
 
 
 class Tape:
-    """Makes small choices, each from the next byte."""
+    """Makes small random choices, each from the next byte that Hypothesis drew; a zero gives the simplest."""
 
     def __init__(self, draw: st.DrawFn) -> None:
         self._draw = draw
@@ -44,7 +51,10 @@ class Tape:
 
     def below(self, n: int) -> int:
         """Return a whole number from 0 up to, but without, *n*."""
-        return (self._byte() if n <= _BYTE else self._byte() * _BYTE + self._byte()) % n
+        number = self._byte()
+        if n > _BYTE:
+            number = number * _BYTE + self._byte()
+        return number % n
 
     def of(self, options: Sequence[T]) -> T:
         """Return one of *options*; the first is the simplest."""
@@ -64,6 +74,7 @@ class Tape:
         return self._multiple(grain, Fraction(low), Fraction(high))
 
     def _multiple(self, grain: Fraction, low: Fraction, high: Fraction) -> Fraction:
+        """Return a multiple of *grain* from *low* to *high*; *low* itself if there is none."""
         first, last = ceil(low / grain), floor(high / grain)
         return grain * (first + self.below(last - first + 1)) if first <= last else low
 
@@ -75,7 +86,7 @@ class Tape:
         if high is None:
             high = low + 2 * SPREAD
         grain = quantity.grain
-        if grain is None:
+        if grain is None:  # any fraction will do, so the range is cut into twelfths
             return low + (high - low) * Fraction(self.below(13), 12)
         return self._multiple(grain, low, high)
 
@@ -97,53 +108,64 @@ YEAR = (date(2026, 1, 1).toordinal(), date(2026, 12, 31).toordinal())
 def draw_table(
     tape: Tape, columns: Mapping[str, Quantity], points: tuple[int, int], shape: Shape | None
 ) -> Table:
-    """Return a table in which every value of *columns* finds a row, or else the `otherwise`."""
+    """Return a table in which every value of *columns* finds a row, or else the `otherwise`.
+
+    *points* are the least and the most that a row earns. Without a *shape*, one is drawn that fits the columns.
+    """
     names = tuple(columns)
 
-    def earned() -> Fraction:
+    def draw_points() -> Fraction:
         return tape.number(*points)
 
     if shape is None:
-        shape = Shape.DECISION if len(columns) != 1 or tape.chance(4) else Shape.BANDS
-        shape = Shape.GRID if len(columns) == 2 and tape.chance(2) else shape  # noqa: PLR2004
-    if shape is Shape.DECISION:
+        shape = _draw_shape(tape, len(columns))
+    if shape is Shape.DECISION:  # a few rows that may overlap, and leave gaps
         choices = [[*partition(tape, quantity), EVERYTHING] for quantity in columns.values()]
         rows = [
-            Row(tuple(tape.of(bands) for bands in choices), earned())
+            Row(tuple(tape.of(bands) for bands in choices), draw_points())
             for _ in range(1 + tape.below(3))
         ]
-        if tape.chance(2):
-            return Table(names, (*rows, Row((EVERYTHING,) * len(names), earned())))
-        return Table(names, tuple(rows), earned())
-    first, *rest = columns.values()
-    if shape is Shape.LEVELS:
-        exact = [Band(Fraction(n), Fraction(n)) for n in range(len(first.names))]
-        return Table(names, tuple(Row((band,), earned()) for band in exact))
-    rows = [
-        Row((band, *inner), earned())
-        for band in partition(tape, first)
-        for inner in ([(b,) for b in partition(tape, rest[0])] if rest else [()])
-    ]
+        if tape.chance(2):  # a last row that takes everything, in place of `otherwise`
+            return Table(names, (*rows, Row((EVERYTHING,) * len(names), draw_points())))
+        return Table(names, tuple(rows), otherwise=draw_points())
+    first, *others = columns.values()
+    if shape is Shape.LEVELS:  # a row for each level, by its position
+        levels = [Band(Fraction(n), Fraction(n)) for n in range(len(first.names))]
+        return Table(names, tuple(Row((band,), draw_points()) for band in levels))
+    rows = []
+    for band in partition(tape, first):
+        if others:  # a grid, which divides each band again by its second column
+            rows += [Row((band, inner), draw_points()) for inner in partition(tape, others[0])]
+        else:
+            rows.append(Row((band,), draw_points()))
     if tape.chance(2):
         return Table(names, tuple(rows))
-    rows.pop(tape.below(len(rows)))
-    return Table(names, tuple(rows), earned())
+    rows.pop(tape.below(len(rows)))  # a gap for `otherwise` to fill
+    return Table(names, tuple(rows), otherwise=draw_points())
+
+
+def _draw_shape(tape: Tape, column_count: int) -> Shape:
+    """Return mostly bands for one column, a grid or a decision table for two, and else a decision table."""
+    if column_count == 1:
+        return Shape.DECISION if tape.chance(4) else Shape.BANDS
+    if column_count == 2 and tape.chance(2):  # noqa: PLR2004
+        return Shape.GRID
+    return Shape.DECISION
 
 
 def partition(tape: Tape, quantity: Quantity) -> list[Band]:
-    """Return bands that hold every number exactly once, parted at values of *quantity*."""
-    written = evolve(quantity, decimals=1) if quantity.decimals is None else quantity
-    cuts = sorted({tape.value(written) for _ in range(1 + tape.below(2))})
-    upward = [tape.chance(2) for _ in cuts]  # whether a cut belongs to the band above it
-    return [
-        Band(
-            cuts[n - 1] if n else None,
-            cuts[n] if n < len(cuts) else None,
-            upward[n - 1] if n else True,
-            not upward[n] if n < len(cuts) else True,
-        )
-        for n in range(len(cuts) + 1)
-    ]
+    """Return two or three bands that hold every number exactly once, such as `< 3`, `3 .. 7` and `> 7`."""
+    # A cut must be a decimal, so that a covenant can write it.
+    writable = evolve(quantity, decimals=1) if quantity.decimals is None else quantity
+    cuts = sorted({tape.value(writable) for _ in range(1 + tape.below(2))})
+    bands = []
+    low: Fraction | None = None
+    includes_low = True
+    for cut in cuts:
+        belongs_above = tape.chance(2)
+        bands.append(Band(low, cut, includes_low, not belongs_above))
+        low, includes_low = cut, belongs_above
+    return [*bands, Band(low, None, includes_low)]
 
 
 Setting = Fraction | Table | str
@@ -151,24 +173,26 @@ Setting = Fraction | Table | str
 
 def settings(tape: Tape, rule: Rule) -> dict[str, Setting]:
     """Return settings with which *rule* can be called, its standard points among them."""
-    columns = {p.name: quantity_of(rule, p.name) for p in rule.evidence}
-    if rule.takes_every_evidence:
+    columns = {parameter.name: quantity_of(rule, parameter.name) for parameter in rule.evidence}
+    if rule.takes_every_evidence:  # one or two figures, with names that are made up
         columns = {f"column_{n}": quantity_of(rule, "*") for n in range(1 + tape.below(2))}
-    found: dict[str, Setting] = {}
+    drawn: dict[str, Setting] = {}
     for parameter in rule.parameters:
         if parameter.kind is ParameterKind.CHOICE:
-            found[parameter.name] = tape.of(parameter.choices)
+            drawn[parameter.name] = tape.of(parameter.choices)
         elif parameter.table is not None:
-            names = parameter.table.evidence or tuple(columns)
-            over = {name: columns[name] for name in names}
-            found[parameter.name] = draw_table(tape, over, (-3, 3), parameter.table.shape)
+            names = parameter.table.evidence or tuple(
+                columns
+            )  # by default, it is over all evidence
+            own_columns = {name: columns[name] for name in names}
+            drawn[parameter.name] = draw_table(tape, own_columns, (-3, 3), parameter.table.shape)
         elif not parameter.is_evidence:
             quantity = quantity_of(rule, parameter.name)
-            found[parameter.name] = _setting(tape, parameter.name, quantity)
-    return found
+            drawn[parameter.name] = _draw_number(tape, parameter.name, quantity)
+    return drawn
 
 
-def _setting(tape: Tape, name: str, quantity: Quantity) -> Fraction:
+def _draw_number(tape: Tape, name: str, quantity: Quantity) -> Fraction:
     """Return a number for a setting: a day, a level or an answer that there is, else any in its limits."""
     if quantity.unit in UNITS_IN_WORDS:
         return tape.value(quantity)
@@ -179,16 +203,19 @@ def _setting(tape: Tape, name: str, quantity: Quantity) -> Fraction:
 
 
 def quantity_of(rule: Rule, name: str) -> Quantity:
-    """Return the values of evidence, or of a setting, as a covenant has them: named levels, days of some year."""
-    known = {parameter.name: parameter for parameter in rule.parameters}
-    parameter = known.get(name, rule.evidence[0]) if rule.evidence else known[name]
+    """Return the values of a rule's evidence or setting, made definite as by a covenant: levels get names, days a year.
+
+    A *name* that the rule does not have, such as a column of a decision table, means its first evidence.
+    """
+    parameters = {parameter.name: parameter for parameter in rule.parameters}
+    parameter = parameters.get(name, rule.evidence[0]) if rule.evidence else parameters[name]
     quantity = parameter.quantity
-    if parameter.like is not None:
+    if parameter.like is not None:  # such as a target, which has the unit of the result
         other = quantity_of(rule, parameter.like)
         quantity = intersect_quantities(quantity, other) or other
     if quantity.unit is Unit.LEVEL and not quantity.names:
         return evolve(quantity, low=0, high=len(LEVELS) - 1, names=LEVELS)
-    if quantity.unit is Unit.DATE and quantity.low is None is quantity.high:
+    if quantity.unit is Unit.DATE and quantity.low is None and quantity.high is None:
         return quantity.within(*YEAR)
     return quantity.within(quantity.range.low, quantity.range.high)
 
@@ -198,29 +225,43 @@ def exact_value_text(value: Fraction, quantity: Quantity) -> str:
     return quantity.format(value, "en") if quantity.unit in UNITS_IN_WORDS else exact_text(value)
 
 
-def evidence(tape: Tape, rule: Rule, given: Mapping[str, Setting]) -> tuple[Fraction, ...]:
-    """Return evidence for *rule*, mostly at or beside a threshold of its settings or of its own tables."""
-    tables = [setting for setting in given.values() if isinstance(setting, Table)]
-    columns = len(tables[-1].columns) if tables else 1
-    nodes = arrange(rule.reading.formulas.values())
-    tables += [n.data for n in nodes if isinstance(n, Apply) and isinstance(n.data, Table)]
-    limits = {x for one in tables for row in one.rows for band in row.bands for x in band.limits}
-    limits |= {Fraction(0)} | {
-        x for s in given.values() if isinstance(s, Fraction) for x in (s, 2 * s)
-    }
-    near = sorted({x + n * QUARTER for x in limits for n in (-1, 0, 1)})
-    found: list[Fraction] = []
+def evidence(tape: Tape, rule: Rule, settings: Mapping[str, Setting]) -> tuple[Fraction, ...]:
+    """Return evidence for *rule*, three times in four at or beside one of its thresholds."""
+    tables = [setting for setting in settings.values() if isinstance(setting, Table)]
+    column_count = len(tables[-1].columns) if tables else 1
+    thresholds = _thresholds(rule, settings)
+    nearby = sorted({limit + offset for limit in thresholds for offset in (-QUARTER, 0, QUARTER)})
+    values: list[Fraction] = []
     for parameter in rule.evidence:
         quantity = quantity_of(rule, parameter.name)
         grain = quantity.grain
-        inside = [x for x in near if quantity.range.contains(x)]
-        allowed = [x for x in inside if grain is None or (x / grain).denominator == 1]
-        count = columns if parameter.kind is ParameterKind.EVERY_EVIDENCE else 1
-        found += [
-            tape.of(allowed) if allowed and tape.below(4) else tape.value(quantity)
-            for _ in range(count)
+        allowed = [
+            value
+            for value in nearby
+            if quantity.range.contains(value) and (grain is None or value % grain == 0)
         ]
-    return tuple(found)
+        # Such a parameter takes a figure for each column of the table.
+        count = column_count if parameter.kind is ParameterKind.EVERY_EVIDENCE else 1
+        for _ in range(count):
+            is_at_threshold = bool(allowed) and tape.below(4) != 0
+            values.append(tape.of(allowed) if is_at_threshold else tape.value(quantity))
+    return tuple(values)
+
+
+def _thresholds(rule: Rule, settings: Mapping[str, Setting]) -> set[Fraction]:
+    """Return where the points may jump or bend: 0, each numeric setting and its double, and the ends of all bands."""
+    thresholds = {Fraction(0)}
+    nodes = arrange(rule.reading.formulas.values())  # with the tables that the author wrote
+    tables = [
+        node.data for node in nodes if isinstance(node, Apply) and isinstance(node.data, Table)
+    ]
+    for setting in settings.values():
+        if isinstance(setting, Table):
+            tables.append(setting)
+        elif isinstance(setting, Fraction):
+            thresholds.update((setting, 2 * setting))
+    bands = (band for table in tables for row in table.rows for band in row.bands)
+    return thresholds | {limit for band in bands for limit in band.limits}
 
 
 SAMPLES = 60
@@ -243,12 +284,15 @@ class Call:
     @property
     def formula(self) -> Node:
         """The formula with the settings in place, over symbols for the evidence."""
-        nodes = {name: Symbol(name, quantity_of(self.rule, name)) for name in self.evidence}
-        bound = {n: constant(v) if isinstance(v, Fraction) else v for n, v in self.settings.items()}
-        return bind_rule(self.rule, nodes, bound)
+        symbols = {name: Symbol(name, quantity_of(self.rule, name)) for name in self.evidence}
+        settings = {
+            name: constant(value) if isinstance(value, Fraction) else value
+            for name, value in self.settings.items()
+        }
+        return bind_rule(self.rule, symbols, settings)
 
     def by_formula(self) -> Fraction:
-        """Return the points by the exact fold."""
+        """Return the exact value of the formula."""
         return evaluate([self.formula], self.evidence)[0]
 
     def by_function(self) -> object:
@@ -264,6 +308,7 @@ def samples(rule: Rule, count: int = SAMPLES) -> list[Call]:
     """Return *count* calls of *rule*, many of them at and beside its thresholds."""
     found: list[Call] = []
 
+    # Hypothesis takes its seed from the source of `collect`, so editing that gives every plugin other samples.
     @configure(
         max_examples=count,
         database=None,

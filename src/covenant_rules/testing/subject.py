@@ -1,14 +1,11 @@
-"""What the conformance kit looks at: a sector of an installed package, or of a module on the path."""
+"""Load the sector that the conformance kit checks: that of an installed package, or of a module on the path.
+
+A package *claims* a sector's name by an entry point. The module that this names has a *hook*, which returns the sector.
+"""
 
 from __future__ import annotations
 
-import json
-import os
-import subprocess
-import sys
-import tempfile
 import tomllib
-from collections.abc import Mapping
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -27,7 +24,7 @@ from covenant_rules.rules.loading import (
     find_entry_points,
     read_fingerprints,
 )
-from covenant_rules.rules.registry import ALLOWED_PLUGINS_VARIABLE, CORE, Registry
+from covenant_rules.rules.registry import CORE, Registry
 from covenant_rules.rules.rule import Origin
 from covenant_rules.rules.sector import HOOK, LoadedSector, Sector, load_sector
 from covenant_rules.text.diagnostics import PluginError
@@ -74,7 +71,7 @@ class Subject:
 
     @property
     def is_released(self) -> bool:
-        """Whether its package has reached version 1."""
+        """Whether its package has reached version 1, as installed or in its source."""
         versions = (self.sector.origin.version, self._source_version())
         return any(version.startswith(tuple("123456789")) for version in versions)
 
@@ -84,6 +81,7 @@ class Subject:
             file = folder / "pyproject.toml"
             if file.is_file():
                 project = tomllib.loads(file.read_text(encoding="utf-8")).get("project", {})
+                # The nearest project may be another one, in whose folder the plugin is installed.
                 is_own = self.name in project.get("entry-points", {}).get(ENTRY_POINT_GROUP, {})
                 return str(project.get("version", "")) if is_own else ""
         return ""
@@ -91,7 +89,7 @@ class Subject:
 
 def fingerprints(sector: LoadedSector) -> dict[str, str]:
     """Return the fingerprint of every rule of *sector*, by rule and edition."""
-    return {edition_name(r): r.fingerprint for r in sector.editions.values()}
+    return {edition_name(rule): rule.fingerprint for rule in sector.editions.values()}
 
 
 @cache
@@ -101,27 +99,33 @@ def subject(name: str) -> Subject:
     Raises:
         ConformanceFailure: K01, there is no such sector, or it cannot be loaded; the reason follows.
     """
-    claims = [claim for claim in find_entry_points()[0] if claim.name == name]
+    all_claims = find_entry_points()[0]
+    claims = [claim for claim in all_claims if claim.name == name]
     installed = bool(claims) or name == CORE
     if installed:
-        plugin = next(p for p in Registry.discover(strict=False).plugins if p.sector == name)
+        plugins = Registry.discover(strict=False).plugins
+        plugin = next(plugin for plugin in plugins if plugin.sector == name)
     else:
         package = f"covenant_rules_{name}"
         claims = [Claim(name, package, Origin(package, "not installed"))]
         plugin = claims[0].plugin()
     if plugin.status is not PluginStatus.LOADED:
         reasons = "; ".join(reason.message("en") for reason in plugin.reasons)
-        told = f"K01 identity: sector `{name}` is {plugin.status}: {reasons}"
-        raise ConformanceFailure(told) from PluginError(plugin.reasons)
-    home = "covenant_rules.rules.core" if name == CORE else claims[0].target.partition(":")[0]
-    module = import_module(home)
+        message = f"K01 identity: sector `{name}` is {plugin.status}: {reasons}"
+        raise ConformanceFailure(message) from PluginError(plugin.reasons)
+
+    # The checks also need the sector as its author filled it, so the hook is called once more.
+    module_name = (
+        "covenant_rules.rules.core" if name == CORE else claims[0].target.partition(":")[0]
+    )
+    module = import_module(module_name)
     try:
         author = module.core if name == CORE else getattr(module, HOOK)()
         sector = load_sector(author, plugin.origin)
     except Exception as error:
-        told = f"{type(error).__name__}: {error}"[:300]
+        reason = f"{type(error).__name__}: {error}"[:300]
         raise ConformanceFailure(
-            f"K01 identity: sector `{name}` loads once, and not again: {told}"
+            f"K01 identity: sector `{name}` loads once, and not again: {reason}"
         ) from error
     return Subject(name, author, sector, module, installed)
 
@@ -132,89 +136,7 @@ def registry_with(name: str) -> Registry:
     Raises:
         ConformanceFailure: there is no such sector, or it cannot be loaded.
     """
-    found = Registry.discover(strict=False)
-    if found.sector(name) is not None:
-        return found
-    return Registry((*found.plugins, Plugin.of(subject(name).sector)))
-
-
-SECONDS = 60
-ALONE = ("1", "C", 0)  # seed, locale, days ahead
-AHEAD = 800  # days: a rule is read once more as if two years had passed
-HEAVY = (
-    "numpy", "pandas", "hypothesis", "pytest", "requests", "urllib3", "httpx", "http.client",
-    "urllib.request", "aiohttp", "smtplib", "ftplib",
-)  # fmt: skip
-
-# `date` stays as it is, since rules may hold dates of just that type. Its `today` asks `time.time`.
-_LOOK = """
-import datetime, json, sys, time
-from covenant_rules.testing.subject import fingerprints, subject
-ahead, now, before = float(sys.argv[2]) * 86400, time.time, set(sys.modules)
-class moment(datetime.datetime):
-    @classmethod
-    def now(cls, tz=None): return cls.fromtimestamp(now() + ahead, tz)
-    today = now
-if ahead: datetime.datetime, time.time = moment, lambda: now() + ahead
-sector = subject(sys.argv[1]).sector
-json.dump({"marks": fingerprints(sector), "loads": sorted(set(sys.modules) - before)}, sys.stdout)
-"""
-
-
-def _run(code: str, *arguments: str, path: list[str], **environment: str) -> str:
-    """Run *code* in a fresh interpreter that finds what this one finds."""
-    known = dict(os.environ) | environment
-    known["PYTHONPATH"] = os.pathsep.join([*path, *(p for p in sys.path if p)])
-    done = subprocess.run(  # noqa: S603  (our own interpreter and code)
-        [sys.executable, "-c", code, *arguments],
-        capture_output=True,
-        text=True,
-        env=known,
-        timeout=SECONDS,
-        check=False,
-    )
-    failed = {"marks": {"error": done.stderr[-300:]}, "loads": []}
-    return done.stdout if done.returncode == 0 else json.dumps(failed)
-
-
-@cache
-def _look(name: str, broken: str, seed: str, locale: str, days: int) -> Mapping[str, Any]:
-    """Return the fingerprints that a fresh process reads, and the modules that it loads for them."""
-    path = [broken] if broken else []
-    setting = {"PYTHONHASHSEED": seed, "LC_ALL": locale}
-    if (
-        broken and ALLOWED_PLUGINS_VARIABLE in os.environ
-    ):  # the broken neighbour is to be met, not left out
-        setting[ALLOWED_PLUGINS_VARIABLE] = f"{os.environ[ALLOWED_PLUGINS_VARIABLE]},broken"
-    found: Mapping[str, Any] = json.loads(_run(_LOOK, name, str(days), path=path, **setting))
-    return found
-
-
-def elsewhere(name: str) -> dict[str, dict[str, str]]:
-    """Return the fingerprints that fresh processes read: two seeds, locales and years."""
-    settings = (ALONE, ("20261", "C.UTF-8", AHEAD))
-    return {
-        f"seed {seed}, {locale}, {days} days ahead": _look(name, "", seed, locale, days)["marks"]
-        for seed, locale, days in settings
-    }
-
-
-@cache
-def beside_broken(name: str) -> tuple[dict[str, str], dict[str, str]]:
-    """Return what a fresh process reads, and what another reads beside a deliberately broken plugin."""
-    with tempfile.TemporaryDirectory() as folder:
-        root = Path(folder)
-        (root / "covenant_rules_broken.py").write_text("raise RuntimeError('broken on purpose')\n")
-        info = root / "covenant_rules_broken-0.0.0.dist-info"
-        info.mkdir()
-        (info / "METADATA").write_text(
-            "Metadata-Version: 2.1\nName: covenant-rules-broken\nVersion: 0.0.0\n"
-        )
-        (info / "entry_points.txt").write_text("[covenant_rules]\nbroken = covenant_rules_broken\n")
-        return _look(name, "", *ALONE)["marks"], _look(name, folder, *ALONE)["marks"]
-
-
-def forbidden_imports(name: str) -> tuple[str, ...]:
-    """Return what the plugin loads although it must not: its module, its hook, or its rules."""
-    loads = _look(name, "", *ALONE)["loads"]
-    return tuple(module for module in HEAVY if module in loads)
+    installed = Registry.discover(strict=False)
+    if installed.sector(name) is not None:
+        return installed
+    return Registry((*installed.plugins, Plugin.of(subject(name).sector)))

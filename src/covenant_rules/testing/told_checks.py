@@ -1,4 +1,9 @@
-"""K17 and K18: the advice in an account is true, and hand-written `terms` state the thresholds."""
+"""K17 and K18: what a ready criterion tells the units is true and complete.
+
+K17 tries the *advice* in a unit's account, which says what figures would have earned more. K18 looks at a rule's
+`terms`, its author's own words for the units' forms, which must state every threshold of its formula.
+Both load each of the criterion's *worked cases* as a bloc of one unit, in a covenant of that one criterion.
+"""
 
 from __future__ import annotations
 
@@ -27,48 +32,52 @@ from covenant_rules.text.language import Language, exact_text
 
 _COMPARISONS = (Op.AT_LEAST, Op.MORE)
 # These say "none", "all" or "half", or turn a share into per cent; people write them in words.
-_PLAIN = (0, 1, 2, 100)
-_NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")
+_NEED_NO_DIGITS = (0, 1, 2, 100)
+_NUMBER = re.compile(r"\d+(?:[.,]\d+)*(?:/\d+)?")  # "1.250,5" or "2/3"
+_EXACT_NUMBER = re.compile(r"\d+(\.\d+|/[1-9]\d*)?")  # "1250.5" or "2/3", but not "1.2.3" or "2/0"
 
 
 def told(subject: Subject, ready: Ready) -> Iterator[str]:
-    """Check that the account of each worked case under its standard points gives true advice."""
+    """Check that the account gives true advice in each worked case that earns less than the standard points."""
     for number, bloc in _worked_blocs(subject, ready):
         (criterion,) = bloc.covenant.criteria
         card = score(bloc)[UNIT].card
         points = card.criteria[criterion.id].points.exact
         if points is None or points >= criterion.points:
             continue
-        requirement = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
-        if requirement is not None:
-            reload = partial(_load_case, subject, ready, ready.cases[number - 1])
-            # The kit of 0.4.0 did not ask this, so it binds from the plugin's next `--commit`.
-            is_bound = LAST_CHECK in subject.committed
-            if is_bound and not _is_borne_out(requirement, points, bloc, reload):
-                yield f"case {number} does not earn more with the figures that its account asks for"
+        advice = requirement_of(criterion, evidence_of(bloc, card.stage).of(UNIT))
+        # The kit of 0.4.0, which stored no last check, did not ask this. It binds from the plugin's next `--commit`.
+        if advice is None or LAST_CHECK not in subject.committed:
+            continue
+        load_with = partial(_load_case, subject, ready, ready.cases[number - 1])
+        if not _is_true_advice(advice, points, bloc, load_with):
+            yield f"case {number} does not earn more with the figures that its account asks for"
 
 
-def _is_borne_out(
-    requirement: Requirement,
-    before: Fraction,
+def _is_true_advice(
+    advice: Requirement,
+    points_before: Fraction,
     bloc: Bloc,
-    reload: Callable[[Mapping[str, str]], Bloc],
+    load_with: Callable[[Mapping[str, str]], Bloc],
 ) -> bool:
-    """Say whether the advised figures load without a new warning, and earn what was promised and more than *before*."""
-    typed = {}
-    for name, value in requirement.values.items():
+    """Say whether the advised figures load without a new warning, earn what was promised, and more than before.
+
+    *load_with* loads the case of *bloc* again, with some figures changed.
+    """
+    figures = {}  # as a unit would type them
+    for name, value in advice.values.items():
         quantity = bloc.covenant.measures[name].quantity
         is_word = quantity.unit in UNITS_IN_WORDS
-        typed[name] = quantity.format(value, "en") if is_word else unambiguous_text(value)
+        figures[name] = quantity.format(value, "en") if is_word else unambiguous_text(value)
     try:
-        advised = reload(typed)
+        advised = load_with(figures)
     except CovenantError:
         return False
     (earned,) = score(advised)[UNIT].card.criteria.values()
-    is_quiet = {warning.code for warning in advised.warnings} <= {
-        warning.code for warning in bloc.warnings
-    }
-    return is_quiet and earned.points.exact == requirement.points > before
+    old_warnings = {warning.code for warning in bloc.warnings}
+    if any(warning.code not in old_warnings for warning in advised.warnings):
+        return False
+    return earned.points.exact == advice.points and advice.points > points_before
 
 
 def stated(subject: Subject, ready: Ready) -> Iterator[str]:
@@ -77,18 +86,18 @@ def stated(subject: Subject, ready: Ready) -> Iterator[str]:
         for language in get_args(Language):
             numbers = _numbers_on_form(bloc, language)
             for line in _lines_with_terms(bloc.covenant):
-                unnamed = _unnamed_thresholds(line, numbers)
-                if unnamed:
-                    shown = ", ".join(map(exact_text, sorted(unnamed)))
+                unstated = _unstated_thresholds(line, numbers)
+                if unstated:
+                    listed = ", ".join(map(exact_text, sorted(unstated)))
                     yield (
-                        f"the {language} form of case {number} does not state {shown};"
+                        f"the {language} form of case {number} does not state {listed};"
                         f" write it in the `terms` of `{line.rule.id}`"
                     )
                     return
 
 
 def _worked_blocs(subject: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
-    """Yield a bloc of one unit for each worked case of a criterion; K16 names those that do not load."""
+    """Yield the number and the bloc of each worked case of a criterion; K16 names those that do not load."""
     if ready.kind is not Kind.CRITERION:
         return
     for number, case in enumerate(ready.cases, start=1):
@@ -101,6 +110,7 @@ def _worked_blocs(subject: Subject, ready: Ready) -> Iterator[tuple[int, Bloc]]:
 
 
 def _load_case(subject: Subject, ready: Ready, case: Case, changes: Mapping[str, str]) -> Bloc:
+    """Load a worked case as a bloc, with *changes* to its figures."""
     points = points_of(ready, case)
     criterion: dict[str, Any] = {"id": "1.1", "points": points, "use": ready.id}
     if case.get("with"):
@@ -118,40 +128,55 @@ def _lines_with_terms(covenant: Covenant) -> list[Line]:
 
 
 def _numbers_on_form(bloc: Bloc, language: Language) -> set[Fraction]:
+    """Return every number that the unit's form prints. Vietnamese writes 1,250.5 as "1.250,5"."""
     rows = (row for page in form_pages(bloc, [UNIT], language, {}) for row in page.rows)
-    text = " ".join(part for row in rows for part in row.texts)
-    group, point = ".," if language == "vi" else ",."
-    written = (number.replace(group, "").replace(point, ".") for number in _NUMBER.findall(text))
-    return {
-        Fraction(number) for number in written if re.fullmatch(r"\d+(\.\d+|/[1-9]\d*)?", number)
-    }
+    text = " ".join(cell for row in rows for cell in row.texts)
+    thousands_mark, decimal_mark = (".", ",") if language == "vi" else (",", ".")
+    numbers = (
+        number.replace(thousands_mark, "").replace(decimal_mark, ".")
+        for number in _NUMBER.findall(text)
+    )
+    return {Fraction(number) for number in numbers if _EXACT_NUMBER.fullmatch(number)}
 
 
-def _unnamed_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
-    """Return the thresholds of *line* that are not among *numbers*, as its author wrote them or as they work out."""
+def _unstated_thresholds(line: Line, numbers: set[Fraction]) -> set[Fraction]:
+    """Return the thresholds of *line* that are not among the *numbers* on its form.
+
+    For `result >= 0.8 * target` with a target of 50, the form may state them as written, 0.8 and 50, or as they
+    work out, 40. The way that lacks fewer counts.
+    """
     choices = {name: value for name, value in line.bound.items() if isinstance(value, str)}
     settings = {name: node for name, node in line.bound.items() if isinstance(node, Constant)}
     formula = line.rule.reading.formula(choices)
+    # A level or a day is a number only in the formula; the form has words for it.
     is_in_words = any(source.quantity.unit in UNITS_IN_WORDS for source in line.sources.values())
     as_written = _compared_numbers(formula, {} if is_in_words else settings)
     worked_out = _compared_numbers(substitute(formula, settings), {})
     if not is_in_words:
         as_written.update(_band_limits(line.formula))
         worked_out.update(_band_limits(line.formula))
-    unnamed = (
-        {one for one in thresholds if numbers.isdisjoint((abs(one), 100 * abs(one)))}
-        for thresholds in (as_written, worked_out)
-    )
-    return min((some.difference(_PLAIN) for some in unnamed), key=len)
+    return min(_not_among(numbers, as_written), _not_among(numbers, worked_out), key=len)
+
+
+def _not_among(numbers: set[Fraction], thresholds: set[Fraction]) -> set[Fraction]:
+    """Return the *thresholds* that need digits and that *numbers* lack. The sign does not count, and 80 states 0.8."""
+    return {
+        threshold
+        for threshold in thresholds.difference(_NEED_NO_DIGITS)
+        if numbers.isdisjoint((abs(threshold), 100 * abs(threshold)))
+    }
 
 
 def _band_limits(formula: Node) -> set[Fraction]:
+    """Return the ends of the bands of all tables in *formula*."""
     tables = (node.data for node in arrange([formula]) if isinstance(node, Apply))
     rows = (row for table in tables if isinstance(table, Table) for row in table.rows)
     return {limit for row in rows for band in row.bands for limit in band.limits}
 
 
 def _compared_numbers(formula: Node, settings: Mapping[str, Constant]) -> set[Fraction]:
+    """Return every constant on either side of a comparison in *formula*, with the values of the *settings* there."""
+    # `arrange` lists all the nodes under those that it is given.
     comparisons = (
         node for node in arrange([formula]) if isinstance(node, Apply) and node.op in _COMPARISONS
     )

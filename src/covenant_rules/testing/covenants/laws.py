@@ -1,4 +1,10 @@
-"""The five invariants of one covenant. Each takes a trial and yields what is wrong with it."""
+"""The five invariants of one covenant. Each takes a trial and yields what is wrong with it.
+
+A *trial* is drawn figures of one unit, its `subject`, with the `card` of what they score. It `is_contradictory` if the
+reader warns of them, as of a part above its whole; limits and directions are not judged on such figures.
+A figure is named by its measure and perhaps a period, as in `late@h1`. Points are an `Interval`, whose `exact` is None
+while they are still a range.
+"""
 
 from __future__ import annotations
 
@@ -37,11 +43,11 @@ Faults = Iterator[str]
 def totals_within_limits(trial: Trial, allowed: Interval) -> Faults:
     """The total lies within *allowed*, and no part passes a limit that the covenant sets for it."""
     card = trial.card
-    if not card.is_classified or trial.is_doubted:
+    if not card.is_classified or trial.is_contradictory:
         return
     if card.total.exact is not None and not card.total.within(allowed):
-        yield f"the total is {_shown(card.total)}, outside {allowed}"
-    covenant = card.filled
+        yield f"the total is {_points_text(card.total)}, outside {allowed}"
+    covenant = card.filled  # with the unit's slots filled
     yield from _beyond_limits("the total", covenant, card.total, card.bonus, card.penalty, covenant)
     for name, node in covenant.nodes.items():
         earned = card.score(name)
@@ -59,6 +65,7 @@ def _beyond_limits(
     penalty: Interval,
     covenant: Covenant,
 ) -> Faults:
+    """Yield each of *points*, *bonus* and *penalty* that passes its limit in *node* by a step of rounding or more."""
     # Rounding follows the limits, and may carry a number half a step or a step beyond one.
     step = Fraction(1, 10**covenant.rounding.decimals)
     limits = node.limits
@@ -67,34 +74,34 @@ def _beyond_limits(
         "bonus": (bonus, None, limits.bonus),
         "penalty": (penalty, None, limits.penalty),
     }
-    for what, (value, low, high) in limited.items():
+    for part, (value, low, high) in limited.items():
         if value.exact is None:
             continue
         if low is not None and value.exact <= low - step:
-            yield f"{name} has {what} {_shown(value)}, below its limit of {exact_text(low)}"
+            yield f"{name} has {part} {_points_text(value)}, below its limit of {exact_text(low)}"
         if high is not None and value.exact >= high + step:
-            yield f"{name} has {what} {_shown(value)}, above its limit of {exact_text(high)}"
+            yield f"{name} has {part} {_points_text(value)}, above its limit of {exact_text(high)}"
 
 
 def better_never_scores_less(
     trial: Trial, data: st.DataObject, measures: Collection[str]
 ) -> Faults:
-    """Where the rules call one of *measures* better, its criteria earn no less, and neither does the unit."""
+    """Of two drawn values of one of *measures*, the one that the rules call better earns no less."""
     subject = trial.subject
     names = [name for name in trial.figures if name.partition("@")[0] in measures]
     if not names:
         return
     name = data.draw(any_of(names), label="the figure that changes")
     quantity = subject.quantities[name]
-    # A fall of a few hundredths shows only between neighbours.
     value = data.draw(subject.values(name), label="its value")
+    # A fall of a few hundredths shows only between neighbours.
     neighbour = value - step_to_try(quantity)
     other = data.draw(st.just(neighbour) | subject.values(name), label="its other value")
     yield from _losses_at(trial, name, value, other)
 
 
 def neighbours_never_score_less(trial: Trial, measures: Collection[str]) -> Faults:
-    """The same holds between *trial* and each report that differs from it by one step in one of *measures*."""
+    """Moving a figure of *measures* one step up or down from *trial*, the better value earns no less."""
     for name, value in trial.figures.items():
         if name.partition("@")[0] in measures:
             grain = step_to_try(trial.subject.quantities[name])
@@ -103,80 +110,84 @@ def neighbours_never_score_less(trial: Trial, measures: Collection[str]) -> Faul
 
 
 def _losses_at(trial: Trial, name: str, value: Fraction, other: Fraction) -> Faults:
+    """Yield the losses between two values of the figure *name* in *trial*; none unless both give a sound report."""
     subject = trial.subject
     if not subject.quantities[name].range.contains(other):
         return
     try:
-        lower, higher = (
-            subject.tried({**trial.figures, name: one}) for one in sorted((value, other))
-        )
+        lower = subject.trial({**trial.figures, name: min(value, other)})
+        higher = subject.trial({**trial.figures, name: max(value, other)})
     except CovenantError:
         return
-    if not (lower.is_doubted or higher.is_doubted):
+    if not (lower.is_contradictory or higher.is_contradictory):
         yield from losses_between(lower, higher, name)
 
 
 def losses_between(lower: Trial, higher: Trial, name: str) -> Faults:
-    """Yield the parts in which the better of two values of one figure earns less."""
+    """Yield each criterion, and the total, that earns less for the better of two values of the figure *name*.
+
+    A *claim* is what one line's rule says about whether more or less of the figure is better.
+    """
     subject = lower.subject
-    for criterion, claims in claims_by_figure(subject.reports).get(name, {}).items():
+    claims_by_criterion = claims_by_figure(subject.reports).get(name, {})  # None is the total
+    for criterion, claims in claims_by_criterion.items():
+        # Where the figure may be a baseline or a workload, a loss is no flaw.
         better = claimed_direction(claims) if is_refutable(claims) else None
-        with_lower, with_higher = (
-            trial.card.total if criterion is None else trial.card.score(criterion).points
-            for trial in (lower, higher)
-        )
+        with_lower = _points_of(lower, criterion)
+        with_higher = _points_of(higher, criterion)
         if better is None or with_lower.exact is None or with_higher.exact is None:
             continue
         if SIGNS[better] * (with_higher.exact - with_lower.exact) < 0:
-            low = subject.written(lower.figures)[name]
-            high = subject.written(higher.figures)[name]
+            low = subject.as_written(lower.figures)[name]
+            high = subject.as_written(higher.figures)[name]
             way = "more" if better is Better.HIGHER else "less"
             part = "the total" if criterion is None else f"criterion {criterion}"
             yield (
-                f"{way} of `{name}` is better, but {part} has {_shown(with_lower)} points "
-                f"for {low} and {_shown(with_higher)} for {high}"
+                f"{way} of `{name}` is better, but {part} has {_points_text(with_lower)} points "
+                f"for {low} and {_points_text(with_higher)} for {high}"
             )
+
+
+def _points_of(trial: Trial, criterion: str | None) -> Interval:
+    return trial.card.total if criterion is None else trial.card.score(criterion).points
 
 
 def ranges_hold(trial: Trial, data: st.DataObject) -> Faults:
     """What a unit scores in the end lies within the range that it was shown while figures were missing."""
     subject = trial.subject
-    # A covenant that gives no points for a missing figure has settled it, and shows no range.
-    settling = (line for line in subject.covenant.lines if line.when_missing is not Unknown.PENDING)
-    settled = {measure for line in settling for measure in measures_of(line, subject.covenant)}
-    names = [name for name in trial.figures if name.partition("@")[0] not in settled]
+    covenant = subject.covenant
+    # A line that gives no points for a missing figure shows no range, so its figures are never withheld.
+    forfeiting = (line for line in covenant.lines if line.when_missing is not Unknown.PENDING)
+    required = {measure for line in forfeiting for measure in measures_of(line, covenant)}
+    names = [name for name in trial.figures if name.partition("@")[0] not in required]
     if not names or not trial.card.is_classified:
         return
     withheld = data.draw(st.sets(any_of(names), min_size=1), label="not yet reported")
-    early = subject.tried(
-        {name: trial.figures[name] for name in trial.figures.keys() - withheld}
-    ).card
-    ranges = {"the total": (early.total, trial.card.total)}
-    for node in subject.covenant.nodes:
-        ranges[node] = (early.score(node).points, trial.card.score(node).points)
-    for part, (shown, final) in ranges.items():
-        if not final.within(shown):
-            yield f"without {sorted(withheld)} {part} is shown as {shown}, but it comes to {_shown(final)}"
+    reported = {name: trial.figures[name] for name in trial.figures.keys() - withheld}
+    early_card = subject.trial(reported).card
+    ranges = {"the total": (early_card.total, trial.card.total)}
+    for node in covenant.nodes:
+        ranges[node] = (early_card.score(node).points, trial.card.score(node).points)
+    for part, (early, final) in ranges.items():
+        if not final.within(early):
+            yield f"without {sorted(withheld)} {part} is shown as {early}, but it comes to {_points_text(final)}"
 
 
 def accounts_add_up(trial: Trial) -> Faults:
-    """The entries of the account add up to the total, and so do its rows as they are printed."""
+    """The entries of the account add up to the total, and so do its outermost rows as they are printed."""
     card = trial.card
     if card.total.exact is None or not card.is_classified:
         return
     ledger = build_ledger(trial.bloc, card)
-    entered = reduce(add, (entry.points for entry in ledger.entries), Interval.of(0, 0))
-    if not card.total.within(entered):
-        yield f"the entries add up to {_shown(entered)}, and the total is {_shown(card.total)}"
-    *rows, total = statement_rows(ledger, "en")
-    outer = [row.points for row in rows if row.depth == 0 and row.points is not None]
-    printed = reduce(add, outer, Interval.of(0, 0))
-    if (
-        total.kind is RowKind.TOTAL
-        and total.points is not None
-        and not total.points.within(printed)
-    ):
-        yield f"the printed rows add up to {_shown(printed)}, and the total is {_shown(total.points)}"
+    entries_sum = reduce(add, (entry.points for entry in ledger.entries), Interval.of(0, 0))
+    if not card.total.within(entries_sum):
+        yield f"the entries add up to {_points_text(entries_sum)}, and the total is {_points_text(card.total)}"
+    *rows, last_row = statement_rows(ledger, "en")
+    outermost = [row.points for row in rows if row.depth == 0 and row.points is not None]
+    rows_sum = reduce(add, outermost, Interval.of(0, 0))
+    total = last_row.points if last_row.kind is RowKind.TOTAL else None
+    if total is not None and not total.within(rows_sum):
+        yield f"the printed rows add up to {_points_text(rows_sum)}, and the total is {_points_text(total)}"
 
 
 def routes_agree(trial: Trial) -> Faults:
@@ -185,7 +196,7 @@ def routes_agree(trial: Trial) -> Faults:
     if not trial.figures:
         return
     text = reports_csv(trial.bloc)
-    delimiter = text[len("unit")]
+    delimiter = text[len("unit")]  # the header begins with `unit`, and then the delimiter
     rows = list(csv.DictReader(StringIO(text), delimiter=delimiter))
     from_rows = score_unit(with_frame(trial.bloc, rows), subject.unit, stage=subject.stage)
     if _outcome(from_rows) != _outcome(trial.card):
@@ -194,8 +205,8 @@ def routes_agree(trial: Trial) -> Faults:
     columns = {column: [row[column] for row in rows] for column in rows[0]}
     table = score(trial.bloc, columns, stage=subject.stage, all_registered=True).table
     row = next(row for row in table.iter_rows(named=True) if row["unit"] == subject.unit)
-    ends = (None if row[end] is None else Fraction(row[end]) for end in ("low", "high"))
-    from_frame = f"{row['status']} {Interval(*ends)}"
+    low, high = (None if row[end] is None else Fraction(row[end]) for end in ("low", "high"))
+    from_frame = f"{row['status']} {Interval(low, high)}"  # as `_outcome` words it
     if from_frame != _outcome(trial.card):
         yield f"a data frame gives {from_frame}, and not {_outcome(trial.card)}"
 
@@ -204,5 +215,5 @@ def _outcome(card: Scorecard) -> str:
     return f"{card.status} {card.total}"
 
 
-def _shown(points: Interval) -> str:
+def _points_text(points: Interval) -> str:
     return str(points) if points.exact is None else exact_text(points.exact)

@@ -1,4 +1,8 @@
-"""The failure message of a refutation: its sentence, and figures to paste into a test."""
+"""The failure message for an invariant that the prover has refuted: its sentence, and figures to paste into a test.
+
+The prover's `Answer` has *witnesses*, the figures that show the fault: one set for a total beyond its limits, and two
+where a better value of `answer.figure` scores less. A *subject* is one unit, and a *trial* a whole report of it.
+"""
 
 from __future__ import annotations
 
@@ -26,34 +30,35 @@ def refutation_message(
         if answer.units and subject.unit not in answer.units:
             continue
         try:
-            trials = [_trial(subject, witness) for witness in answer.witnesses]
+            trials = [_trial_of_witness(subject, witness) for witness in answer.witnesses]
         except CovenantError:
-            continue  # the figures of another post
-        if answer.figure is not None:
+            continue  # this unit cannot report them, as those of another post
+        if answer.figure is not None:  # a better value scores less
             lower, higher = sorted(trials, key=lambda trial: trial.figures[answer.figure or ""])
-            shown = lower
+            example = lower
             fault = next(laws.losses_between(lower, higher, answer.figure), None)
-        elif any(laws.totals_within_limits(trials[0], allowed)):
-            shown = _smallest(trials[0], allowed)
-            fault = next(laws.totals_within_limits(shown, allowed), None)
+        elif any(laws.totals_within_limits(trials[0], allowed)):  # a limit is passed
+            example = _simplify(trials[0], allowed)
+            fault = next(laws.totals_within_limits(example, allowed), None)
         else:
             continue
         if fault is not None:
-            return f"{sentence}\n{fault}\nwhen {shown!r}"
+            return f"{sentence}\n{fault}\nwhen {example!r}"
     return sentence
 
 
-def _trial(subject: Subject, witness: Witness) -> Trial:
+def _trial_of_witness(subject: Subject, witness: Witness) -> Trial:
+    """Return the trial of a witness's figures, with the prover's plain value for each that it leaves out."""
     plain = subject.reports.space.plain
     figures: dict[str, Fraction] = {}
     for name, quantity in subject.quantities.items():
-        is_given = name in witness.figures
-        figures[name] = quantity.accept(witness.figures[name]) if is_given else plain[name]
-    return subject.tried(figures)
+        is_in_witness = name in witness.figures
+        figures[name] = quantity.accept(witness.figures[name]) if is_in_witness else plain[name]
+    return subject.trial(figures)
 
 
-def _smallest(trial: Trial, allowed: Interval) -> Trial:
-    """Return a report with plainer figures whose total still leaves *allowed*."""
+def _simplify(trial: Trial, allowed: Interval) -> Trial:
+    """Return *trial* with simpler figures, changed one at a time, as long as it still passes a limit or *allowed*."""
     subject = trial.subject
     changes = [
         (name, value) for name in subject.quantities for value in subject.notable_values(name)
@@ -66,9 +71,10 @@ def _smallest(trial: Trial, allowed: Interval) -> Trial:
         if tries > MOST_TRIES:
             break
         try:
-            plainer = subject.tried({**trial.figures, name: value})
+            simpler = subject.trial({**trial.figures, name: value})
         except CovenantError:
             continue
-        if any(laws.totals_within_limits(plainer, allowed)):
-            trial = plainer
+        still_fails = any(laws.totals_within_limits(simpler, allowed))
+        if still_fails:
+            trial = simpler
     return trial

@@ -1,4 +1,9 @@
-"""`invariants`: the test function that a user's pytest collects."""
+"""`invariants`: the test function that a user's pytest collects for their own covenant.
+
+The *prover* is asked first. Each of its *answers* is proved, refuted or undecided, and without the optional solver it
+proves nothing. What stays open is tried on *trials*: drawn reports of the *subjects*, one unit for each distinct
+registration. A *law* yields the faults of a trial. `__tracebackhide__` keeps our frames out of pytest's report.
+"""
 
 from __future__ import annotations
 
@@ -102,11 +107,11 @@ class _Suite:
         return subjects_of(self.prover, self.prover.parties)
 
     def totals_within_limits(self) -> None:
+        """Fail if a total can pass a limit, by proof or by trial; warn of what is undecided or out of reach."""
         __tracebackhide__ = True
-        if self.allowed != Interval(None, None):
+        if self.allowed != Interval(None, None):  # the caller gave a limit
             require_targets(self.subjects)
         answers = self.prover.limits(self.allowed)
-        # Whoever gives a greatest total knows that the standard points are not the limit.
         overruled = [answer for answer in answers if self._is_overruled(answer)]
         binding = [answer for answer in answers if answer not in overruled]
         self._fail_if_refuted(binding, self.subjects)
@@ -114,30 +119,39 @@ class _Suite:
         law = partial(laws.totals_within_limits, allowed=self.allowed)
         for trial in extreme_trials(self.subjects):
             _fail_on(law(trial), trial)
-        if not self.has_solver or any(one.verdict is Verdict.UNDECIDED for one in binding):
-            self._attack(self.subjects, lambda trial, _: law(trial))
+        if not self.has_solver or any(answer.verdict is Verdict.UNDECIDED for answer in binding):
+            self._try_drawn_reports(self.subjects, lambda trial, _: law(trial))
         self._warn([*answers, *self.prover.reach()])
 
     def _is_overruled(self, answer: Answer) -> bool:
+        """Say whether *answer* is about an upper limit of the covenant's that is lower than the caller's.
+
+        Whoever allows a total of 105 knows that the 100 standard points are not the limit.
+        """
         high = self.allowed.high
         if high is None or answer.limit is None or answer.question is Question.AT_LEAST:
             return False
         return answer.is_stated and answer.limit < high
 
     def better_never_scores_less(self) -> None:
+        """Fail if a better figure can score less, by proof, or by trial for the figures that stay undecided."""
         __tracebackhide__ = True
         answers = self.prover.improvements()
+        # Here the figures that links take from other years are drawn too.
         subjects = subjects_of(self.prover, self.prover.unlinked_parties)
+        # An answer is withdrawn if its direction was only guessed from samples, and cannot stand.
         withdrawn = self.prover.withdrawn(answers)
-        standing = [answer for answer in answers if answer not in withdrawn]
-        self._fail_if_refuted(standing, subjects)
+        binding = [answer for answer in answers if answer not in withdrawn]
+        self._fail_if_refuted(binding, subjects)
         undecided = [answer for answer in answers if answer.verdict is Verdict.UNDECIDED]
         if undecided or not self.has_solver:
-            measures = {(answer.figure or "").partition("@")[0] for answer in undecided or answers}
+            figures = (answer.figure or "" for answer in undecided or answers)
+            measures = {figure.partition("@")[0] for figure in figures}  # without their periods
             for trial in extreme_trials(subjects):
                 _fail_on(laws.neighbours_never_score_less(trial, measures), trial)
-            self._attack(subjects, partial(laws.better_never_scores_less, measures=measures))
-        self._warn(standing)
+            law = partial(laws.better_never_scores_less, measures=measures)
+            self._try_drawn_reports(subjects, law)
+        self._warn(binding)
         # A table whose best points lie in the middle calls neither end better, so nothing was asked of it.
         for problem in self.prover.bloc.warnings:
             if problem.code == TABLE_OUT_OF_ORDER:
@@ -145,17 +159,18 @@ class _Suite:
 
     def ranges_hold(self) -> None:
         __tracebackhide__ = True
-        self._attack(self.subjects, laws.ranges_hold)
+        self._try_drawn_reports(self.subjects, laws.ranges_hold)
 
     def accounts_add_up(self) -> None:
         __tracebackhide__ = True
-        self._attack(self.subjects, lambda trial, _: laws.accounts_add_up(trial))
+        self._try_drawn_reports(self.subjects, lambda trial, _: laws.accounts_add_up(trial))
 
     def routes_agree(self) -> None:
         __tracebackhide__ = True
-        self._attack(self.subjects, lambda trial, _: laws.routes_agree(trial))
+        self._try_drawn_reports(self.subjects, lambda trial, _: laws.routes_agree(trial))
 
     def _fail_if_refuted(self, answers: Sequence[Answer], subjects: list[Subject]) -> None:
+        """Fail with the sentence of each refuted answer; the first also gets a report that shows it."""
         __tracebackhide__ = True
         refuted = [
             answer for answer in unproved_answers(answers) if answer.verdict is Verdict.REFUTED
@@ -167,7 +182,7 @@ class _Suite:
             raise AssertionError("\n\n".join([first, *others]))
 
     def _warn(self, answers: Sequence[Answer]) -> None:
-        """Warn of what is neither proved nor a failure."""
+        """Warn of what is neither proved nor a failure. Without a solver, one warning covers all that is undecided."""
         if not self.has_solver:
             advice = install_extra_advice("prove").in_("en")
             warnings.warn(f"{NO_SOLVER}; {advice}", stacklevel=3)
@@ -175,7 +190,9 @@ class _Suite:
             if self.has_solver or answer.verdict is Verdict.REFUTED:
                 warnings.warn(answer_text(answer, self.prover.bloc).en, stacklevel=3)
 
-    def _attack(self, subjects: list[Subject], law: Law) -> None:
+    def _try_drawn_reports(self, subjects: list[Subject], law: Law) -> None:
+        """Let Hypothesis search for a trial that breaks *law*, with the same draws on every run."""
+
         @settings(
             max_examples=self.examples,
             derandomize=True,

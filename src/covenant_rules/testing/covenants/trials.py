@@ -1,4 +1,9 @@
-"""Figures that one unit of a bloc could report, drawn by Hypothesis, with what they score."""
+"""Figures that one unit of a bloc could report, drawn by Hypothesis, with what they score.
+
+This builds on the prover's terms. A *party* is the units that signed alike, and `party.bloc` has the first of them
+alone. Its `Reports` describe all that such a unit can report: the `figures`, their `space` of allowed values with the
+conditions among them, and the `formula` of the total. A *link* is a figure that is taken from another year.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +47,7 @@ WIDEST_DRAW = 100
 @st.composite
 def whole_numbers(draw: st.DrawFn, first: int, last: int) -> int:
     """Draw a number from *first* to *last* in narrow draws, each of which chooses a part of the range."""
+    # From 0 to 9,999, the first draw chooses one of a hundred hundreds, and the second a number in it.
     while first < last:
         width = (last - first) // WIDEST_DRAW + 1
         first += width * draw(st.integers(0, (last - first) // width))
@@ -83,11 +89,14 @@ class Subject:
 
     @cached_property
     def extremes(self) -> Sequence[Figures]:
-        """The worst and the best report that are known."""
+        """The worst and the best report that the prover knows; a figure that it leaves open has its plain value."""
         total = self.reports.fixed(self.reports.formula.total)
         plain = self.reports.space.plain
-        ends = (self.reports.extremes.of(total, sign).figures for sign in (DOWN, UP))
-        return [{name: end.get(name, plain[name]) for name in self.quantities} for end in ends]
+        reports = []
+        for direction in (DOWN, UP):
+            figures = self.reports.extremes.of(total, direction).figures
+            reports.append({name: figures.get(name, plain[name]) for name in self.quantities})
+        return reports
 
     @cached_property
     def plainest(self) -> Figures:
@@ -104,22 +113,22 @@ class Subject:
         """Return the ends of a figure, and the values at and beside its thresholds; plain ones first."""
         return self.reports.space.values_to_try(name, self.reports.numbers_using.get(name, []))
 
-    def written(self, figures: Figures) -> dict[str, str]:
+    def as_written(self, figures: Figures) -> dict[str, str]:
         """Return *figures* as a report writes them."""
         return {
             name: report_value_text(value, self.quantities[name]) for name, value in figures.items()
         }
 
-    def tried(self, figures: Figures) -> Trial:
+    def trial(self, figures: Figures) -> Trial:
         """Return the trial of exactly these figures.
 
         Raises:
             CovenantError: the covenant refuses them.
         """
-        bloc = with_figures(self.bloc, self.unit, self.stage, self.written(figures))
+        bloc = with_figures(self.bloc, self.unit, self.stage, self.as_written(figures))
         return Trial(self, figures, bloc)
 
-    def accepted(self, figures: Figures) -> Trial:
+    def accepted_trial(self, figures: Figures) -> Trial:
         """Return a trial of *figures* as far as the covenant accepts them.
 
         A figure that it refuses, such as a part above its whole, is first made plain and then left out.
@@ -127,8 +136,9 @@ class Subject:
         figures = dict(figures)
         while True:
             try:
-                return self.tried(figures)
+                return self.trial(figures)
             except CovenantError as error:
+                # The place of an error about a figure is its name.
                 paths = {problem.span.path for problem in error.diagnostics if problem.span}
                 refused = [name for name in figures if name in paths]
                 if not refused:
@@ -152,7 +162,7 @@ class Trial:
         """Return the unit and what sets its figures apart, which is all that a failure has to print."""
         plainest = self.subject.plainest
         changed = {name: value for name, value in self.figures.items() if value != plainest[name]}
-        parts = [f"unit {self.subject.unit!r} reports {self.subject.written(changed)}"]
+        parts = [f"unit {self.subject.unit!r} reports {self.subject.as_written(changed)}"]
         absent = [name for name in plainest if name not in self.figures]
         if absent:
             parts.append(f"leaves out {absent}")
@@ -170,13 +180,15 @@ class Trial:
         return score_unit(self.bloc, self.subject.unit, stage=self.subject.stage)
 
     @property
-    def is_doubted(self) -> bool:
+    def is_contradictory(self) -> bool:
         """Whether the reader warns that the figures contradict each other, as of a part above its whole."""
         space = self.subject.reports.space
         reported = self.figures.keys()
-        conditions = space.conditions_on(reported)
-        checked = (one for one in conditions if reported >= set(space.names_in(one)))
-        return not all(space.value(condition, self.figures) for condition in checked)
+        for condition in space.conditions_on(reported):
+            has_all_figures = reported >= set(space.names_in(condition))
+            if has_all_figures and not space.value(condition, self.figures):
+                return True
+        return False
 
 
 def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
@@ -184,6 +196,7 @@ def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
     subjects = []
     for party in parties:
         reports = prover.reports(party)
+        # A rule may look at the other units: at an aggregate such as the bloc's mean, or at their marks as jurors.
         needs_others = party.units and (reports.aggregates or party.covenant.jurors)
         bloc = _among_others(party, prover.bloc) if needs_others else party.bloc
         subjects.append(Subject(bloc, reports))
@@ -191,13 +204,17 @@ def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
 
 
 def _among_others(party: Party, bloc: Bloc) -> Bloc:
-    """Return *bloc* with the party's unit in it, and with all links settled once and for all."""
-    every = evidence_of(bloc, party.stage)
+    """Return *bloc* with the party's own registration for its unit, no awards, and fixed values for all links."""
+    evidence = evidence_of(bloc, party.stage)
     unit = party.registration.unit
-    figures = {one.unit: settled_links(every.of(one.unit)) for one in bloc.registrations}
-    figures[unit] = dict(party.bloc.links.figures.get(unit, {}))
-    registrations = (party.registration if one.unit == unit else one for one in bloc.registrations)
-    links = Links(figures={name: linked for name, linked in figures.items() if linked})
+    linked_figures = {
+        other.unit: settled_links(evidence.of(other.unit)) for other in bloc.registrations
+    }
+    linked_figures[unit] = dict(party.bloc.links.figures.get(unit, {}))
+    registrations = (
+        party.registration if other.unit == unit else other for other in bloc.registrations
+    )
+    links = Links(figures={name: figures for name, figures in linked_figures.items() if figures})
     return evolve(bloc, registrations=tuple(registrations), links=links, awards=None)
 
 
@@ -207,11 +224,11 @@ def require_targets(subjects: list[Subject]) -> None:
     Raises:
         SpecError: no unit registered all its targets.
     """
-    lacking = []
+    lacking = []  # for each unit
     for subject in subjects:
         registered = subject.reports.party.registration.targets
         roles = [role for line in subject.covenant.lines for role in line.roles]
-        targets = [key for role, key in roles if role is Role.TARGET]
+        targets = [key for role, key in roles if role is Role.TARGET]  # each a line and its setting
         lacking.append([".".join(key) for key in targets if key not in registered])
     if all(lacking):
         raise SpecError(diagnostic(NO_TARGETS, targets=", ".join(lacking[0])))
@@ -220,7 +237,7 @@ def require_targets(subjects: list[Subject]) -> None:
 def extreme_trials(subjects: list[Subject]) -> Iterator[Trial]:
     """Yield the worst and the best report of each unit."""
     for subject in subjects:
-        yield from map(subject.accepted, subject.extremes)
+        yield from map(subject.accepted_trial, subject.extremes)
 
 
 @st.composite
@@ -229,9 +246,10 @@ def trials(draw: st.DrawFn, subjects: list[Subject]) -> Trial:
     subject = draw(any_of(subjects))
     names = list(subject.quantities)
     start = draw(st.sampled_from([*subject.extremes, {}]))
-    if start:
+    if start:  # only a few figures of an extreme report are drawn anew
         names = draw(st.lists(any_of(names), max_size=MOST_CHANGES, unique=True))
-    return subject.accepted({**start, **{name: draw(subject.values(name)) for name in names}})
+    changes = {name: draw(subject.values(name)) for name in names}
+    return subject.accepted_trial({**start, **changes})
 
 
 def _steps(quantity: Quantity) -> tuple[Fraction, int, int]:

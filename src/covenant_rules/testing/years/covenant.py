@@ -1,4 +1,12 @@
-"""A random `covenant.yaml`."""
+"""A random `covenant.yaml`, as a dict.
+
+A *node* is a content or a criterion. Each parent has a way to `combine` its children's points: their sum, mean or best.
+*combines_above* lists those of a node's ancestors, the covenant's first.
+
+`tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the year goes without that
+feature; "shorthand" covers the shorter and rarer spellings. `drawing.optional` gives some of its keys.
+The order of these draws decides which year a seed gives.
+"""
 
 from __future__ import annotations
 
@@ -59,6 +67,7 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
         covenant["scale"] = standard_points(contents, combine)
         covenant["corrects"] = {"final": "self", "council": "final"}
         covenant |= drawing.source()
+    # A post lists the nodes that apply to it alone, so each must say what holds for the other units.
     exemptible = [node["id"] for node in nodes_of(covenant) if "not_applicable" in node]
     if exemptible and drawing.uses("posts", 4):
         covenant["posts"] = {"clerk": exemptible[1:2], "head": exemptible[:1]}
@@ -70,7 +79,8 @@ def draw_covenant(drawing: Drawing, largest: int) -> Document:
 def nodes_of(parent: Document) -> Iterator[Document]:
     """Yield every content and criterion under *parent*, without the headings between them."""
     for node in parent.get("contents") or parent.get("criteria") or ():
-        if "contents" in parent or "criteria" not in node:
+        is_heading = "contents" not in parent and "criteria" in node
+        if not is_heading:
             yield node
         yield from nodes_of(node)
 
@@ -82,6 +92,7 @@ def standard_points(children: Sequence[Document], combine: str) -> Fraction:
 
 
 def _draw_periods(drawing: Drawing) -> list[Document]:
+    """Return two half-years with weights. They mostly have dates, without which nobody can be away for one."""
     is_dated = drawing.uses("leave") and not drawing.tape.chance(4)
     periods = []
     for name, days in HALF_YEARS.items():
@@ -93,23 +104,25 @@ def _draw_periods(drawing: Drawing) -> list[Document]:
 
 
 def _add_task_list(drawing: Drawing, covenant: Document) -> None:
+    """Add a list of tasks to *covenant*, and a content that scores one of the rates that it gives."""
     tape = drawing.tape
     rules = {"each_fault": tape.of((25, 50)), "none_assigned": tape.of((0, 100))}
     covenant["tasks"] = {TASK_LIST: {"title": "Nhiệm vụ", **rules}}
-    share = tape.of(("quantity", "quality", "progress"))
+    rate = tape.of(("quantity", "quality", "progress"))
     criterion = {
         "id": "T.1",
         "title": "Kết quả nhiệm vụ",
         "points": 4,
         "rule": "core.proportional",
         "with": {"target": 100, "exceed": "stop"},
-        "from": {"actual": f"{TASK_LIST}.{share}"},
+        "from": {"actual": f"{TASK_LIST}.{rate}"},
     }
     content = {"id": "T", "title": "Thực hiện nhiệm vụ", "points": 4, "criteria": [criterion]}
     covenant["contents"].append(content)
 
 
 def _draw_ranking(drawing: Drawing, covenant: Document) -> Document:
+    """Return the key `ranking`. Ties may be broken by points, bonus or penalty, and by a measure."""
     tape = drawing.tape
     method = tape.of(("dense", "competition", "ordinal"))
     node = tape.of([node["id"] for node in nodes_of(covenant)])
@@ -126,12 +139,13 @@ def _draw_ranking(drawing: Drawing, covenant: Document) -> Document:
     return {
         "method": method,
         "precision": tape.of(("rounded", "exact", 0, 1)),
-        "ties": "listed" if method == "ordinal" else "shared",
+        "ties": "listed" if method == "ordinal" else "shared",  # ordinal ranks are never shared
         "tie_breakers": breakers,
     }
 
 
 def _draw_limits(drawing: Drawing) -> Document:
+    """Return now and then the key `limits`: caps on bonus, penalty and their `net`, a floor, and a ceiling above it."""
     tape = drawing.tape
     if not tape.chance(3):
         return {}
@@ -148,41 +162,48 @@ def _draw_limits(drawing: Drawing) -> Document:
     return {"limits": limits} if limits else {}
 
 
-def _draw_node(drawing: Drawing, name: str, around: Sequence[str]) -> Document:
-    """Return what contents and criteria share; *around* is how their ancestors combine, top first."""
+def _draw_node(drawing: Drawing, name: str, combines_above: Sequence[str]) -> Document:
+    """Return the keys that contents and criteria share: id and title, and perhaps weight, exemption and limits."""
     node: Document = {"id": name, "title": {"vi": f"Mục {name}", "en": f"Item {name}"}}
+    parent_combine = combines_above[-1]
     exemptions = ["full", "zero", "drop"]
-    if around[-1] == "sum":  # only points that are added can be scaled up
+    # Only points that are added can be scaled up: those of its siblings, or of the whole covenant.
+    if parent_combine == "sum":
         exemptions.append("rescale")
-    if set(around) == {"sum"}:
+    if set(combines_above) == {"sum"}:
         exemptions.append("rescale_sheet")
-    if around[-1] == "mean":
+    if parent_combine == "mean":
         node["weight"] = drawing.tape.of(WEIGHTS)
     if drawing.uses("shorthand"):
         node |= drawing.source()
     return node | drawing.optional(not_applicable=exemptions) | _draw_limits(drawing)
 
 
-def _draw_content(drawing: Drawing, name: str, around: str, largest: int) -> Document:
-    content = _draw_node(drawing, name, [around])
+def _draw_content(drawing: Drawing, name: str, covenant_combine: str, largest: int) -> Document:
+    content = _draw_node(drawing, name, [covenant_combine])
     content |= drawing.optional(when_missing=drawing.treatments)
-    return content | _draw_children(drawing, name, [around], largest)
+    return content | _draw_children(drawing, name, [covenant_combine], largest)
 
 
-def _draw_children(drawing: Drawing, parent: str, around: Sequence[str], largest: int) -> Document:
+def _draw_children(
+    drawing: Drawing, parent: str, combines_above: Sequence[str], largest: int
+) -> Document:
+    """Return up to *largest* criteria of the content *parent*, with how they combine and its standard points."""
     combine = draw_combination(drawing)
     criteria: list[Document] = []
     for number in range(1 + drawing.tape.below(largest)):
         name = f"{parent}.{number + 1}"
-        if criteria and "rule" in criteria[-1] and drawing.tape.chance(3):
+        follows_single_rule = bool(criteria) and "rule" in criteria[-1]
+        if follows_single_rule and drawing.tape.chance(3):
             criteria.append(_repeat_criterion(drawing, name, criteria[-1]))
         else:
-            criteria.append(_draw_criterion(drawing, name, [*around, combine]))
+            criteria.append(_draw_criterion(drawing, name, [*combines_above, combine]))
     if combine == "sum":
-        for level in ("a", "b"):
+        # Up to twice, the last few go under a heading; the second then holds the first.
+        for letter in ("a", "b"):
             if drawing.uses("nesting", 5):
                 start = drawing.tape.below(len(criteria))
-                criteria[start:] = [_heading(f"{parent}.{level}", criteria[start:])]
+                criteria[start:] = [_heading(f"{parent}.{letter}", criteria[start:])]
     return {"points": standard_points(criteria, combine), "combine": combine, "criteria": criteria}
 
 
@@ -191,44 +212,64 @@ def _heading(name: str, criteria: list[Document]) -> Document:
     return {"id": name, "title": f"Nhóm {name}", "points": points, "criteria": criteria}
 
 
-def _repeat_criterion(drawing: Drawing, name: str, model: Document) -> Document:
-    if model["id"] in drawing.targets:
-        drawing.targets[name] = drawing.targets[model["id"]]
-    return {"id": name, "title": f"Mục {name}", "points": model["points"], "like": model["id"]}
+def _repeat_criterion(drawing: Drawing, name: str, original: Document) -> Document:
+    """Return a criterion that is scored `like` the *original*, and note that it needs the same targets."""
+    if original["id"] in drawing.targets:
+        drawing.targets[name] = drawing.targets[original["id"]]
+    return {
+        "id": name,
+        "title": f"Mục {name}",
+        "points": original["points"],
+        "like": original["id"],
+    }
 
 
-def _draw_criterion(drawing: Drawing, name: str, around: Sequence[str]) -> Document:
+def _draw_criterion(drawing: Drawing, name: str, combines_above: Sequence[str]) -> Document:
+    """Return a criterion of 1 to 5 points: an indicator, a slot, a grade that a person gives, or mostly rules."""
     tape = drawing.tape
-    criterion = _draw_node(drawing, name, around)
-    # One draw decides the points and their third, so that a seed keeps the rest of its year.
-    variant, whole = divmod(tape.below(20), 5)
-    points = Fraction(1 + whole)
+    criterion = _draw_node(drawing, name, combines_above)
+    # One draw decides the points and whether a third is added, so that a seed keeps the rest of its year.
+    variant, remainder = divmod(tape.below(20), 5)
+    points = Fraction(1 + remainder)
     criterion["points"] = points
     criterion |= drawing.optional(8, owner=["Văn phòng"])
-    if "owner" in criterion:  # no draw of its own, so that each seed keeps its year
+    # The texts for people come with the owner. They have no draw of their own, so that each seed keeps its year.
+    if "owner" in criterion:
         criterion["wording"] = "- Từ 90% trở lên: 2 điểm\n- Dưới 90%: 0"
         criterion["review"] = {"open": {"vi": "Dưới 90% thì sao?", "en": "And below 90 %?"}}
-        if whole % 2:
+        if remainder % 2:  # with characters that mean something to Excel, XML and templates
             criterion["documents"] = "- Báo cáo ngày 15/11/2025\n=Biên bản <họp> & {{ ảnh }}"
     kind = tape.of(KINDS_OF_CRITERIA)
     if kind == "indicator" and drawing.uses("shorthand"):
         return criterion | draw_shared_indicator(drawing, name)
     if kind == "slot":
-        slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
-        if drawing.uses("shorthand", 3):
-            slot["bounded"] = True
-        elif "floors" not in slot and drawing.uses("shorthand", 2):
-            slot["with"] = draw_indicator_rule(drawing)
-        return criterion | {"registered": {"unfilled": tape.of(drawing.treatments), **slot}}
+        return criterion | {"registered": _draw_slot(drawing)}
     if drawing.uses("shorthand", 5):
-        step = tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))
-        drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, None, step=step)
-        criterion |= drawing.optional(2, when_missing=["pending"])
-        return criterion | {"graded": step, "when_invalid": tape.of(drawing.treatments)}
+        return criterion | _draw_grading(drawing, name, points)
+    # Its scoring lines may all be out of force only if it says what holds where it does not apply.
     scoring = draw_scoring(drawing, name, points, dated="not_applicable" in criterion)
     if variant == WITH_A_THIRD:
         _add_a_third(criterion, scoring)
     return criterion | scoring
+
+
+def _draw_slot(drawing: Drawing) -> Document:
+    """Return the terms of a slot: what it earns unfilled, and perhaps a floor for targets, bounds or a fixed rule."""
+    tape = drawing.tape
+    slot = drawing.optional(2, floors=[{"target": tape.number(0, 5)}])
+    if drawing.uses("shorthand", 3):
+        slot["bounded"] = True
+    elif "floors" not in slot and drawing.uses("shorthand", 2):
+        slot["with"] = draw_indicator_rule(drawing)
+    return {"unfilled": tape.of(drawing.treatments), **slot}
+
+
+def _draw_grading(drawing: Drawing, name: str, points: Fraction) -> Document:
+    """Return the keys of a criterion that a person grades in steps, and note that units report it under its *name*."""
+    step = drawing.tape.of((Fraction(1), Fraction(1, 2), Fraction(1, 4)))
+    drawing.quantities[name] = Quantity(Unit.POINTS, 0, points, decimals=None, step=step)
+    grading = drawing.optional(2, when_missing=["pending"])
+    return grading | {"graded": step, "when_invalid": drawing.tape.of(drawing.treatments)}
 
 
 def _add_a_third(criterion: Document, scoring: Document) -> None:

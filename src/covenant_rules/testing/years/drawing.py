@@ -1,4 +1,8 @@
-"""What the parts of one bloc-year share while they are drawn."""
+"""What the parts of one bloc-year share while they are drawn.
+
+All choices come from a `Tape`, whose `chance(n)` is true once in n times, and whose `of` picks one option.
+Their order decides which year a seed gives. A `Document` is a part of a YAML file.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,7 @@ Feature = Literal[
 ]
 
 COVENANT_ID = "sheet"
-DIVIDED_UNIT = "divided"
+DIVIDED_UNIT = "divided"  # a former unit that two others have each taken half of
 SOURCE = "Quy chế thi đua"
 REASON = "theo quyết định của khối"
 
@@ -57,11 +61,14 @@ class Drawing:
     penalties: list[str] = field(factory=list)
 
     def uses(self, feature: Feature, once_in: int = 1) -> bool:
-        """Decide whether to use *feature* at this place."""
+        """Say yes once in *once_in* times, unless this year goes without *feature*."""
         return feature not in self.without and self.tape.chance(once_in)
 
     def optional(self, once_in: int = 3, /, **options: Sequence[Any]) -> Document:
-        """Return some of the keys, each with one of its options."""
+        """Return each key once in *once_in* times, with one of its options.
+
+        `optional(most=[3, 4])` gives `{}`, `{"most": 3}` or `{"most": 4}`.
+        """
         return {
             key: self.tape.of(values)
             for key, values in options.items()
@@ -78,7 +85,7 @@ class Drawing:
 
     @property
     def treatments(self) -> tuple[str, ...]:
-        """What the covenant may say about evidence that is missing."""
+        """What the covenant may say of a missing or rejected figure; the last two forfeit points or the class."""
         if "forfeits" in self.without:
             return ("pending",)
         return ("pending", "zero", "not_classified")

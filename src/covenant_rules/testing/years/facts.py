@@ -1,4 +1,8 @@
-"""Random facts of a year, as they stand under `facts:` in `awards.yaml`."""
+"""Random facts of a year, as they stand under `facts:` in `awards.yaml`.
+
+`tape.chance(n)` is true once in n times, and `tape.below(n)` is a number from 0 to n - 1. `drawing.subset` picks some
+items of a list, and `drawing.optional` some keys.
+"""
 
 from __future__ import annotations
 
@@ -7,21 +11,23 @@ from collections.abc import Sequence
 from covenant_rules.testing.years.drawing import REASON, Drawing
 from covenant_rules.testing.years.year import Document
 
-MEMBERS = 9
+MEMBERS = 9  # of the council that votes
 LABEL = "remote"  # a group that overlaps the others
 
 
 def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
-    """Return what is on record about *units*."""
+    """Return the registrations for the flag, violations, earlier awards, reports, groups and staff of *units*."""
     tape = drawing.tape
     north = drawing.subset(units)
     south = [unit for unit in units if unit not in north and not tape.chance(4)]
+    # The summary report is due on the 15th.
     received = {unit: tape.of(("2026-12-15", "2026-12-16")) for unit in drawing.subset(units)}
     facts: Document = {
         "registered": {"flag": drawing.subset(units)},
         "violations": [
             {
                 "unit": unit,
+                # Discipline in two spellings, and "none".
                 "kind": tape.of(("ky-luat", "Kỉ luật", "không")),
                 **drawing.optional(note=[REASON]),
                 **drawing.source(),
@@ -39,8 +45,8 @@ def draw_facts(drawing: Drawing, units: Sequence[str]) -> Document:
         **drawing.optional(6, illustrative=[True]),
     }
     for section in drawing.subset(("withdrawn", "disqualified"), 5):
-        out = {"unit": tape.of(units), "because": REASON, "from": tape.of(("all", "flag"))}
-        facts[section] = [out | drawing.source()]
+        exclusion = {"unit": tape.of(units), "because": REASON, "from": tape.of(("all", "flag"))}
+        facts[section] = [exclusion | drawing.source()]
     return facts
 
 
@@ -61,17 +67,17 @@ def draw_count(drawing: Drawing, ballot: Document, units: Sequence[str], seats: 
     """Return a possible result of *ballot*, in which a voter marks at most *seats* names."""
     tape = drawing.tape
     count = drawing.optional(6, illustrative=[True]) | drawing.source()
-    if tape.chance(5):
+    if tape.chance(5):  # only the winner is on record
         return count | {"stated": [tape.of(units)]}
-    papers = MEMBERS - 1 - tape.below(4)
-    count["present"] = papers
+    present = MEMBERS - 1 - tape.below(4)  # one is always away, and may vote in writing
+    count["present"] = present
     if ballot["written"]:
         count["written"] = 1
     count |= drawing.optional(spoilt=(1, 2))
-    papers -= count.get("spoilt", 0)
-    votes_left = papers * seats
+    valid_papers = present - count.get("spoilt", 0)
+    votes_left = valid_papers * seats
     count["votes"] = {}
     for unit in units:
-        count["votes"][unit] = tape.below(min(papers, votes_left) + 1)
+        count["votes"][unit] = tape.below(min(valid_papers, votes_left) + 1)
         votes_left -= count["votes"][unit]
     return count

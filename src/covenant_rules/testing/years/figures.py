@@ -1,4 +1,10 @@
-"""Figures that a rule computes, parts of wholes and deciding figures, worked into a drawn year."""
+"""Three features that are worked into a finished drawn year: computed figures, wholes, and deciding figures.
+
+A *computed figure* is a measure that a rule works out from others. A *whole* is a measure of which another is a part,
+and which that may not exceed. A *deciding figure* earns no points, but breaks a tie or decides an award.
+The year's files are dicts, which are changed in place. A row of its reports names a figure as `m1`, or `m1@h1` for
+one period. `drawing.quantities` has the values that each reported measure may take.
+"""
 
 from __future__ import annotations
 
@@ -14,87 +20,100 @@ from covenant_rules.testing.years.drawing import Drawing
 from covenant_rules.testing.years.lines import draw_number, write_table
 from covenant_rules.testing.years.year import BlocYear, Document
 
-STANDARD = 4
+STANDARD = 4  # the most points of an inner figure
 
 
 def add_figures(drawing: Drawing, year: BlocYear) -> None:
-    """Let lines and conditions of *year* take a computed figure in place of a reported measure."""
-    reported = _reported(drawing, year)
+    """Let lines and conditions of *year* take the computed figure `outer` in place of one reported measure.
+
+    `outer` has the same kind of values, and comes from a table over that measure and another computed one, `inner`.
+    """
+    reported = _reported_measures(drawing, year)
     if not reported:
         return
-    measures = year.covenant["measures"]
     name = drawing.tape.of(reported)
-    inner, quantity = _draw_inner_figure(drawing, drawing.tape.of(reported))
-    outer = _draw_table(drawing, {name: drawing.quantities[name], "inner": quantity}, name)
-    # Each stands before what it is computed from.
-    year.covenant["measures"] = {"outer": outer, "inner": inner, **measures}
-    for scored in _documents_in([year.covenant["contents"], year.registrations]):
-        evidence = scored.get("from")
-        if isinstance(evidence, dict):
-            evidence.update({key: "outer" for key, source in evidence.items() if source == name})
-        if "bloc" in scored and scored.get("of") == name:
-            scored["of"] = "outer"
+    inner, inner_quantity = _draw_inner_figure(drawing, drawing.tape.of(reported))
+    columns = {name: drawing.quantities[name], "inner": inner_quantity}
+    outer = _draw_table_figure(drawing, columns, like=name)
+    # Each is declared before what it is computed from, which the loader must cope with.
+    year.covenant["measures"] = {"outer": outer, "inner": inner, **year.covenant["measures"]}
+    _replace_measure(year, name, "outer")
+
+
+def _replace_measure(year: BlocYear, old: str, new: str) -> None:
+    """Let the lines, aggregates and conditions of *year* that read the measure *old* read *new*."""
+    for document in _documents_in([year.covenant["contents"], year.registrations]):
+        evidence = document.get("from")
+        if isinstance(evidence, dict):  # a line: {"from": {"actual": "m1"}}
+            evidence.update({key: new for key, source in evidence.items() if source == old})
+        if "bloc" in document and document.get("of") == old:  # {"bloc": "mean", "of": "m1"}
+            document["of"] = new
     for condition in _documents_in(year.awards):
-        compared = condition.get("measure")
-        if isinstance(compared, dict) and compared["of"].partition("@")[0] == name:
-            compared["of"] = compared["of"].replace(name, "outer")
+        compared = condition.get("measure")  # {"measure": {"of": "m1@h1", "is": ">= 2"}}
+        if isinstance(compared, dict) and compared["of"].partition("@")[0] == old:
+            compared["of"] = compared["of"].replace(old, new)
 
 
 def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
-    """Return *year* with a measure that is part of a new one, which every report keeps to."""
-    parts = [
+    """Return *year* with a new measure `total`, of which a numeric one is a part. No report has a smaller whole."""
+    numeric = [
         name
-        for name in _reported(drawing, year)
+        for name in _reported_measures(drawing, year)
         if drawing.quantities[name].unit not in UNITS_IN_WORDS
     ]
-    if not parts:
+    if not numeric:
         return year
-    name = drawing.tape.of(parts)
-    quantity = drawing.quantities[name]
+    part = drawing.tape.of(numeric)
+    quantity = drawing.quantities[part]
     measures = year.covenant["measures"]
-    measures["total"] = measures[name] | {"title": "Tổng số"}
-    measures[name] = measures[name] | {"part_of": drawing.tape.of(("total", ["total"]))}
+    measures["total"] = measures[part] | {"title": "Tổng số"}
+    measures[part] = measures[part] | {"part_of": drawing.tape.of(("total", ["total"]))}
     rows = list(year.rows)
     for row in year.rows:
-        if row["measure"].partition("@")[0] != name:
+        if row["measure"].partition("@")[0] != part:
             continue
-        whole = row | {"measure": row["measure"].replace(name, "total")}
-        if "merge" not in measures[name] and drawing.tape.chance(2):
+        # The whole equals its part, or is the highest value. Those of merged units could add up to more than that.
+        whole = row | {"measure": row["measure"].replace(part, "total")}
+        if "merge" not in measures[part] and drawing.tape.chance(2):
             whole["value"] = samples.exact_value_text(quantity.high or Fraction(0), quantity)
         rows.append(whole)
     return evolve(year, rows=rows)
 
 
 def add_deciding_figure(drawing: Drawing, year: BlocYear) -> BlocYear:
-    """Return *year* with a measure that gives no points: only a tie-breaker or an award looks at it."""
-    reported = _reported(drawing, year)
+    """Return *year* with `spare`, a copy of a reported measure that only a tie-breaker or an award looks at."""
+    reported = _reported_measures(drawing, year)
     if not reported:
         return year
     tape = drawing.tape
-    model = tape.of(reported)
-    quantity = drawing.quantities[model]
+    original = tape.of(reported)
+    quantity = drawing.quantities[original]
     measures = year.covenant["measures"]
-    measures["spare"] = measures[model] | {"title": "Số liệu phụ"}
+    measures["spare"] = measures[original] | {"title": "Số liệu phụ"}
     measures["spare"].pop("part_of", None)
-    copied = [row for row in year.rows if row["measure"].partition("@")[0] == model]
-    rows = year.rows + [row | {"measure": row["measure"].replace(model, "spare")} for row in copied]
-    name = "spare"
+    copied_rows = [
+        row | {"measure": row["measure"].replace(original, "spare")}
+        for row in year.rows
+        if row["measure"].partition("@")[0] == original
+    ]
+    deciding = "spare"
     limit = samples.exact_value_text(tape.value(quantity), quantity)
-    if quantity.unit not in UNITS_IN_WORDS and tape.chance(2):
-        name = "place"
+    if quantity.unit not in UNITS_IN_WORDS and tape.chance(2):  # the unit's rank by it decides
+        deciding = "place"
         limit = "2"
-        in_the_bloc = {"bloc": "rank_lowest_first", "of": "spare"}
-        measures[name] = {"title": "Thứ hạng theo số liệu phụ", "from": in_the_bloc}
+        rank = {"bloc": "rank_lowest_first", "of": "spare"}
+        measures[deciding] = {"title": "Thứ hạng theo số liệu phụ", "from": rank}
     if year.awards is not None and tape.chance(2):
-        condition = {"measure": {"of": name, "over": "maximum", "is": f">= {limit}"}}
+        condition = {"measure": {"of": deciding, "over": "maximum", "is": f">= {limit}"}}
         award = {"id": "badge", "title": "Badge", "when": [condition], "quota": {"at_most": "none"}}
         year.awards["awards"].append(award)
     else:
-        year.covenant["ranking"]["tie_breakers"].append({tape.of(("highest", "lowest")): name})
-    return evolve(year, rows=rows)
+        year.covenant["ranking"]["tie_breakers"].append({tape.of(("highest", "lowest")): deciding})
+    return evolve(year, rows=year.rows + copied_rows)
 
 
-def _reported(drawing: Drawing, year: BlocYear) -> list[str]:
+def _reported_measures(drawing: Drawing, year: BlocYear) -> list[str]:
+    """Return the covenant's measures that every unit reports: neither computed ones nor the marks of jurors."""
     return [
         name
         for name, measure in year.covenant["measures"].items()
@@ -103,7 +122,7 @@ def _reported(drawing: Drawing, year: BlocYear) -> list[str]:
 
 
 def _draw_inner_figure(drawing: Drawing, name: str) -> tuple[Document, Quantity]:
-    """Return an answer or some points computed from the measure *name*, and the values that they take."""
+    """Return a figure computed from the measure *name*, and its quantity: whether a target is met, or some points."""
     quantity = drawing.quantities[name]
     figure: Document = {"title": "Số trung gian"}
     if quantity.unit in UNITS_IN_WORDS or drawing.tape.chance(2):
@@ -120,9 +139,10 @@ def _draw_inner_figure(drawing: Drawing, name: str) -> tuple[Document, Quantity]
     return figure, Quantity(Unit.POINTS, 0, STANDARD, decimals=None)
 
 
-def _draw_table(drawing: Drawing, columns: dict[str, Quantity], like: str) -> Document:
+def _draw_table_figure(drawing: Drawing, columns: dict[str, Quantity], like: str) -> Document:
     """Return a figure that a decision table over *columns* gives, with the values of the measure *like*."""
     quantity = drawing.quantities[like]
+    # The table is drawn with 0 points in every row, and each then gets a value in their place.
     table = samples.draw_table(drawing.tape, columns, (0, 0), Shape.DECISION)
     rows = []
     for row in write_table(table, Shape.DECISION, columns):
@@ -145,6 +165,7 @@ def _draw_table(drawing: Drawing, columns: dict[str, Quantity], like: str) -> Do
 
 
 def _documents_in(value: object) -> Iterator[Document]:
+    """Yield every dict in *value*, at any depth."""
     if isinstance(value, dict):
         yield value
         value = list(value.values())

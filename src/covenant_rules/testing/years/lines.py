@@ -1,4 +1,12 @@
-"""Random lines of a criterion: a rule with evidence, settings, caps, gates and dates."""
+"""Random lines of a criterion, as parts of `covenant.yaml`: a rule with evidence, settings, caps, gates and dates.
+
+A line's *effect* is its kind: `award` for a scoring line, `bonus`, `penalty` or `veto`. A *group* combines lines, and
+a *gate* is the key `only_if`, by which one line waits for another. A *filling* is how a unit has a slot scored.
+
+`drawing.tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the year goes without
+that feature; "shorthand" covers the shorter and rarer spellings. `drawing.optional` gives some of its keys. Drawn
+measures, targets and penalties are noted in `drawing`, so that registrations and reports can be drawn for them.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +27,10 @@ from covenant_rules.testing.years.year import Document
 
 COMBINATIONS = ("sum", "mean", "best_of")
 EFFECTS = ("award", "bonus", "penalty", "veto")
+# These give from 0 to the standard points.
 BOUNDED_RULES = ("core.target_met", "core.achievement", "core.declining")
 WEIGHTS = (1, 2, Fraction(1, 2))
+# The drawn year is 2026, so a line with the last of these is never in force.
 VALIDITIES = (
     {"from": "2026-01-01", "to": "2026-06-30"},
     {"from": "2026-07-01"},
@@ -34,33 +44,41 @@ def draw_combination(drawing: Drawing) -> str:
 
 
 def draw_scoring(drawing: Drawing, name: str, points: Fraction, *, dated: bool) -> Document:
-    """Return the keys that say how the criterion or slot *name* is scored.
+    """Return the keys that say how the criterion or slot *name* is scored: by one `rule`, or by `lines`.
 
-    With *dated*, all of its award lines may be out of force.
+    With *dated*, its scoring lines may have dates too, so that all of them may be out of force.
     """
     tape = drawing.tape
     scoring = drawing.optional(when_missing=drawing.treatments)
     scoring["when_invalid"] = tape.of(drawing.treatments)
-    if drawing.uses("shorthand", 3):
+    if drawing.uses("shorthand", 3):  # its only rule stands in the criterion itself
         rule = _draw_rule(drawing, "award")
         scoring["rule"] = rule.id
         scoring |= drawing.optional(round_to=[Fraction(1, 4)])
         return scoring | _draw_arguments(drawing, rule, name, "award")
 
     combine = draw_combination(drawing)
-    effects = ["award"] * tape.of((1, 1, 1, 0, 2))
-    effects += [tape.of(EFFECTS) for _ in range(tape.below(3) if effects else 1)]
+    effects = _draw_effects(drawing)
     if combine == "sum" and effects.count("award") > 1:
-        points /= 2
+        points /= 2  # the scoring lines share the standard
     lines = {}
     for number, effect in enumerate(effects, start=1):
         draw = _draw_group if tape.chance(6) else _draw_line
-        line = draw(drawing, f"{name}/{number}", effect, points, dated=dated or effect != "award")
+        default_id = f"{name}/{number}"
+        line = draw(drawing, default_id, effect, points, dated=dated or effect != "award")
         if combine == "mean" and effect == "award":
             line["weight"] = tape.of(WEIGHTS)
-        lines[line.get("id", f"{name}/{number}")] = line
+        lines[line.get("id", default_id)] = line
     _add_gates(drawing, lines)
     return scoring | {"combine": combine, "lines": list(lines.values())}
+
+
+def _draw_effects(drawing: Drawing) -> list[str]:
+    """Return the effects of one to four lines: mostly one scoring line, and then up to two of any kind."""
+    tape = drawing.tape
+    awards = ["award"] * tape.of((1, 1, 1, 0, 2))
+    further_count = tape.below(3) if awards else 1
+    return awards + [tape.of(EFFECTS) for _ in range(further_count)]
 
 
 def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
@@ -71,7 +89,7 @@ def draw_bounded_scoring(drawing: Drawing, name: str) -> Document:
 
 
 def draw_indicator_rule(drawing: Drawing) -> Document:
-    """Return the settings by which a slot scores every indicator."""
+    """Return the settings that score an indicator: what a missed target earns, and perhaps a bonus for each step."""
     rule: Document = {"below": drawing.tape.of(CHOICES["below"])}
     if drawing.tape.chance(2):
         rule["each"] = drawing.tape.of(WEIGHTS)
@@ -96,33 +114,34 @@ def draw_shared_indicator(drawing: Drawing, name: str) -> Document:
     """Return the keys of the criterion *name* with one indicator for all units, mostly with their own targets."""
     scoring = draw_indicator(drawing)
     settings = draw_indicator_rule(drawing)
-    if settings.keys() >= {"most", "steps_of"}:  # only a criterion's own indicator takes per cents
+    # A criterion's own indicator, unlike a slot, takes amounts in per cent. Two drawn keys choose that now and then.
+    if settings.keys() >= {"most", "steps_of"}:
         settings |= {"each": "2.5%", "most": "10%"}
-    targets = drawing.quantities[scoring["indicator"]["figure"]]
+    quantity = drawing.quantities[scoring["indicator"]["figure"]]
     if drawing.tape.chance(3):
-        settings["target"] = draw_number(drawing, targets)
+        settings["target"] = draw_number(drawing, quantity)
     else:
         settings["target"] = "registered"
-        drawing.targets[name] = {"target": targets}
+        drawing.targets[name] = {"target": quantity}
     return scoring | {"with": settings}
 
 
 def draw_number(drawing: Drawing, quantity: Quantity, least: int = 0) -> str | Fraction:
     """Return a setting or a target within *quantity*; *least* stands in for a missing lower limit."""
-    if quantity.unit in UNITS_IN_WORDS:
+    if quantity.unit in UNITS_IN_WORDS:  # a day, a level, or yes or no
         return samples.exact_value_text(drawing.tape.value(quantity), quantity)
     low = Fraction(least) if quantity.low is None else quantity.low
     high = low + 4 if quantity.high is None else quantity.high
-    if quantity.grain is not None:
+    if quantity.grain is not None:  # it must be a multiple of that step
         return drawing.tape.value(quantity.within(low, high))
     return drawing.tape.number(low, high)
 
 
 def _draw_rule(drawing: Drawing, effect: str) -> Rule:
+    """Return a rule that gives points; one with a `result` computes a figure instead."""
     rules = [rule for rule in drawing.registry.rules.values() if rule.reading.result is None]
-    if (
-        effect != "award"
-    ):  # only of core rules do we know which settings keep them from going below 0
+    # Only a scoring line may go below 0, and only of core rules do we know which settings prevent that.
+    if effect != "award":
         rules = [rule for rule in rules if rule.id.startswith("core.")]
     return drawing.tape.of(rules)
 
@@ -130,6 +149,7 @@ def _draw_rule(drawing: Drawing, effect: str) -> Rule:
 def _draw_group(
     drawing: Drawing, name: str, effect: str, points: Fraction, *, dated: bool
 ) -> Document:
+    """Return a group of two lines of one effect, such as `{"best_of": [...]}`, perhaps with a cap."""
     combine = drawing.tape.of(COMBINATIONS)
     members = [_draw_line(drawing, f"{name}.{n}", effect, points, dated=dated) for n in (1, 2)]
     if combine == "mean":
@@ -143,24 +163,25 @@ def _draw_group(
 def _draw_line(
     drawing: Drawing, name: str, effect: str, points: Fraction, *, dated: bool
 ) -> Document:
+    """Return one line, whose id is *name* unless it states its own; with *dated*, it may hold for only some days."""
     tape = drawing.tape
     rule = _draw_rule(drawing, effect)
     line: Document = {effect: rule.id, "title": f"Dòng {name}"}
-    if drawing.uses("shorthand", 6):
+    if drawing.uses("shorthand", 6):  # an id of its own: `1.1-2` for `1.1/2`
         name = name.replace("/", "-")
         line["id"] = name
         line |= drawing.source()
     if effect in ("penalty", "veto"):
-        drawing.penalties.append(name)
+        drawing.penalties.append(name)  # so that reports may waive it
     if effect == "award" or rule.takes_points:
         line["points"] = points
     line |= _draw_arguments(drawing, rule, name, effect)
     line |= drawing.optional(when_missing=drawing.treatments, when_invalid=drawing.treatments)
-    if effect != "veto":
+    if effect != "veto":  # a veto has no points to cap or to round
         line |= drawing.optional(at_most=[tape.number(0, 4)])
         limits = (points if effect == "award" else 0, line.get("at_most", 0))
         step = tape.of((Fraction(1, 4), Fraction(3, 10)))
-        if not any(limit % step for limit in limits):
+        if all(limit % step == 0 for limit in limits):  # else rounding could pass a limit
             line |= drawing.optional(round_to=[step])
     if dated:
         line |= drawing.optional(5, valid=VALIDITIES)
@@ -168,7 +189,7 @@ def _draw_line(
 
 
 def _add_gates(drawing: Drawing, lines: Mapping[str, Document]) -> None:
-    """Let some lines wait for a sibling, which may not itself wait for anything."""
+    """Give some penalties, bonuses and vetoes among *lines* an `only_if`: full points, or a line that has no gate."""
     gates = ["full", *(name for name, line in lines.items() if "award" in line)]
     penalties = {name: line for name, line in lines.items() if "penalty" in line}
     for line in penalties.values():
@@ -179,40 +200,49 @@ def _add_gates(drawing: Drawing, lines: Mapping[str, Document]) -> None:
             line.update(drawing.optional(only_if=gates))
 
 
-def _draw_arguments(drawing: Drawing, rule: Rule, line: str, effect: str) -> Document:
-    """Return `from` and `with` of a line."""
+def _draw_arguments(drawing: Drawing, rule: Rule, line_id: str, effect: str) -> Document:
+    """Return the keys `from` and `with` of a line: the evidence of *rule*, and settings that suit it."""
     names = [parameter.name for parameter in rule.evidence]
-    if rule.takes_every_evidence:
+    if rule.takes_every_evidence:  # as a decision table does, under any names
         names = ["one", "two"][: 1 + drawing.tape.below(2)]
     evidence = {name: draw_evidence(drawing, rule, rule.quantity_of(name)) for name in names}
     quantities = {name: piece.quantity for name, piece in evidence.items()}
-    least = -3 if effect == "award" else 0
+    least = -3 if effect == "award" else 0  # only a scoring line may go below 0
     return {
         "from": {name: piece.source for name, piece in evidence.items()},
         "with": {
-            parameter.name: _draw_setting(drawing, parameter, quantities, line, least)
+            parameter.name: _draw_setting(drawing, parameter, quantities, line_id, least)
             for parameter in rule.settings
         },
     }
 
 
 def _draw_setting(
-    drawing: Drawing, parameter: Parameter, evidence: Mapping[str, Quantity], line: str, least: int
+    drawing: Drawing,
+    parameter: Parameter,
+    evidence: Mapping[str, Quantity],
+    line_id: str,
+    least: int,
 ) -> Any:
+    """Return a choice, a table, a number, or `registered` for a target that each unit sets itself.
+
+    *least* is the lowest points of a table, and the lowest number where a setting has no limit of its own.
+    """
     tape = drawing.tape
     if parameter.kind is ParameterKind.CHOICE:
         return tape.of(parameter.choices)
     if parameter.table is not None:
-        columns = {name: evidence[name] for name in parameter.table.evidence or evidence}
+        names = parameter.table.evidence or evidence  # by default, it is over all evidence
+        columns = {name: evidence[name] for name in names}
         table = samples.draw_table(tape, columns, (least, 3), parameter.table.shape)
         return write_table(table, parameter.table.shape, columns)
     quantity = parameter.quantity
-    if parameter.name == "step" and quantity.grain is None:
+    if parameter.name == "step" and quantity.grain is None:  # of a grade, as in `core.graded`
         return tape.of((1, Fraction(1, 2)))  # whole marks lie on either step
-    if parameter.like is not None:
+    if parameter.like is not None:  # such as a target, which has the unit of the result
         quantity = intersect_quantities(quantity, evidence[parameter.like]) or quantity
     if quantity.low is not None and quantity.high is not None and tape.chance(4):
-        drawing.targets.setdefault(line, {})[parameter.name] = quantity
+        drawing.targets.setdefault(line_id, {})[parameter.name] = quantity
         return "registered"
     return draw_number(drawing, quantity, least)
 
@@ -227,14 +257,14 @@ def write_table(table: Table, shape: Shape, columns: Mapping[str, Quantity]) -> 
             if band != EVERYTHING
         }
         rows.append({"when": bands, "points": row.points})
-    rest = {} if table.otherwise is None else {"otherwise": table.otherwise}
-    if shape is Shape.DECISION:
-        return [*rows, rest] if rest else rows
-    nested: Document = {}
+    otherwise = {} if table.otherwise is None else {"otherwise": table.otherwise}
+    if shape is Shape.DECISION:  # [{"when": {"late": "< 3"}, "points": 5}, {"otherwise": 0}]
+        return [*rows, otherwise] if otherwise else rows
+    by_band: Document = {}
     for entry in rows:
-        outer, *inner = entry["when"].values()
-        if inner:
-            nested.setdefault(outer, {})[inner[0]] = entry["points"]
-        else:
-            nested[outer] = entry["points"]
-    return nested | rest
+        band, *further_bands = entry["when"].values()
+        if further_bands:  # a grid: {">= 90": {"< 3": 5}}
+            by_band.setdefault(band, {})[further_bands[0]] = entry["points"]
+        else:  # bands or levels: {">= 90": 5}
+            by_band[band] = entry["points"]
+    return by_band | otherwise

@@ -1,4 +1,9 @@
-"""A year that takes its units, figures, groups and history from a drawn year."""
+"""A random year whose `links.yaml` takes units, figures, groups and earlier awards from another drawn year.
+
+That other year is the *source*. A *result* is something to take from it, such as `{"take": "rank"}`, and a *link* is
+a result with the source's name and the way to combine several units' values, `over`. The new year is either a *twin*
+of the source, or that of a *council* above its units. `tape.chance(n)` is true once in n times.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +20,14 @@ AGGREGATES = ("sum", "mean", "minimum", "maximum")
 
 def draw_linked_year(tape: Tape, source: BlocYear) -> BlocYear:
     """Draw a year that takes its evidence from *source*, which must be complete."""
-    measures = sorted(
-        {row["measure"].partition("@")[0] for row in source.rows if ":" not in row["measure"]}
-    )
-    # A merged figure may have more decimals than its measure.
+    # A special row, such as `waiver:1.1/2`, has a colon. A figure may have a period, as in `m1@h1`.
+    figures = (row["measure"] for row in source.rows if ":" not in row["measure"])
+    measures = sorted({figure.partition("@")[0] for figure in figures})
+    # A merged figure may have more decimals than its measure, so a twin could not take it.
     has_mergers = any("merged_from" in unit for unit in source.registrations["units"])
     if measures and not has_mergers and tape.chance(2):
-        return _twin(source, measures[:: tape.of((1, 2, 3))])
+        stride = tape.of((1, 2, 3))  # every measure, or every second or third
+        return _twin(source, measures[::stride])
     return _draw_council(tape, source)
 
 
@@ -39,59 +45,41 @@ def _twin(source: BlocYear, measures: list[str]) -> BlocYear:
 
 
 def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
-    """Draw the year of *source* or the next, with its units and a body above them."""
+    """Draw a council's year: that of *source* or the next, with the source's units and two more, `body` and `head`."""
     units = [unit["unit"] for unit in source.registrations["units"]]
     results = _results_of(source)
     links = _draw_links(tape, units, results)
     registered = ["body", "head"]
     rows = []
-    if tape.chance(2):
+    if tape.chance(2):  # the source's units come by a link
         links["units"] = SOURCE_NAME
-    else:
+    else:  # they are registered again, and all report a figure of their own
         registered += units
         rows = [report_row(unit, REPORTED, str(tape.below(4))) for unit in registered]
     if tape.chance(2):
-        staff = tape.of(("all", ["body"]))
-        links["sources"]["staff"] = {"path": ".", "match": {"head": staff}}
-        own_link = _draw_link(tape, [{"take": "points"}, {"take": "award", "of": "a0"}])
-        links["figures"]["staff"] = own_link | {"from": "staff"}
-    covenant = _draw_covenant(tape, [*links["figures"], *([REPORTED] if rows else [])])
+        _add_link_to_own_year(tape, links)
+    measures = [*links["figures"], REPORTED] if rows else [*links["figures"]]
+    covenant = _draw_covenant(tape, measures)
     conditions: list[Document] = [{"group": "chosen"}, {"not": {"group": "chosen"}}, {"rank": 1}]
-    if tape.chance(3):
+    if tape.chance(3):  # the same year as the source
         covenant["year"] = {"from": "2026-01-01", "to": "2026-12-31"}
-    elif source.covenant.get("year", {}).get("from"):
+    elif source.covenant.get("year", {}).get("from"):  # the next year, which knows earlier awards
         links["earlier"] = SOURCE_NAME
         conditions += [
             {"earlier": {"award": result["of"], "within": 3, "times": tape.of((1, 1, 2))}}
             for result in results
             if result["take"] in ("class", "award")
         ]
-    rules = [
-        {"id": f"a{number}", "title": "Cờ", "when": [condition], "quota": {"at_most": "none"}}
-        for number, condition in enumerate(conditions)
-    ]
-    if tape.chance(2):
-        half = {"percent": 50, "of": "group chosen", "rounding": "ceiling"}
-        amount = tape.of((half, {"at_most": 1, "within": "group"}))
-        quota = {"order": "points", "ties": "none", "unused": "lost", **amount}
-        rules.append({"id": "by-group", "title": "Bằng khen", "when": [], "quota": quota})
+    policy = _draw_policy(tape, conditions)
     if tape.chance(4):
         links["sources"][SOURCE_NAME]["vetoes"] = tape.chance(2)
-    veto = {"id": "grave", "title": "Kỷ luật", "when": [{"violation": "ky-luat"}]}
-    facts = {"groups": {"north": []}, "violations": []}
     members = [
         {"unit": unit, "title": f"Đơn vị {unit}", "signed": "2027-01-05"} for unit in registered
     ]
     return BlocYear(
         covenant,
-        {"covenant": "linked", "units": members},
-        {
-            "covenant": "linked",
-            "compare": "rounded",
-            "awards": rules,
-            "vetoes": [veto],
-            "facts": facts,
-        },
+        registrations={"covenant": "linked", "units": members},
+        awards=policy,
         rows=rows,
         tasks=[],
         registry=source.registry,
@@ -100,10 +88,40 @@ def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
     )
 
 
+def _add_link_to_own_year(tape: Tape, links: Document) -> None:
+    """Let `head` take a figure from the points or the first award of its staff, who are units of the same year."""
+    staff = tape.of(("all", ["body"]))
+    links["sources"]["staff"] = {"path": ".", "match": {"head": staff}}
+    link = _draw_link(tape, [{"take": "points"}, {"take": "award", "of": "a0"}])
+    links["figures"]["staff"] = link | {"from": "staff"}
+
+
+def _draw_policy(tape: Tape, conditions: list[Document]) -> Document:
+    """Return the council's `awards.yaml`: an award for each of *conditions*, and perhaps one with a quota by group."""
+    awards = [
+        {"id": f"a{number}", "title": "Cờ", "when": [condition], "quota": {"at_most": "none"}}
+        for number, condition in enumerate(conditions)
+    ]
+    if tape.chance(2):
+        half = {"percent": 50, "of": "group chosen", "rounding": "ceiling"}
+        amount = tape.of((half, {"at_most": 1, "within": "group"}))
+        quota = {"order": "points", "ties": "none", "unused": "lost", **amount}
+        awards.append({"id": "by-group", "title": "Bằng khen", "when": [], "quota": quota})
+    return {
+        "covenant": "linked",
+        "compare": "rounded",
+        "awards": awards,
+        "vetoes": [{"id": "grave", "title": "Kỷ luật", "when": [{"violation": "ky-luat"}]}],
+        "facts": {"groups": {"north": []}, "violations": []},
+    }
+
+
 def _draw_links(tape: Tape, units: list[str], results: list[Document]) -> Document:
+    """Return the council's `links.yaml`: three figures and the group `chosen`, each from one of *results*."""
     figures = {f"m{number}": _draw_link(tape, results) for number in range(3)}
     if tape.chance(3):
         figures["m0"] |= {"stages": "final"}
+    # The source's units whose results count for `body`: all, the first two, or the first and the last.
     match = {"body": tape.of(("all", units[:2], units[:1] + units[-1:])), "head": []}
     group = tape.of(results) | {"from": SOURCE_NAME, "is": ">= 1", "over": "maximum"}
     return {
@@ -114,6 +132,7 @@ def _draw_links(tape: Tape, units: list[str], results: list[Document]) -> Docume
 
 
 def _results_of(source: BlocYear) -> list[Document]:
+    """Return what a link can take from *source*: points, ranks, a period or some figures, classes and awards."""
     content = source.covenant["contents"][0]["id"]
     results: list[Document] = [{"take": "points"}, {"take": "rank"}]
     results += [{"take": take, "of": content} for take in ("points", "percent")]
@@ -134,6 +153,7 @@ def _results_of(source: BlocYear) -> list[Document]:
 
 
 def _draw_link(tape: Tape, results: list[Document]) -> Document:
+    """Return a link to one of *results*, perhaps with a default, or turned into a yes or no by a band under `is`."""
     link: Document = {
         "from": SOURCE_NAME,
         "over": tape.of(AGGREGATES),
@@ -147,6 +167,7 @@ def _draw_link(tape: Tape, results: list[Document]) -> Document:
 
 
 def _draw_covenant(tape: Tape, measures: list[str]) -> Document:
+    """Return the council's covenant for 2027, which scores each of *measures* by three bands."""
     quantity = {"unit": "number", "low": -LIMIT, "high": LIMIT, "decimals": tape.below(3)}
     criteria = [
         {

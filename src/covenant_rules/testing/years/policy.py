@@ -1,4 +1,8 @@
-"""A random `awards.yaml`: classes, awards, quotas, vetoes and ballots."""
+"""A random `awards.yaml`, the *policy*: classes, awards, quotas, vetoes and ballots. Each of those is a *rule* here.
+
+`tape.chance(n)` is true once in n times, `tape.of` picks one option, and `drawing.optional` gives some of its keys.
+The order of these draws decides which year a seed gives.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,17 @@ from covenant_rules.testing.years.year import Document
 from covenant_rules.text.language import exact_text
 
 CLASSES = ("good", "fair", "poor")
-PARTS: tuple[Document, ...] = ({"percent": 25}, {"percent": 50}, {"share": "1/3"})
+SHARES: tuple[Document, ...] = ({"percent": 25}, {"percent": 50}, {"share": "1/3"})
+# What a share of every drawn policy may be taken of.
+USUAL_BASES = (
+    "units",
+    "ranked",
+    "candidates",
+    "number 4",
+    "staff",
+    "group north",
+    "registered flag",
+)
 TIES = ("all", "none", "undecided")
 
 
@@ -25,14 +39,18 @@ def draw_policy(drawing: Drawing, covenant: Document, units: Sequence[Document])
 
 
 class PolicyWriter:
-    """Adds one rule after the other; a rule names only earlier ones, so there is no circle."""
+    """Adds one rule after the other to `policy`, with the `facts` that it needs.
+
+    `names` has the ids that a condition may refer to so far, by its key, such as `{"award": ["flag"]}`.
+    A rule so names only earlier ones, and there is no circle.
+    """
 
     def __init__(self, drawing: Drawing, covenant: Document, units: Sequence[str]) -> None:
         self.drawing = drawing
         self.tape = drawing.tape
         self.covenant = covenant
         self.units = units
-        # The end of a band cannot be a third.
+        # The covenant's standard points, rounded down: the end of a band cannot be a third.
         self.standard = Fraction(int(standard_points(covenant["contents"], covenant["combine"])))
         self.facts = draw_facts(drawing, units)
         self.policy: Document = {
@@ -58,7 +76,7 @@ class PolicyWriter:
         """Add a flag and some of the other rules, and return the policy."""
         if self.tape.chance(3):
             self.add_ballot()
-        if self.tape.chance(4):
+        if self.tape.chance(4):  # a named condition, which others can ask for by `holds`
             self.policy["conditions"] = [self.named("tidy", when=[self.condition()])]
             self.names["holds"] = ["tidy"]
         if self.tape.chance(2):
@@ -71,7 +89,7 @@ class PolicyWriter:
         return self.policy
 
     def named(self, name: str, **keys: object) -> Document:
-        """Return a rule with its id and title."""
+        """Return the rule *name* with a title, its other *keys*, and now and then a source."""
         return {"id": name, "title": name.title(), **keys, **self.drawing.source()}
 
     def add_ballot(self) -> None:
@@ -87,7 +105,7 @@ class PolicyWriter:
             quorum=tape.of(({"share": "none"}, {"share": ">= 2/3", "counts": "present"})),
         )
         self.policy["ballots"] = [ballot]
-        seats = len(self.units)
+        seats = len(self.units)  # without an election, a voter may mark every name
         if tape.chance(2):
             seats = tape.of((1, 2))
             election = self.named("chair", ballot="vote", seats=seats, ties=tape.of(TIES))
@@ -97,19 +115,13 @@ class PolicyWriter:
         self.names["passed"] = ["vote"]
 
     def add_classes(self) -> None:
-        """Add three classes, of which the upper two may have further demands."""
+        """Add three classes by points, perhaps with units that get none, and a class that an authority decided."""
         upper = exact_text(self.standard / 2)
         lower = exact_text(self.standard / 4)
         bands = (f">= {upper}", f"{lower} ..< {upper}", f"< {lower}")
         classes = [self.named(name, points=band) for name, band in zip(CLASSES, bands, strict=True)]
-        for rule in classes[:-1]:
-            demands = self.drawing.optional(
-                4, floors=[{"criteria": 50}, {"contents": 50}], when=[[self.condition()]]
-            )
-            if self.tape.chance(3):
-                demands["quota"] = self.quota(rule["id"], ["class fair", "class good, fair"])
-            if demands:
-                rule.update(demands, otherwise=self.tape.of(("next", "none", "poor")))
+        for rule in classes[:-1]:  # the lowest class takes everybody else
+            self._add_demands(rule)
         self.policy["classes"] = classes
         self.policy["vetoed"] = self.tape.of(("poor", "none"))
         if self.tape.chance(4):
@@ -120,29 +132,44 @@ class PolicyWriter:
             self.facts["decided"] = [decided | {"authority": "UBND tỉnh", "because": REASON}]
         self.names["class"] = list(CLASSES)
 
+    def _add_demands(self, class_rule: Document) -> None:
+        """Perhaps give a class floors, a condition or a quota, with what becomes of a unit that fails them."""
+        demands = self.drawing.optional(
+            4, floors=[{"criteria": 50}, {"contents": 50}], when=[[self.condition()]]
+        )
+        if self.tape.chance(3):
+            demands["quota"] = self.quota(class_rule["id"], ["class fair", "class good, fair"])
+        if demands:
+            class_rule.update(demands, otherwise=self.tape.of(("next", "none", "poor")))
+
     def add_award(self, name: str) -> None:
-        """Add an award for units."""
+        """Add an award for units, mostly with a quota and a condition."""
         quota: Document = {"at_most": "none"}
         if not self.tape.chance(5):
+            # A percentage may be of those with the best class or the first award: `class good`, `award flag`.
             bases = [
                 f"{kind} {self.names[kind][0]}" for kind in ("class", "award") if kind in self.names
             ]
             quota = self.quota(name, bases)
-            if name == "letter":
-                self.bequeath(name, quota)
+            if name == "letter":  # the second award, after the flag
+                self._pass_on_unused_places(name, quota)
         when = [] if self.tape.chance(3) else [self.condition()]
         self.policy["awards"].append(self.named(name, when=when, quota=quota))
         self.names.setdefault("award", []).append(name)
-        if quota.get("ties") == "undecided":
+        if quota.get("ties") == "undecided":  # a meeting then chooses among those who tie
             choice = {"unit": self.units[-1], "award": name, "authority": "Hội nghị khối"}
             self.facts.setdefault("decided", []).append(choice | {"because": REASON})
 
-    def bequeath(self, heir: str, quota: Document) -> None:
-        """Leave the unused places of the first award to *heir*, if it is clear who gets them."""
-        donor = self.policy["awards"][0]["quota"]
-        is_alike = all(donor.get(key) == quota.get(key) for key in ("within", "ballot"))
-        if "unused" in donor and (is_alike or quota.get("within") == "all"):
-            donor["unused"] = self.tape.of((heir, "lost"))
+    def _pass_on_unused_places(self, award: str, quota: Document) -> None:
+        """Perhaps let the first award's unused places go to *award*, if its *quota* makes clear who gets them.
+
+        It does if both are counted within the same groups and by the same ballot, or if it is over all units.
+        """
+        first_quota = self.policy["awards"][0]["quota"]
+        is_limited = "unused" in first_quota
+        is_alike = all(first_quota.get(key) == quota.get(key) for key in ("within", "ballot"))
+        if is_limited and (is_alike or quota.get("within") == "all"):
+            first_quota["unused"] = self.tape.of((award, "lost"))
 
     def add_personal_award(self) -> None:
         """Add a few people, and an award for them."""
@@ -150,7 +177,7 @@ class PolicyWriter:
         people = draw_people(self.drawing, self.units)
         self.facts["people"] = people
         self.facts["proposed"] = {"merit": [person["person"] for person in people]}
-        if "class" in self.names and tape.chance(2):
+        if "class" in self.names and tape.chance(2):  # the quota depends on the class of their unit
             amounts = ({"percent": 50}, {"at_most": 1})
             quota = {
                 "by_class": {name: tape.of(amounts) for name in CLASSES},
@@ -164,13 +191,13 @@ class PolicyWriter:
             quota = self.quota("merit", ["people"])
         when = [self.condition(of_person=True)]
         self.policy["awards"].append(self.named("merit", to="people", when=when, quota=quota))
-        if tape.chance(2):
+        if tape.chance(2):  # at least half of those who get it must be no leaders
             missed = tape.of(("report", "cut"))
             share = self.named("workers", of=["merit"], non_leaders=">= 50 %", missed=missed)
             self.policy["shares"] = [share]
 
     def quota(self, rule: str, bases: Sequence[str]) -> Document:
-        """Return a quota for *rule*; *bases* are further things that a percentage may be taken of."""
+        """Return a quota for *rule*, a share or a fixed number; *bases* are further things that a share may be of."""
         tape = self.tape
         quota: Document = {
             "order": tape.of(("rank", "points", "listed")),
@@ -179,54 +206,58 @@ class PolicyWriter:
             **self.drawing.optional(within=("group", "group", "unit", "all")),
         }
         if quota.get("within") == "group":
-            quota["except_groups"] = [LABEL]
-        if "passed" in self.names and tape.chance(3):
+            quota["except_groups"] = [LABEL]  # that group overlaps the others
+        has_ballot = "passed" in self.names
+        if has_ballot and tape.chance(3):
             quota |= {"order": "votes", "ballot": "vote"}
         if tape.chance(2):
-            plain = (
-                "units",
-                "ranked",
-                "candidates",
-                "number 4",
-                "staff",
-                "group north",
-                "registered flag",
-            )
-            quota["of"] = tape.of(bases if bases and tape.chance(2) else plain)
-            quota |= tape.of(PARTS)
-            quota["rounding"] = tape.of(ROUNDING_MODES)
-            quota |= self.drawing.optional(at_least=[1])
-            if quota["of"].startswith("class"):
-                quota["counted"] = tape.of(("before", "after"))
-            raised = {"percent": 75}
+            quota |= self._share(bases)
+            higher_limit = {"percent": 75}
         else:
             quota["at_most"] = tape.of((1, 2))
-            raised = {"at_most": 3}
-        if tape.chance(6):
-            quota["exception"] = raised
-            decision = {"quota": rule, "because": REASON, "authority": "Hội đồng", **raised}
+            higher_limit = {"at_most": 3}
+        if tape.chance(6):  # the policy allows an exception, and a council has granted it
+            quota["exception"] = higher_limit
+            decision = {"quota": rule, "because": REASON, "authority": "Hội đồng", **higher_limit}
             self.facts.setdefault("exceptions", []).append(decision)
         return quota
 
+    def _share(self, bases: Sequence[str]) -> Document:
+        """Return the keys of a quota that is a share of one of *bases* or `USUAL_BASES`, and how it is rounded."""
+        tape = self.tape
+        options = bases if bases and tape.chance(2) else USUAL_BASES
+        share: Document = {"of": tape.of(options)}
+        share |= tape.of(SHARES)
+        share["rounding"] = tape.of(ROUNDING_MODES)
+        share |= self.drawing.optional(at_least=[1])
+        # Units that miss a quota may drop into that class, and `counted` says whether they count.
+        if share["of"].startswith("class"):
+            share["counted"] = tape.of(("before", "after"))
+        return share
+
     def condition(self, *, of_person: bool = False, depth: int = 2) -> Document:
-        """Return a condition that is nested up to *depth* times."""
+        """Return a condition on a unit, or else on a person, that is nested up to *depth* times."""
         tape = self.tape
         if depth and tape.chance(3):
             first = self.condition(of_person=of_person, depth=depth - 1)
-            second = {"not": self.condition(of_person=of_person, depth=depth - 1)}
-            both = [first, second]
-            return tape.of((second, {"any": both}, {"all": both}))
-        if tape.chance(10):
-            return {"earlier": {"award": "flag", tape.of(("running", "within")): tape.of((1, 2))}}
-        if tape.chance(2):
+            negated = {"not": self.condition(of_person=of_person, depth=depth - 1)}
+            both = [first, negated]
+            return tape.of((negated, {"any": both}, {"all": both}))
+        if tape.chance(10):  # the flag in one or two earlier years
+            span = tape.of(("running", "within"))
+            return {"earlier": {"award": "flag", span: tape.of((1, 2))}}
+        if tape.chance(2):  # an earlier rule or a fact, such as {"group": "north"}
             kind = tape.of(list(self.names))
             return {kind: tape.of(self.names[kind])}
         if not of_person:
             return self.comparison()
-        return {"leader": tape.chance(2)} if tape.chance(2) else {"unit": self.condition(depth=0)}
+        # A person has no numbers, but may be a leader, and has a unit.
+        if tape.chance(2):
+            return {"leader": tape.chance(2)}
+        return {"unit": self.condition(depth=0)}
 
     def comparison(self) -> Document:
-        """Return a condition on one of a unit's numbers."""
+        """Return a condition on one of a unit's numbers: its rank, points, months or a numeric measure."""
         tape = self.tape
         node = tape.of(list(nodes_of(self.covenant)))
         comparisons: list[Document] = [
@@ -238,7 +269,7 @@ class PolicyWriter:
             {"percent": {"of": node["id"], "is": self.limit(100)}},
             {"weakest": {"of": tape.of(("criteria", "contents")), "is": ">= 50"}},
         ]
-        quantities = self.drawing.quantities
+        quantities = self.drawing.quantities  # of the reported measures; computed ones are numbers
         measures = [
             name
             for name in self.covenant["measures"]
@@ -253,6 +284,6 @@ class PolicyWriter:
         return tape.of(comparisons)
 
     def limit(self, highest: int | Fraction) -> str:
-        """Return a band with one end, from 0 to *highest*."""
+        """Return a band such as `>= 2.5`, whose one end is from 0 to *highest*."""
         sign = self.tape.of((">=", ">", "<=", "<"))
         return f"{sign} {exact_text(self.tape.number(0, highest))}"

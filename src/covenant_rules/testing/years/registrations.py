@@ -1,4 +1,9 @@
-"""A random `registrations.yaml`: units that join, leave and merge, and what each of them signs."""
+"""A random `registrations.yaml`: units that join, leave and merge, and what each of them signs.
+
+A slot is a criterion with the key `registered`, and a unit's *filling* says how it is scored. A sector's *profile* is
+a ready list of fillings. `tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the
+year goes without that feature. `drawing.targets` has the settings that units must register, by line.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +31,7 @@ def draw_registrations(drawing: Drawing, covenant: Document, count: int) -> Docu
     units = [_draw_unit(drawing, f"unit-{number + 1}", slots) for number in range(count)]
     if "posts" in covenant:
         posts: list[str | Document] = list(covenant["posts"])
-        if "periods" in covenant:
+        if "periods" in covenant:  # somebody may change their post at mid-year
             posts.append({"h1": "clerk", "h2": "head"})
         for unit in units:
             unit["post"] = drawing.tape.of(posts)
@@ -34,12 +39,12 @@ def draw_registrations(drawing: Drawing, covenant: Document, count: int) -> Docu
         for unit in units:
             unit["bloc"] = drawing.tape.of(("Cụm 1", "Cụm 2"))
     if count > 1 and drawing.uses("mergers", 10):
-        for unit in units[:2]:
+        for unit in units[:2]:  # each has taken over half of a divided unit
             unit.pop("active", None)
             unit["merged_from"] = [f"{unit['unit']}-east", DIVIDED_UNIT]
             unit["shares"] = {DIVIDED_UNIT: 50}
     registrations: Document = {"covenant": COVENANT_ID, "units": units}
-    slot_measures = {
+    slot_measures = {  # those that the fillings have added
         name: measure
         for name, measure in drawing.measures.items()
         if name not in covenant["measures"]
@@ -50,11 +55,12 @@ def draw_registrations(drawing: Drawing, covenant: Document, count: int) -> Docu
 
 
 def _draw_unit(drawing: Drawing, name: str, slots: Sequence[Document]) -> Document:
+    """Return the registration of one unit, with a filling for each of *slots* and all its targets."""
     tape = drawing.tape
     unit: Document = {
         "unit": name,
         "title": {"vi": f"Đơn vị {name}", "en": f"Unit {name}"},
-        "signed": f"2026-02-{10 + tape.below(11)}",
+        "signed": f"2026-02-{10 + tape.below(11)}",  # around the deadline of the 15th
     }
     if tape.chance(8):
         unit |= {"ranked": False, "because": REASON}
@@ -66,43 +72,49 @@ def _draw_unit(drawing: Drawing, name: str, slots: Sequence[Document]) -> Docume
 
     # The lines of a slot are this unit's alone, and so are their targets.
     drawing = evolve(drawing, targets=dict(drawing.targets), penalties=[])
-    takes_any_filling = not any({"bounded", "with"} & slot["registered"].keys() for slot in slots)
-    if slots and takes_any_filling and tape.chance(4):
-        filled = _take_profile(drawing, unit, len(slots))
-        slots = slots[filled:]
-    for slot in slots:
-        if "with" in slot["registered"]:
-            filling = draw_indicator(drawing)
-        elif "bounded" in slot["registered"]:
-            filling = draw_bounded_scoring(drawing, slot["id"])
-        else:
-            filling = draw_scoring(drawing, slot["id"], slot["points"], dated=False)
-        unit.setdefault("slots", {})[slot["id"]] = {"title": f"Đăng ký {slot['id']}", **filling}
+    _fill_slots(drawing, unit, slots)
     for line, settings in drawing.targets.items():
         targets = {key: draw_number(drawing, quantity) for key, quantity in settings.items()}
         unit.setdefault("targets", {})[line] = targets
     return unit
 
 
-def _take_profile(drawing: Drawing, unit: Document, slots: int) -> int:
+def _fill_slots(drawing: Drawing, unit: Document, slots: Sequence[Document]) -> None:
+    """Give *unit* a filling for each of *slots*; a profile may fill the first of them."""
+    takes_any_filling = not any({"bounded", "with"} & slot["registered"].keys() for slot in slots)
+    if slots and takes_any_filling and drawing.tape.chance(4):
+        filled_count = _add_profile(drawing, unit, len(slots))
+        slots = slots[filled_count:]
+    for slot in slots:
+        if "with" in slot["registered"]:  # the covenant has the rule, and units choose an indicator
+            filling = draw_indicator(drawing)
+        elif "bounded" in slot["registered"]:  # a filling must keep within the standard points
+            filling = draw_bounded_scoring(drawing, slot["id"])
+        else:
+            filling = draw_scoring(drawing, slot["id"], slot["points"], dated=False)
+        unit.setdefault("slots", {})[slot["id"]] = {"title": f"Đăng ký {slot['id']}", **filling}
+
+
+def _add_profile(drawing: Drawing, unit: Document, slot_count: int) -> int:
     """Give *unit* a profile of a sector if one fits, and return how many slots it fills."""
     profiles = {
         f"{sector.id}.{profile.id}": profile.slots
         for sector in drawing.registry.sectors.values()
         for profile in sector.profiles.values()
-        if len(profile.slots) <= slots and all(map(_takes_any_figures, profile.slots))
+        if len(profile.slots) <= slot_count and all(map(_takes_any_figures, profile.slots))
     }
     if not profiles:
         return 0
     unit["profile"] = drawing.tape.of(list(profiles))
     fillings: Sequence[Mapping[str, Any]] = profiles[unit["profile"]]
-    for filling in fillings:
+    for filling in fillings:  # so that reports are drawn for the sector's measures
         for name in filling.get("from", {}).values():
             drawing.quantities[name] = drawing.registry.measures[name].quantity
     return len(fillings)
 
 
 def _takes_any_figures(filling: Mapping[str, Any]) -> bool:
-    """Say whether a ready filling is one rule on plain measures, which need not agree with each other."""
-    is_plain = all(isinstance(source, str) for source in filling.get("from", {}).values())
-    return "rule" in filling and is_plain and "registered" not in filling.get("with", {}).values()
+    """Say whether a filling is one rule on plain measures, which need not agree with each other, and has no target."""
+    has_plain_measures = all(isinstance(source, str) for source in filling.get("from", {}).values())
+    needs_target = "registered" in filling.get("with", {}).values()
+    return "rule" in filling and has_plain_measures and not needs_target

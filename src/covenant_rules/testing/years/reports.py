@@ -1,4 +1,9 @@
-"""Random reports: figures, task lists, and what an appraisal or a meeting decided about them."""
+"""Random reports: figures, task lists, and the special rows for what an appraisal or a meeting decided.
+
+The covenant and the units are dicts in the shape of their YAML. A row names a figure as `m1`, or `m1@h1` for one
+period; the period None is the whole year. `drawing.quantities` has the values of everything that units report.
+`tape.chance(n)` is true once in n times.
+"""
 
 from __future__ import annotations
 
@@ -22,27 +27,42 @@ def draw_reports(
     tasks: list[Row] = []
     for unit in units:
         name = unit["unit"]
-        worked: list[str | None] = [] if "periods" in covenant else [None]
-        for period in covenant.get("periods", ()):
-            if not existed(unit, period):
-                continue
-            if "valid" in period and drawing.tape.chance(6):
-                rows.append(report_row(name, f"not_applicable:@{period['id']}", "yes", REASON))
-            else:
-                worked.append(period["id"])
+        worked, absences = _draw_periods_worked(drawing, covenant, unit)
+        rows += absences
         if not worked:
             continue
         decisions = list(_draw_decisions(drawing, covenant, name, worked))
         rows += decisions
+        # A graded criterion is reported under its own id, and stated points take the place of that figure.
         stated = {row["measure"].removeprefix("points:") for row in decisions}
-        for period_id in worked:
+        for period in worked:
             for measure in drawing.quantities:
-                if stated.isdisjoint({measure, id_at_period(measure, period_id)}):
-                    rows += _draw_figure(drawing, unit, measure, period_id)
+                if stated.isdisjoint({measure, id_at_period(measure, period)}):
+                    rows += _draw_figure(drawing, unit, measure, period)
             if "tasks" in covenant:
-                tasks += _draw_tasks(drawing, name, period_id)
-    # Both successors of a divided unit bring its figures.
-    return list({(row["unit"], row["measure"]): row for row in rows}.values()), tasks
+                tasks += _draw_tasks(drawing, name, period)
+    # Both successors of a divided unit bring its figures, which must stand only once.
+    distinct_rows = {(row["unit"], row["measure"]): row for row in rows}
+    return list(distinct_rows.values()), tasks
+
+
+def _draw_periods_worked(
+    drawing: Drawing, covenant: Document, unit: Document
+) -> tuple[list[str | None], list[Row]]:
+    """Return the periods for which *unit* reports, and a row for each in which it existed but was away."""
+    if "periods" not in covenant:
+        return [None], []
+    worked: list[str | None] = []
+    absences = []
+    for period in covenant["periods"]:
+        if not existed(unit, period):
+            continue
+        if "valid" in period and drawing.tape.chance(6):  # only a period with dates allows that
+            key = f"not_applicable:@{period['id']}"
+            absences.append(report_row(unit["unit"], key, "yes", REASON))
+        else:
+            worked.append(period["id"])
+    return worked, absences
 
 
 def existed(unit: Document, period: Document) -> bool:
@@ -50,13 +70,18 @@ def existed(unit: Document, period: Document) -> bool:
     if "valid" not in period:
         return True
     days = period["valid"]
-    active = days | unit.get("active", {})
+    active = days | unit.get("active", {})  # an end that the unit leaves open is the period's
     return bool(active["from"] <= days["to"] and days["from"] <= active["to"])
 
 
 def _draw_decisions(
     drawing: Drawing, covenant: Document, unit: str, worked: Sequence[str | None]
 ) -> Iterator[Row]:
+    """Yield some special rows of a unit, each for the whole year or for one of the periods that it *worked*.
+
+    A content or criterion gets at most one: an exemption, agreed points, stated points or a self-score.
+    Some penalties and vetoes get a waiver.
+    """
     tape = drawing.tape
     periods = [None, *worked] if drawing.uses("leave") else [None]
     for node in nodes_of(covenant):
@@ -65,7 +90,7 @@ def _draw_decisions(
             yield report_row(unit, f"not_applicable:{name}", "yes", REASON)
         elif tape.chance(12):
             yield report_row(unit, f"agreed:{name}", tape.number(-1, 5), REASON)
-        elif _is_plain_mark(node) and tape.chance(3):
+        elif _takes_any_stated_points(node) and tape.chance(3):
             yield report_row(unit, f"points:{name}", str(tape.below(int(node["points"]) + 1)))
         elif "graded" in node and tape.chance(8):
             yield report_row(unit, f"self_score:{node['id']}", node["points"])
@@ -73,8 +98,11 @@ def _draw_decisions(
         yield report_row(unit, f"waiver:{id_at_period(line, tape.of(periods))}", "Hội đồng", REASON)
 
 
-def _is_plain_mark(node: Document) -> bool:
-    """Say whether any whole number up to the standard is possible here, as stated points must be."""
+def _takes_any_stated_points(node: Document) -> bool:
+    """Say whether *node* is a plain graded criterion, which can earn each whole number up to its standard.
+
+    Stated points must be points that some figures would give.
+    """
     return (
         "graded" in node
         and node.keys().isdisjoint({"limits", "not_applicable"})
@@ -83,25 +111,28 @@ def _is_plain_mark(node: Document) -> bool:
 
 
 def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | None) -> list[Row]:
+    """Return the rows for one figure of *unit*: mostly one, but two if those merged into it report apart."""
     quantity = drawing.quantities[measure]
     key = id_at_period(measure, period)
     declaration = drawing.measures.get(measure, {})
-    if declaration.get("juror") == unit["unit"]:
+    juror = declaration.get("juror")
+    if juror == unit["unit"]:  # a unit gives no mark to itself
         return []
-    if declaration.get("juror") is True and drawing.tape.chance(3):
+    if juror is True and drawing.tape.chance(3):  # a juror from outside was absent
         return [report_row(unit["unit"], f"not_applicable:{key}", "yes", REASON)]
     value = drawing.tape.value(quantity)
-    if decimal_places(value) is None:
+    if decimal_places(value) is None:  # such as 1/3, which no decimal writes
         value = quantity.low or Fraction(0)
     values = {unit["unit"]: value}
     merge = declaration.get("merge")
     if merge and "merged_from" in unit:
-        other = drawing.tape.value(quantity)
+        # The second former unit counts in full, or with its share if it was divided.
+        second_value = drawing.tape.value(quantity)
         share = Fraction(unit.get("shares", {}).get(DIVIDED_UNIT, 100), 100)
-        if share < 1:  # the same figure for both successors
-            other = min((quantity.low or Fraction(0)) + 2, quantity.high or Fraction(0))
-        if _can_merge(value + share * other, 1 + share, merge, quantity):
-            values = dict(zip(unit["merged_from"], (value, other), strict=True))
+        if share < 1:  # both its successors must bring the same figure, so it is a fixed one
+            second_value = min((quantity.low or Fraction(0)) + 2, quantity.high or Fraction(0))
+        if _can_merge(value + share * second_value, 1 + share, merge, quantity):
+            values = dict(zip(unit["merged_from"], (value, second_value), strict=True))
     return [
         report_row(name, key, exact_value_text(figure, quantity)) for name, figure in values.items()
     ]
@@ -109,13 +140,14 @@ def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | N
 
 def _can_merge(total: Fraction, weight: Fraction, merge: str, quantity: Quantity) -> bool:
     """Say whether figures of this weighted *total* come to a value that their measure allows."""
-    if merge not in ("sum", "mean"):
+    if merge not in ("sum", "mean"):  # a maximum or minimum is one of the figures
         return True
     merged = total if merge == "sum" else total / weight
     return quantity.range.contains(merged) and merged % (quantity.grain or 1) == 0
 
 
 def _draw_tasks(drawing: Drawing, unit: str, period: str | None) -> Iterator[Row]:
+    """Yield one or two rows of a task list, in which no more is done than assigned, or faulty than done."""
     tape = drawing.tape
     for number in range(1 + tape.below(2)):
         assigned = tape.below(5)

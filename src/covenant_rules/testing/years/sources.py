@@ -1,4 +1,11 @@
-"""Random evidence for a line: measures, facts, and numbers computed from them."""
+"""Random evidence for a line, as it stands under `from:`: a measure, or a number that is computed from measures.
+
+That may be a ratio, a weighted sum, a *jury* of several marks, an *aggregate* over the units of the bloc, or a built-in
+measure that the engine supplies. *wanted* is the `Quantity` that a rule asks for: its unit, and any limits.
+
+`tape.chance(n)` is true once in n times, and `drawing.uses(feature, n)` likewise unless the year goes without that
+feature. New measures are declared in `drawing.measures`, and the reported ones also in `drawing.quantities`.
+"""
 
 from __future__ import annotations
 
@@ -34,21 +41,22 @@ class Evidence:
 def draw_evidence(drawing: Drawing, rule: Rule, wanted: Quantity) -> Evidence:
     """Return evidence that *rule* accepts where it asks for *wanted*."""
     tape = drawing.tape
-    if wanted.unit is Unit.ANY:
-        compares = rule.id in COMPARING_RULES
-        if compares and tape.chance(5):
+    if wanted.unit is Unit.ANY:  # the rule takes any unit, so one is chosen
+        only_compares = rule.id in COMPARING_RULES
+        if only_compares and tape.chance(5):
             return draw_measure(drawing, Quantity(tape.of(WORD_UNITS)))
-        if compares and drawing.uses("juries", 4):
+        if only_compares and drawing.uses("juries", 4):
             return _draw_unbounded_aggregate(drawing)
         if wanted.low is None and wanted.high is None and tape.chance(8):
-            return _name_it(drawing, _draw_ratio(drawing))
+            return _maybe_as_measure(drawing, _draw_ratio(drawing))
         wanted = evolve(wanted, unit=tape.of(NUMERIC_UNITS))
-    is_open = wanted.unit in NUMERIC_UNITS and wanted.high is None and not wanted.low
+    # A computed number may be 0 or large, so the rule must take that.
+    takes_any_size = wanted.unit in NUMERIC_UNITS and wanted.high is None and not wanted.low
     # A rule of a plugin may divide by its evidence, which has no limit if that can be any fraction.
-    if not is_open or not rule.id.startswith("core.") or not tape.chance(2):
-        return draw_measure(drawing, wanted)
-    draw = tape.of((_draw_sum, _draw_jury, _draw_aggregate, _draw_fact))
-    return _name_it(drawing, draw(drawing, wanted))
+    if takes_any_size and rule.id.startswith("core.") and tape.chance(2):
+        draw = tape.of((_draw_sum, _draw_jury, _draw_aggregate, _draw_built_in))
+        return _maybe_as_measure(drawing, draw(drawing, wanted))
+    return draw_measure(drawing, wanted)
 
 
 def draw_measure(drawing: Drawing, wanted: Quantity) -> Evidence:
@@ -56,11 +64,11 @@ def draw_measure(drawing: Drawing, wanted: Quantity) -> Evidence:
     fitting = [
         name
         for name, quantity in drawing.quantities.items()
-        if name in drawing.measures
+        if name in drawing.measures  # and so neither a graded criterion nor a sector's measure
         and "juror" not in drawing.measures[name]
         and quantity.unit is wanted.unit
         and quantity.range.within(wanted.range)
-        and wanted.names in ((), quantity.names)
+        and wanted.names in ((), quantity.names)  # of levels
     ]
     if fitting and drawing.tape.chance(3):
         name = drawing.tape.of(fitting)
@@ -83,6 +91,7 @@ def declare_measure(drawing: Drawing, quantity: Quantity) -> str:
         measure["high"] = exact_value_text(quantity.high or Fraction(0), quantity)
     if quantity.decimals:
         measure["decimals"] = quantity.decimals
+    # How the figures of merged units combine. Days, levels and answers cannot be added.
     if drawing.uses("mergers", 2):
         ways = ("maximum", "minimum") if quantity.unit in UNITS_IN_WORDS else MERGES
         measure["merge"] = drawing.tape.of(ways)
@@ -92,6 +101,7 @@ def declare_measure(drawing: Drawing, quantity: Quantity) -> str:
 
 
 def _draw_quantity(drawing: Drawing, wanted: Quantity) -> Quantity:
+    """Return a quantity within *wanted* that has both its limits; a number gets a small range."""
     tape = drawing.tape
     if wanted.unit is Unit.YES_NO:
         return Quantity(Unit.YES_NO, 0, 1)
@@ -103,11 +113,11 @@ def _draw_quantity(drawing: Drawing, wanted: Quantity) -> Quantity:
     low = tape.of((0, 0, -2)) if wanted.low is None else ceil(wanted.low)
     high = max(low, 0) + tape.of((3, 10)) if wanted.high is None else floor(wanted.high)
     is_whole = wanted.unit in (Unit.COUNT, Unit.DAY, Unit.POINTS)
-    return Quantity(wanted.unit, low, high, 0 if is_whole else tape.below(2))
+    return Quantity(wanted.unit, low, high, decimals=0 if is_whole else tape.below(2))
 
 
-def _name_it(drawing: Drawing, evidence: Evidence) -> Evidence:
-    """Now and then declare a source as a computed measure."""
+def _maybe_as_measure(drawing: Drawing, evidence: Evidence) -> Evidence:
+    """Return *evidence* as it is, or now and then declare it as a computed measure and return that."""
     if not drawing.uses("computed", 3):
         return evidence
     name = f"m{len(drawing.measures) + 1}"
@@ -116,6 +126,7 @@ def _name_it(drawing: Drawing, evidence: Evidence) -> Evidence:
 
 
 def _draw_ratio(drawing: Drawing) -> Evidence:
+    """Return one count in per cent of another. It is greatest where the part is, and the whole is 1."""
     part = draw_measure(drawing, COUNT)
     whole = draw_measure(drawing, COUNT)
     high = 100 * (part.quantity.high or 1)
@@ -124,58 +135,67 @@ def _draw_ratio(drawing: Drawing) -> Evidence:
     if drawing.tape.chance(4):
         high = CAPPED_RATIO
         source |= {"high": high, "capped": True}
-    return Evidence(source, Quantity(Unit.PERCENT, 0, high, None))
+    return Evidence(source, Quantity(Unit.PERCENT, 0, high, decimals=None))
 
 
 def _draw_sum(drawing: Drawing, wanted: Quantity) -> Evidence:
+    """Return the weighted sum of two measures with the same limits."""
     first = draw_measure(drawing, wanted)
     second = declare_measure(drawing, first.quantity)
     weight = Fraction(5, 2)
     low = (1 + weight) * (first.quantity.low or 0)
     high = (1 + weight) * (first.quantity.high or 0)
     weights = {first.source: 1, second: weight}
-    return Evidence({"sum": weights}, Quantity(wanted.unit, low, high, None))
+    return Evidence({"sum": weights}, Quantity(wanted.unit, low, high, decimals=None))
 
 
 def _draw_jury(drawing: Drawing, wanted: Quantity) -> Evidence:
+    """Return the count of two yes-or-no answers, or the mean, median or the like of two or three marks."""
     if wanted.unit is Unit.COUNT and drawing.uses("juries", 4):
         answers = [declare_measure(drawing, Quantity(Unit.YES_NO, 0, 1)) for _ in range(2)]
         return Evidence({"count": answers}, Quantity(Unit.COUNT, 0, len(answers)))
     first = draw_measure(drawing, wanted)
-    marks = [first.source, declare_measure(drawing, first.quantity)]
-    way = "mean"
+    second = declare_measure(drawing, first.quantity)
+    marks = [first.source, second]
+    combine = "mean"
     if drawing.uses("juries"):
-        way = drawing.tape.of(("mean", "least", "greatest", "median", "mean_without_extremes"))
-        marks.append(declare_measure(drawing, first.quantity))
-        if drawing.tape.chance(2):  # cross-scoring by the first unit, and a juror from outside
-            drawing.measures[str(marks[1])]["juror"] = "unit-1"
-            drawing.measures[str(marks[2])]["juror"] = True
-    if way in ("least", "greatest"):
-        return Evidence({way: marks}, first.quantity)
-    return Evidence({way: marks}, evolve(first.quantity, decimals=None))
+        combine = drawing.tape.of(("mean", "least", "greatest", "median", "mean_without_extremes"))
+        third = declare_measure(drawing, first.quantity)
+        marks.append(third)
+        if drawing.tape.chance(2):
+            drawing.measures[second]["juror"] = "unit-1"  # which scores the other units
+            drawing.measures[third]["juror"] = True  # somebody from outside
+    if combine in ("least", "greatest"):
+        return Evidence({combine: marks}, first.quantity)
+    return Evidence({combine: marks}, evolve(first.quantity, decimals=None))  # any fraction
 
 
 def _draw_aggregate(drawing: Drawing, wanted: Quantity) -> Evidence:
+    """Return the maximum, minimum, mean or median of a measure over the bloc, which keeps that measure's limits."""
     measure = draw_measure(drawing, wanted)
-    way = drawing.tape.of(("maximum", "minimum", "mean"))
+    aggregate = drawing.tape.of(("maximum", "minimum", "mean"))
     if drawing.uses("juries", 4):
-        way = "median"
+        aggregate = "median"
     quantity = measure.quantity
-    if way in ("mean", "median"):
+    if aggregate in ("mean", "median"):
         quantity = evolve(quantity, decimals=None)
-    return Evidence({"bloc": way, "of": measure.source}, quantity)
+    return Evidence({"bloc": aggregate, "of": measure.source}, quantity)
 
 
 def _draw_unbounded_aggregate(drawing: Drawing) -> Evidence:
+    """Return the bloc's sum of a count, or the unit's rank by it. Both grow with the number of units."""
     measure = draw_measure(drawing, COUNT)
-    way = drawing.tape.of(("sum", "rank_highest_first", "rank_lowest_first"))
-    # Thresholds are drawn from this range, where they part the few units of a bloc.
+    aggregate = drawing.tape.of(("sum", "rank_highest_first", "rank_lowest_first"))
+    # This range is no limit. Thresholds are drawn from it, where they part the few units of a bloc.
     low = max(1, measure.quantity.low or 0)
-    return Evidence({"bloc": way, "of": measure.source}, Quantity(Unit.NUMBER, low, low + 3))
+    return Evidence({"bloc": aggregate, "of": measure.source}, Quantity(Unit.NUMBER, low, low + 3))
 
 
-def _draw_fact(drawing: Drawing, wanted: Quantity) -> Evidence:
-    names = [name for name, fact in BUILT_IN_MEASURES.items() if fact.quantity.unit is wanted.unit]
+def _draw_built_in(drawing: Drawing, wanted: Quantity) -> Evidence:
+    """Return a built-in measure of the wanted unit, such as the number of unfilled slots; else a reported one."""
+    names = [
+        name for name, measure in BUILT_IN_MEASURES.items() if measure.quantity.unit is wanted.unit
+    ]
     if not drawing.uses("forfeits"):  # these two count what a unit has not registered yet
         names = [name for name in names if name not in (UNFILLED, BELOW_FLOOR)]
     if not names:

@@ -1,4 +1,8 @@
-"""The strategy for whole bloc-years."""
+"""The Hypothesis strategy for whole bloc-years: a covenant, its registrations, reports and awards.
+
+All choices come from a `Tape` of drawn bytes, so their order decides which year a seed gives.
+`drawing.uses(feature, n)` is true once in n times, unless the year goes without that feature.
+"""
 
 from __future__ import annotations
 
@@ -99,6 +103,7 @@ def draw_year(  # noqa: PLR0913  (the options of `bloc_years`)
     if drawing.uses("awards", 2):
         awards = draw_policy(drawing, covenant, registrations["units"])
     year = BlocYear(covenant, registrations, awards, rows, tasks, registry)
+    # These rarer features are worked into the finished year.
     if drawing.uses("figures", 3):
         add_figures(drawing, year)
     if drawing.uses("parts", 4):

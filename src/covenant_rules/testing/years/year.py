@@ -1,4 +1,7 @@
-"""A drawn bloc-year: plain values that can be loaded as they are, or written as a folder."""
+"""A drawn bloc-year: plain values that can be loaded as they are, or written as a folder.
+
+A `Document` is a mapping in the shape of a YAML file or a part of one, and a `Row` is a line of a CSV file.
+"""
 
 from __future__ import annotations
 
@@ -63,8 +66,8 @@ class BlocYear:
         """All reports as one long table, in which a task list appears as its weighted sums."""
         if not self.tasks:
             return self.rows
-        fault = Fraction(self.covenant["tasks"][TASK_LIST]["each_fault"], 100)
-        return [*self.rows, *_sum_tasks(self.tasks, fault)]
+        loss_per_fault = Fraction(self.covenant["tasks"][TASK_LIST]["each_fault"], 100)
+        return [*self.rows, *_sum_tasks(self.tasks, loss_per_fault)]
 
     def load(self) -> Bloc:
         """Load the year from memory."""
@@ -113,9 +116,15 @@ def write_rows(path: Path, rows: Sequence[Row]) -> None:
         writer.writerows(rows)
 
 
-def _sum_tasks(tasks: Sequence[Row], fault: Fraction) -> list[Row]:
-    """Sum task lists without the reader's code, so that a test can hold the reader against it."""
-    sums = defaultdict[tuple[str, str, str | None], Fraction](Fraction)
+def _sum_tasks(tasks: Sequence[Row], loss_per_fault: Fraction) -> list[Row]:
+    """Return the figures that task lists add up to, such as `work.done`, each task weighted by its coefficient.
+
+    Each defect or delay takes *loss_per_fault* of one product off what was done well or in time.
+    This does without the reader's code, so that a test can compare the two.
+    """
+    sums = defaultdict[tuple[str, str, str | None], Fraction](
+        Fraction
+    )  # by unit, measure and stage
     for task in tasks:
         assigned = Fraction(task["assigned"])
         done = Fraction(task["done"])
@@ -123,8 +132,8 @@ def _sum_tasks(tasks: Sequence[Row], fault: Fraction) -> list[Row]:
             "assigned": assigned,
             "done": done,
             "undone": assigned - done,
-            "good": done - fault * int(task["defects"]),
-            "timely": done - fault * int(task["late"]),
+            "good": done - loss_per_fault * int(task["defects"]),
+            "timely": done - loss_per_fault * int(task["late"]),
         }
         for name, count in counts.items():
             measure = id_at_period(f"{TASK_LIST}.{name}", task.get("period"))
