@@ -139,7 +139,7 @@ def _scoring_json(value: object) -> object:
 
 
 def _settings_json(settings: object) -> object:
-    """Return settings as JSON, in which the order of their names does not count, but that within each value does."""
+    """Return settings as JSON. They stay a dict, whose keys the hash sorts; only a table within keeps its order."""
     if not isinstance(settings, Mapping):
         return _ordered_json(settings)
     return {str(name): _ordered_json(value) for name, value in settings.items()}

@@ -101,6 +101,7 @@ def _rows(
 
     Those stand last, so that they move no other cell as they come and go.
     """
+    # By position: the reading of each criterion's target, applied or proposed; None where it has no target.
     targets = [target_reading(values, measures, _proposal(values)) for values in criteria]
     above = [_titles_above(criterion, covenant) for criterion in covenant.criteria]
     rules = find_shared_rules(criteria, targets, [tuple(titles) for titles in above], language)
@@ -113,11 +114,12 @@ def _rows(
     for position, target in enumerate(targets):
         row = rows[position]
         key_entries = dict(_RELEASE_FLAGS)
-        if target is not None:  # the criterion is scored against a target, or is proposed to be
+        if target is not None:
+            # Its list also offers the direction, and its key names the shared row that it follows, if any.
             row = evolve(row, choices=[*_direction_choices(target, language), *row.choices])
             key_entries[shared_rules.FOLLOWS] = ""
             if rule := rule_at.get(position):
-                name = f"shared rule {rule.members[0]}"
+                name = f"shared rule {rule.members[0]}"  # the id of that row
                 if name not in shared_rows:
                     shared_rows[name] = _shared_row(name, rule, rows, language)
                 row = _as_member(row, target, rule, language)

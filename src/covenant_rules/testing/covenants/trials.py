@@ -204,7 +204,10 @@ def subjects_of(prover: Prover, parties: Sequence[Party]) -> list[Subject]:
 
 
 def _among_others(party: Party, bloc: Bloc) -> Bloc:
-    """Return *bloc* with the party's own registration for its unit, no awards, and fixed values for all links."""
+    """Return the whole *bloc* as the setting for trials of the party's unit, whose rules look at the others.
+
+    That unit gets the party's registration. The awards are dropped, and every link is replaced by its value.
+    """
     evidence = evidence_of(bloc, party.stage)
     unit = party.registration.unit
     linked_figures = {

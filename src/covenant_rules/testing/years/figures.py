@@ -72,8 +72,8 @@ def add_whole(drawing: Drawing, year: BlocYear) -> BlocYear:
     for row in year.rows:
         if row["measure"].partition("@")[0] != part:
             continue
-        # The whole equals its part, or is the highest value. Those of merged units could add up to more than that.
-        whole = row | {"measure": row["measure"].replace(part, "total")}
+        whole = row | {"measure": row["measure"].replace(part, "total")}  # equal to its part
+        # Or it is the highest value, unless those of merged units could add up to more than is allowed.
         if "merge" not in measures[part] and drawing.tape.chance(2):
             whole["value"] = samples.exact_value_text(quantity.high or Fraction(0), quantity)
         rows.append(whole)

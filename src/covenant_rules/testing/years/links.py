@@ -71,7 +71,7 @@ def _draw_council(tape: Tape, source: BlocYear) -> BlocYear:
             if result["take"] in ("class", "award")
         ]
     policy = _draw_policy(tape, conditions)
-    if tape.chance(4):
+    if tape.chance(4):  # say whether the source's vetoes hold here too
         links["sources"][SOURCE_NAME]["vetoes"] = tape.chance(2)
     members = [
         {"unit": unit, "title": f"Đơn vị {unit}", "signed": "2027-01-05"} for unit in registered

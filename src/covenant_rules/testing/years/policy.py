@@ -275,7 +275,7 @@ class PolicyWriter:
             for name in self.covenant["measures"]
             if name not in quantities or quantities[name].unit not in UNITS_IN_WORDS
         ]
-        if measures:
+        if measures:  # one in a single period, and one over the whole year
             periods = [period["id"] for period in self.covenant.get("periods", ())]
             measure = id_at_period(tape.of(measures), tape.of(periods or [None]))
             comparisons.append({"measure": {"of": measure, "is": self.limit(3)}})
