@@ -96,7 +96,7 @@ def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_
     monkeypatch.setattr(Subject, "file", file)
 
     def planned():
-        return max(check.code for check, _ in kit._plan(found))
+        return max(check.code for check, _ in kit._binding_checks(found))
 
     kit.commit(found)
     for code, before in (("K20", "K19"), ("K21", "K20")):
@@ -107,7 +107,7 @@ def test_a_new_check_binds_a_plugin_only_after_its_next_commit(monkeypatch, tmp_
 
 
 def test_a_sector_without_rules_counts_the_checks_of_its_indicators():
-    police = kit.subject("police")
+    police = subject("police")
     indicators_alone = evolve(police, sector=evolve(police.sector, rules={}))
     ready = next(iter(police.sector.ready.values()))
     outcomes = tuple(kit.Outcome(kit.READY_IS_STABLE, ready, message, expected=False) for message in ("", "", "changed"))

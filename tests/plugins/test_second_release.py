@@ -141,7 +141,7 @@ def commit_as_0_7_did(plugin):
 
 
 def objections(plugin):
-    planned = [(check, checked) for check, checked in kit._plan(plugin) if check.code in ("K15", "K19")]
+    planned = [(check, checked) for check, checked in kit._binding_checks(plugin) if check.code in ("K15", "K19")]
     return "".join(kit.check_one(plugin, check, checked).message for check, checked in planned)
 
 
