@@ -142,7 +142,7 @@ def test_expected_failures_are_counted_apart(environment):
         from covenant_rules.testing.subject import subject
         kit.commit(subject("wrong_way"))
         for expected in ({{"{WRONG_WAY}": "so printed"}}, {{"K02 wrong_way.share": "so printed"}}):
-            found = kit.run("wrong_way", expected_failures=expected)
+            found = kit.run_conformance_checks("wrong_way", expected_failures=expected)
             print(found.passed, found.closing())
     """)
     done = environment.run("-c", program, **{ALLOWED_PLUGINS_VARIABLE: "wrong_way"})
