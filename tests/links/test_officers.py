@@ -157,6 +157,17 @@ def test_tabs_and_comments_stay_beside_an_emptied_name(text, emptied):
     assert without_signers(text.encode()).decode() == emptied
 
 
+@pytest.mark.parametrize(
+    ("text", "emptied"),
+    [
+        ("name: &x An\nsigner:\n  name:\n    vi: *x\n", 'name: &x An\nsigner:\n  name:\n    ""\n'),
+        ("signer:\n  name: &x\n    vi: *x\n", 'signer:\n  name: ""\n'),
+    ],
+)
+def test_a_name_that_ends_in_an_alias_is_emptied(text, emptied):
+    assert without_signers(text.encode()).decode() == emptied
+
+
 def test_a_broken_office_file_is_copied():
     assert without_signers(b"signer: {name: [") == b"signer: {name: ["
 

@@ -64,8 +64,10 @@ def without_signers(data: bytes) -> bytes:
 def _end_of(node: yaml.Node) -> int:
     """Return where the text of *node* ends; the mark of an indented mapping lies after the comments below it."""
     if isinstance(node, yaml.MappingNode) and not node.flow_style:
-        _, last_value = node.value[-1]
-        return _end_of(last_value)
+        last_key, last_value = node.value[-1]
+        # An alias has the place of its anchor, which stands earlier and may be this very mapping.
+        if last_value.start_mark.index > last_key.start_mark.index:
+            return _end_of(last_value)
     return node.end_mark.index
 
 
