@@ -44,7 +44,7 @@ USUAL_POINTS = 10
 
 
 def ready_heading(ready: Ready, language: Language, until: date | None = None) -> str:
-    """Return the line `use: ID  Title (kind)`, with the day on which it ends, or else the text that succeeds it."""
+    """Return a line such as `use: ID  Title (kind)`, with its last day, or else the regulation that succeeds it."""
     remarks = [word(f"ready.{ready.kind}")]
     until = ready.source.until or until
     if until is not None:

@@ -79,7 +79,7 @@ def _refused_options(
 ) -> list[Diagnostic]:
     """Return an error for each given option that makes no sense for the folder of folders *path*.
 
-    These are all options *of_one_bloc*, and most formats: beside `--out`, all but the default.
+    These are the options *of_one_bloc*, and any `--format` but table, csv and json; with `--out`, any but table.
     """
     options = [f"--{name}" for name, value in of_one_bloc.items() if value is not None]
     formats = ("table", "csv", "json") if out is None else ("table",)

@@ -320,9 +320,8 @@ def _values_at_thresholds(call: Call, rule: Rule, name: str) -> Iterator[Fractio
     quantity = quantity_of(rule, name)
     grain = quantity.grain or Fraction(1, 1000)
     numbers: set[Fraction] = set()
-    for node in arrange(
-        [call.formula]
-    ):  # all its nodes: the settings, and the author's own numbers
+    # Its constants are the settings, and the author's own numbers.
+    for node in arrange([call.formula]):
         if isinstance(node, Constant):
             numbers.add(node.value)
         elif isinstance(node, Apply) and isinstance(node.data, Table):

@@ -181,9 +181,8 @@ def settings(tape: Tape, rule: Rule) -> dict[str, Setting]:
         if parameter.kind is ParameterKind.CHOICE:
             drawn[parameter.name] = tape.of(parameter.choices)
         elif parameter.table is not None:
-            names = parameter.table.evidence or tuple(
-                columns
-            )  # by default, it is over all evidence
+            # By default, a table is over all evidence.
+            names = parameter.table.evidence or tuple(columns)
             own_columns = {name: columns[name] for name in names}
             drawn[parameter.name] = draw_table(tape, own_columns, (-3, 3), parameter.table.shape)
         elif not parameter.is_evidence:

@@ -77,9 +77,8 @@ def extract_results(standings: Standings, shape: Links, name: str, problems: Pro
     people_titles: dict[str, Text] = {}
     if conclusions is not None and year is not None and name in shape.earlier:
         history = tuple(_history(conclusions, year))
-        if not undone(
-            "linked-by-title"
-        ):  # before that fix, links paired by id and needed no titles
+        # Before this fix, links paired by id and needed no titles.
+        if not undone("linked-by-title"):
             award_titles = _titles_of_awards(conclusions, history)
             people = conclusions.policy.year.people
             people_titles = {person.person: person.title for person in people}

@@ -78,7 +78,7 @@ def _outlasts(movement: Covenant, last_day: date | None) -> bool:
 
 
 def ended_movements(bloc: Bloc) -> set[str]:
-    """Return the names of the linked movements that end with this year, and must not earn points a second time."""
+    """Return the names of the linked movements that are over by this year's end, and must not earn points again."""
     return _movements(bloc) - running_movements(bloc)
 
 

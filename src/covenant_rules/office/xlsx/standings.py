@@ -53,9 +53,8 @@ if TYPE_CHECKING:
 
 MAX_UNIT_COLUMNS = 12  # more units stand under one another
 RANGE_WIDTH = 14  # of a column that shows a range of points
-MIN_POINTS_WIDTH = (
-    54  # of all columns of points together, since the name of the state stands above them
-)
+# Of all columns of points together, since the name of the state stands above them.
+MIN_POINTS_WIDTH = 54
 SUM_STYLES: Mapping[str, str] = {
     RowKind.CONTENT: "band",
     RowKind.TOTAL: "band",

@@ -69,7 +69,7 @@ def draw_count(drawing: Drawing, ballot: Document, units: Sequence[str], seats: 
     count = drawing.optional(6, illustrative=[True]) | drawing.source()
     if tape.chance(5):  # only the winner is on record
         return count | {"stated": [tape.of(units)]}
-    present = MEMBERS - 1 - tape.below(4)  # one is always away, and may vote in writing
+    present = MEMBERS - 1 - tape.below(4)  # at least one is away, and may vote in writing
     count["present"] = present
     if ballot["written"]:
         count["written"] = 1

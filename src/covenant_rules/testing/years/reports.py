@@ -111,7 +111,7 @@ def _takes_any_stated_points(node: Document) -> bool:
 
 
 def _draw_figure(drawing: Drawing, unit: Document, measure: str, period: str | None) -> list[Row]:
-    """Return the rows for one figure of *unit*: mostly one, but two if those merged into it report apart."""
+    """Return the rows for one figure of *unit*: mostly one, two if those merged into it report apart, or none."""
     quantity = drawing.quantities[measure]
     key = id_at_period(measure, period)
     declaration = drawing.measures.get(measure, {})

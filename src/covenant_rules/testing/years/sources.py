@@ -126,7 +126,7 @@ def _maybe_as_measure(drawing: Drawing, evidence: Evidence) -> Evidence:
 
 
 def _draw_ratio(drawing: Drawing) -> Evidence:
-    """Return one count in per cent of another. It is greatest where the part is, and the whole is 1."""
+    """Return one count in per cent of another. Unless capped, its limit is the greatest part over a whole of 1."""
     part = draw_measure(drawing, COUNT)
     whole = draw_measure(drawing, COUNT)
     high = 100 * (part.quantity.high or 1)

@@ -122,9 +122,8 @@ def _sum_tasks(tasks: Sequence[Row], loss_per_fault: Fraction) -> list[Row]:
     Each defect or delay takes *loss_per_fault* of one product off what was done well or in time.
     This does without the reader's code, so that a test can compare the two.
     """
-    sums = defaultdict[tuple[str, str, str | None], Fraction](
-        Fraction
-    )  # by unit, measure and stage
+    # By unit, measure and stage.
+    sums = defaultdict[tuple[str, str, str | None], Fraction](Fraction)
     for task in tasks:
         assigned = Fraction(task["assigned"])
         done = Fraction(task["done"])
