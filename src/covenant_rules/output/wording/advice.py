@@ -1,4 +1,8 @@
-"""Advice for readers: what would gain a point, how a goal is reached, where points were lost."""
+"""Advice for a unit in sentences: what would gain points, how to reach a goal, and where points were lost.
+
+A *gain* is a change of one figure that would raise the total. Its `exact` is the rise before rounding,
+and its `printed` the rise of the rounded total. A *way* is a set of changes that reaches a goal.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,7 @@ from covenant_rules.text.language import Language, Text, decimal_places, word
 
 if TYPE_CHECKING:
     from covenant_rules.analysis.gains import Gain, Gains
-    from covenant_rules.analysis.goals import GoalSearchResult, Way
+    from covenant_rules.analysis.goals import Goal, GoalSearchResult, Way
     from covenant_rules.analysis.reasons import Reason, Reasons
     from covenant_rules.compiled.bloc import Bloc
 
@@ -41,27 +45,31 @@ class Section:
 
 
 def render_sections(sections: Iterable[Section], style: str, language: Language) -> str:
-    """Return sections as `text` or `markdown`."""
-    head, item = ("## {}\n\n", "- {}\n") if style == "markdown" else ("{}\n", "    {}\n")
-    return "".join(
-        "\n"
-        + head.format(section.heading.in_(language))
-        + "".join(item.format(line.in_(language)) for line in section.lines)
-        for section in sections
-    )
+    """Return sections as `text` or `markdown`, each after an empty line."""
+    if style == "markdown":
+        heading_form, line_form = "\n## {}\n\n", "- {}\n"
+    else:
+        heading_form, line_form = "\n{}\n", "    {}\n"
+    parts = []
+    for section in sections:
+        parts.append(heading_form.format(section.heading.in_(language)))
+        parts += [line_form.format(line.in_(language)) for line in section.lines]
+    return "".join(parts)
 
 
-def gains_section(found: Gains, card: Scorecard) -> Section:
-    """Return a line for each figure that would gain points for the unit of *card*, the near misses first."""
-    if found.printed is None:
+def gains_section(analysis: Gains, card: Scorecard) -> Section:
+    """Return "What would gain points": a line for the largest gain of each figure, the near misses first."""
+    total = analysis.printed
+    if total is None:  # figures are missing
         return Section(_say("gains"), (_pending(card),))
     largest: dict[str, Gain] = {}
-    for gain in sorted(found.gains, key=lambda gain: -gain.exact):
+    for gain in sorted(analysis.gains, key=lambda gain: -gain.exact):
         largest.setdefault(gain.measure, gain)
-    most = {stopped.measure: stopped.most for stopped in found.stopped}
+    # For a figure that cannot gain all that was asked for, the most that it can.
+    most = {stopped.measure: stopped.most for stopped in analysis.stopped}
     lines = []
     for gain in sorted(largest.values(), key=_nearness):
-        line = _gain(card.filled, gain, found.printed)
+        line = _gain_text(card.filled, gain, total)
         if gain.measure in most and most[gain.measure] > gain.exact:
             line = _say("most", line, _points(most[gain.measure]))
         lines.append(line)
@@ -80,23 +88,34 @@ def _nearness(gain: Gain) -> tuple[Fraction | int, Fraction | float]:
     return -points, abs((gain.after - gain.before) / gain.before)
 
 
-def goal_section(found: GoalSearchResult, bloc: Bloc, card: Scorecard) -> Section:
-    """Return how the unit of *card* reaches a goal."""
-    ways = found.ways or ((found.combined,) if found.combined else ())
-    if found.held_back:
-        told = _say("held_back", found.unit, found.goal.class_id)
-    elif found.open:
-        told = _why_open(card)
-    elif found.reached:
-        told = _say("reached")
+def goal_section(search: GoalSearchResult, bloc: Bloc, card: Scorecard) -> Section:
+    """Return a heading such as "To reach rank 1", whether the unit of *card* can, and each way that was found."""
+    ways = search.ways
+    if not ways and search.combined:  # no figure is enough alone, but a few together are
+        ways = (search.combined,)
+    if search.held_back:  # the points are enough for the class, but another condition is not met
+        answer = _say("held_back", search.unit, search.goal.class_id)
+    elif search.open:
+        answer = _why_open(card)
+    elif search.reached:
+        answer = _say("reached")
+    elif search.ways:
+        answer = _say("cheapest")  # "Any one of these changes is enough:"
     else:
-        told = _say("cheapest" if found.ways else "combined" if ways else "no_way")
-    goal = found.goal
-    rank = "aim_first" if goal.rank == 1 else "aim_rank"
-    rating = bloc.awards.title(goal.class_id) if bloc.awards and goal.class_id else goal.class_id
-    aims = {rank: goal.rank, "aim_total": goal.total, "aim_class": rating}
-    (aim,) = (_say(key, value) for key, value in aims.items() if value is not None)
-    return Section(aim, (told, *(_way(bloc.covenant, way) for way in ways)))
+        answer = _say("combined" if ways else "no_way")
+    heading = _goal_heading(search.goal, bloc)
+    return Section(heading, (answer, *(_way_text(bloc.covenant, way) for way in ways)))
+
+
+def _goal_heading(goal: Goal, bloc: Bloc) -> Text:
+    """Return "To reach …" with the one thing that a goal names: a rank, a total or a class."""
+    rank_key = "aim_first" if goal.rank == 1 else "aim_rank"
+    class_title = (
+        bloc.awards.title(goal.class_id) if bloc.awards and goal.class_id else goal.class_id
+    )
+    aims = {rank_key: goal.rank, "aim_total": goal.total, "aim_class": class_title}
+    (heading,) = (_say(key, value) for key, value in aims.items() if value is not None)
+    return heading
 
 
 def _why_open(card: Scorecard) -> Text:
@@ -107,32 +126,36 @@ def _why_open(card: Scorecard) -> Text:
     return _say("open")
 
 
-def _way(covenant: Covenant, way: Way) -> Text:
-    """Return the changes of a way, and what they bring."""
-    moves = [
+def _way_text(covenant: Covenant, way: Way) -> Text:
+    """Return a line such as "Late reports from 3 down to 1 (2 less); the total becomes 87.5, rank 2"."""
+    changes = [
         Text.same("{} {}").filled(
-            _named(covenant, one.measure, one.title), _move(one.quantity, one.before, one.after)
+            _figure_title(covenant, change.measure, change.title),
+            _change_text(change.quantity, change.before, change.after),
         )
-        for one in way.changes
+        for change in way.changes
     ]
-    place = "" if way.rank is None else _say("then_rank", way.rank)
-    return _say("way", Text.joined("; ", moves), way.total, place)
+    rank = "" if way.rank is None else _say("then_rank", way.rank)
+    return _say("way", Text.joined("; ", changes), way.total, rank)
 
 
-def reasons_sections(found: Reasons, cards: Mapping[str, Scorecard]) -> tuple[Section, Section]:
+def reasons_sections(losses: Reasons, cards: Mapping[str, Scorecard]) -> tuple[Section, Section]:
     """Return where a unit lost points, against the standard and against the best of its bloc."""
-    standard = [
-        _reason("lost", one, one.lost, one.points, one.standard) for one in found.against_standard
+    against_standard = [
+        _loss_text("lost", loss, loss.lost, loss.points, loss.standard)
+        for loss in losses.against_standard
     ]
-    best = [
-        _reason("behind", one, one.behind, _names(one.best, cards)) for one in found.against_best
+    against_best = [
+        _loss_text("behind", loss, loss.behind, _names(loss.best, cards))
+        for loss in losses.against_best
     ]
-    if cards[found.unit].unrounded.exact is None:
-        standard = best = [_pending(cards[found.unit])]
+    card = cards[losses.unit]
+    if card.unrounded.exact is None:  # figures are missing, so both sections only name them
+        against_standard = against_best = [_pending(card)]
     nothing = [_say("nothing_lost")]
     return (
-        Section(_say("against_standard"), tuple(standard or nothing)),
-        Section(_say("against_best"), tuple(best or nothing)),
+        Section(_say("against_standard"), tuple(against_standard or nothing)),
+        Section(_say("against_best"), tuple(against_best or nothing)),
     )
 
 
@@ -160,48 +183,52 @@ def _pending(card: Scorecard) -> Text:
     return _say("pending", Text.joined("; ", (gap.title for gap in missing_items(card, {}))))
 
 
-def _named(covenant: Covenant, measure: str, title: Text) -> Text:
-    """Return the title of a measure, with its period."""
+def _figure_title(covenant: Covenant, measure: str, title: Text) -> Text:
+    """Return the title of a measure, with the period if its name has one, as `late@q1` does."""
     return title_with_period(covenant, title, measure.partition("@")[2])
 
 
-def _gain(covenant: Covenant, gain: Gain, now: Fraction) -> Text:
-    """Return how a figure is to change, and what it brings."""
-    gained = _say(
-        "gained_about" if decimal_places(gain.exact) is None else "gained", _points(gain.exact)
-    )
-    title = _named(covenant, gain.measure, gain.title)
-    total = "total" if gain.printed == gain.exact else "rounded_total"
+def _gain_text(covenant: Covenant, gain: Gain, total: Fraction) -> Text:
+    """Return how a figure is to change, how many points that gains, and what becomes of the *total*."""
+    is_endless_decimal = decimal_places(gain.exact) is None
+    gained = _say("gained_about" if is_endless_decimal else "gained", _points(gain.exact))
+    if not gain.printed:
+        total_key = "same_total"  # "the total as rounded stays 91"
+    elif gain.printed == gain.exact:
+        total_key = "total"  # "the total goes from 91 to 92"
+    else:
+        total_key = "rounded_total"
     return _say(
         "gain",
-        title,
-        _move(gain.quantity, gain.before, gain.after),
+        _figure_title(covenant, gain.measure, gain.title),
+        _change_text(gain.quantity, gain.before, gain.after),
         gained,
-        _say(total if gain.printed else "same_total", now, now + gain.printed),
+        _say(total_key, total, total + gain.printed),
     )
 
 
-def _move(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
-    """Return by how much a figure would have to change."""
-    ends = [Text.each(partial(format_figure, end, quantity)) for end in (before, after)]
+def _change_text(quantity: Quantity, before: Fraction, after: Fraction) -> Text:
+    """Return "from 3 down to 1 (2 less)". Dates, levels and yes or no get no difference."""
+    old = Text.each(partial(format_figure, before, quantity))
+    new = Text.each(partial(format_figure, after, quantity))
     if quantity.unit is Unit.DATE:
-        return _say("move_day", *ends)
+        return _say("move_day", old, new)
     if quantity.unit in UNITS_IN_WORDS:
-        return _say("move_other", *ends)
+        return _say("move_other", old, new)
     if quantity.unit is Unit.PERCENT:
-        gap = Quantity(Unit.PERCENTAGE_POINT)
-        difference = Text.each(partial(format_figure, abs(after - before), gap))
-    else:  # the unit is said once
-        ends[0] = Text.each(partial(format_number, before))
+        percentage_points = Quantity(Unit.PERCENTAGE_POINT)
+        difference = Text.each(partial(format_figure, abs(after - before), percentage_points))
+    else:  # only the new value has the unit of measure
+        old = Text.each(partial(format_number, before))
         difference = Text.each(partial(format_number, abs(after - before)))
-    return _say("move_up" if after > before else "move_down", *ends, difference)
+    return _say("move_up" if after > before else "move_down", old, new, difference)
 
 
-def _reason(key: str, reason: Reason, points: Fraction | None, *more: object) -> Text:
-    """Return what one node cost."""
-    title = reason.title if reason.node else _say("sheet")
-    if printed_number(reason.node):
-        title = Text.same("{} {}").filled(reason.node, title)
-    return _say(
-        "own_rules" if reason.own_rules else key, title, _points(points or Fraction(0)), *more
-    )
+def _loss_text(key: str, loss: Reason, points: Fraction | None, *details: object) -> Text:
+    """Return what a criterion, a content or the whole covenant cost: "2 Late reports: 2.5 points lost (…)"."""
+    title = loss.title if loss.node else _say("sheet")
+    if printed_number(loss.node):
+        title = Text.same("{} {}").filled(loss.node, title)
+    if loss.own_rules:  # its caps, scaling or rounding took the points, not its parts
+        key = "own_rules"
+    return _say(key, title, _points(points or Fraction(0)), *details)

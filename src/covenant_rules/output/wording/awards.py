@@ -1,4 +1,8 @@
-"""What was concluded, in words: who is proposed for what, and why; and why somebody is not."""
+"""The classes and awards of a year as lines of text: who is proposed for what, and why somebody is not.
+
+A *verdict* is the decision on one class or award for one unit or person: given, refused or open (undecided).
+`Grounds` puts its reasons into words. Those who could expect an award but do not get it are *passed over*.
+"""
 
 from __future__ import annotations
 
@@ -26,21 +30,33 @@ if TYPE_CHECKING:
 SIGNS: Mapping[State, str] = {State.GIVEN: "✓", State.REFUSED: "✗", State.OPEN: "?"}
 
 
-def receivers(found: Conclusions, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
+def receivers(conclusions: Conclusions, rule: ClassRule | AwardRule) -> tuple[list[str], list[str]]:
     """Return who gets a class or an award, and of whom it is not decided."""
-    mine = [one for one in found.verdicts if (one.sort, one.name) == (rule.sort, rule.id)]
-    given = [one.who for one in mine if one.state is State.GIVEN]
-    return given, [one.who for one in mine if one.state is State.OPEN]
+    verdicts = [
+        verdict
+        for verdict in conclusions.verdicts
+        if (verdict.sort, verdict.name) == (rule.sort, rule.id)
+    ]
+    winners = [verdict.who for verdict in verdicts if verdict.state is State.GIVEN]
+    undecided = [verdict.who for verdict in verdicts if verdict.state is State.OPEN]
+    return winners, undecided
 
 
-def remarks(found: Conclusions) -> Iterator[Text]:
-    """Yield conflicts between registrations and quotas, the shares asked for, and what is made up."""
-    names, policy = names_of(found), found.policy
-    for one in found.conflicts:
-        units = Text.joined(", ", (names[unit] for unit in one.registered))
-        title = policy.title(one.award)
-        yield word("awards.conflict").filled(len(one.registered), title, one.places, units)
-    yield from map(share_remark, found.shares)
+def remarks(conclusions: Conclusions) -> Iterator[Text]:
+    """Yield the notes under the awards.
+
+    They say where more units registered for an award than it has places, whether enough of the people
+    who are proposed have no leading post, and that facts are made up, if they are.
+    """
+    names = names_of(conclusions)
+    policy = conclusions.policy
+    for conflict in conclusions.conflicts:
+        units = Text.joined(", ", (names[unit] for unit in conflict.registered))
+        title = policy.title(conflict.award)
+        yield word("awards.conflict").filled(
+            len(conflict.registered), title, conflict.places, units
+        )
+    yield from map(share_remark, conclusions.shares)
     if is_illustrative(policy):
         yield word("awards.illustrative")
 
@@ -52,15 +68,30 @@ def is_illustrative(policy: Policy) -> bool:
 
 
 def share_remark(share: ShareFound) -> Text:
-    """Return a share as it came out, beside the one that is asked for."""
+    """Return how many of the proposed people have no leading post: "TITLE: 2 of 5, needed …: NOT met"."""
     needed = Text.each(partial(share_text, share.rule.non_leaders))
     state = word(f"awards.share_{share.state}")
     return word("awards.share").filled(share.rule.title, share.part, share.whole, needed, state)
 
 
-def conclusion_lines(found: Conclusions, language: Language) -> list[str]:
+def conclusion_lines(conclusions: Conclusions, language: Language) -> list[str]:
     """Return all conclusions as lines of text: awards, elections, classes, and remarks."""
-    return list(_lines(found, language))
+    policy = conclusions.policy
+    grounds = Grounds(conclusions)
+    passed_over = _passed_over(grounds, is_brief=False)
+    if not (policy.awards or policy.classes):
+        return [say("awards.none_stated", language)]
+    lines = [_stage_notice(conclusions, language)]
+    for heading, is_election in (("awards.heading", False), ("awards.offices", True)):
+        rules = [rule for rule in policy.awards if rule.elected is is_election]
+        if rules:
+            lines.append(f"{say(heading, language)}:")
+        for rule in rules:
+            lines += _award_lines(grounds, rule, passed_over[rule.id], language)
+    if policy.classes:
+        lines += _class_lines(grounds, language)
+    lines += [remark.in_(language) for remark in remarks(conclusions)]
+    return lines
 
 
 def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
@@ -70,39 +101,31 @@ def proposal_lines(conclusions: Conclusions, language: Language) -> list[str]:
     proposals: list[str] = []
     for rule in conclusions.policy.awards:
         if not rule.elected:
-            proposals.extend(_award(grounds, rule, passed_over[rule.id], language))
+            proposals.extend(_award_lines(grounds, rule, passed_over[rule.id], language))
     if not proposals:
         return []
     heading = title_at_stage(word("awards.heading"), conclusions.standings.stage)
     return [f"{heading.in_(language)}:", *proposals]
 
 
-def _lines(found: Conclusions, language: Language) -> Iterator[str]:
-    policy = found.policy
-    grounds = Grounds(found)
-    passed_over = _passed_over(grounds, is_brief=False)
-    names = grounds.names
-    if not (policy.awards or policy.classes):
-        yield say("awards.none_stated", language)
-        return
-    yield _figures(found, language)
-    for key, elected in (("heading", False), ("offices", True)):
-        chosen = [one for one in policy.awards if one.elected is elected]
-        if chosen:
-            yield f"{say(f'awards.{key}', language)}:"
-            for rule in chosen:
-                yield from _award(grounds, rule, passed_over[rule.id], language)
-    if policy.classes:
-        yield f"{say('awards.classes', language)}:"
-        undecided = {v.who for v in found.verdicts if v.sort == "class" and v.state is State.OPEN}
-        for unit, name in found.classes.items():
-            missing = word("awards.open" if unit in undecided else "awards.none")
-            title = missing if name is None else policy.title(name)
-            yield f"  {names[unit].in_(language)}: {title.in_(language)}"
-            if len(found.standings) <= MAX_ACCOUNTS and unit in found.standings:
-                for text in grounds.class_reasons(unit, is_shared=True):
-                    yield f"    - {text.in_(language)}"
-    yield from (remark.in_(language) for remark in remarks(found))
+def _class_lines(grounds: Grounds, language: Language) -> Iterator[str]:
+    """Yield a heading, and a line such as "An Bình: Good" for each unit. A small bloc also gets the reasons."""
+    conclusions = grounds.conclusions
+    yield f"{say('awards.classes', language)}:"
+    undecided = {
+        verdict.who
+        for verdict in conclusions.verdicts
+        if verdict.sort == "class" and verdict.state is State.OPEN
+    }
+    for unit, class_id in conclusions.classes.items():
+        if class_id is None:
+            title = word("awards.open" if unit in undecided else "awards.none")
+        else:
+            title = conclusions.policy.title(class_id)
+        yield f"  {grounds.names[unit].in_(language)}: {title.in_(language)}"
+        if len(conclusions.standings) <= MAX_ACCOUNTS and unit in conclusions.standings:
+            for text in grounds.class_reasons(unit, is_shared=True):
+                yield f"    - {text.in_(language)}"
 
 
 def _passed_over(grounds: Grounds, *, is_brief: bool) -> Mapping[str, list[Text]]:
@@ -110,51 +133,54 @@ def _passed_over(grounds: Grounds, *, is_brief: bool) -> Mapping[str, list[Text]
     return PassedOver(grounds, is_brief).by_award(grounds.names, is_large=is_large)
 
 
-def _award(
+def _award_lines(
     grounds: Grounds, rule: AwardRule, passed_over: Iterable[Text], language: Language
 ) -> Iterator[str]:
-    conclusions = grounds.conclusions
+    """Yield the winners of an award with their grounds, then who is passed over, then who is undecided."""
     names = grounds.names
     verdicts = [
         verdict
-        for verdict in conclusions.verdicts
+        for verdict in grounds.conclusions.verdicts
         if (verdict.sort, verdict.name) == ("award", rule.id)
     ]
-    given = [verdict for verdict in verdicts if verdict.state is State.GIVEN]
+    winners = [verdict for verdict in verdicts if verdict.state is State.GIVEN]
     undecided = [verdict for verdict in verdicts if verdict.state is State.OPEN]
     title = rule.title.in_(language)
-    if not given:
+    if not winners:
         yield f"  {title}: {say('awards.open' if undecided else 'awards.nobody', language)}"
-    for verdict in given:
+    for verdict in winners:
         yield f"  {title}: {names[verdict.who].in_(language)}"
         yield from (f"    - {text.in_(language)}" for text in grounds.of(verdict).values())
     for text in passed_over:
         yield f"    {text.in_(language)}"
     for verdict in undecided:
-        asked = grounds.awaited(verdict).in_(language)
-        yield f"    ? {names[verdict.who].in_(language)}: {say('awards.open', language)}. {asked}"
+        awaited = grounds.awaited(verdict).in_(language)
+        yield f"    ? {names[verdict.who].in_(language)}: {say('awards.open', language)}. {awaited}"
 
 
-def why_lines(found: Conclusions, verdict: Verdict, language: Language) -> list[str]:
+def why_lines(conclusions: Conclusions, verdict: Verdict, language: Language) -> list[str]:
     """Return one decision with every reason: what is met, what is not, and what would change it."""
-    return _why_lines(Grounds(found), verdict, language)
+    return _why_lines(Grounds(conclusions), verdict, language)
 
 
 def _why_lines(grounds: Grounds, verdict: Verdict, language: Language) -> list[str]:
-    found = grounds.conclusions
-    title = found.policy.title(verdict.name)
-    who = grounds.names[verdict.who]
+    """Return a line such as "Flag — Hòa Lợi: NO", each reason after ✓, ✗ or ?, the stage, and the source."""
+    conclusions = grounds.conclusions
+    title = conclusions.policy.title(verdict.name)
+    name = grounds.names[verdict.who]
     state = say(f"awards.{verdict.state}", language).upper()
-    told = [f"{title.in_(language)} — {who.in_(language)}: {state}"]
+    lines = [f"{title.in_(language)} — {name.in_(language)}: {state}"]
     if grounds.is_below_own_class(verdict):
-        told.append(f"  {say('awards.class_above', language)}")
+        lines.append(f"  {say('awards.class_above', language)}")
     for reason in grounds.reasons(verdict):
-        told.append(f"  {SIGNS[reason.state]} {grounds.obstacle(reason).in_(language)}.")
-        change = grounds.change(reason)
-        if change is not None:
-            told.append(f"      → {change.in_(language)}")
-    told.append(_figures(found, language))
-    return [*told, say("awards.source", language, verdict.source)] if verdict.source else told
+        lines.append(f"  {SIGNS[reason.state]} {grounds.obstacle(reason).in_(language)}.")
+        remedy = grounds.change(reason)
+        if remedy is not None:
+            lines.append(f"      → {remedy.in_(language)}")
+    lines.append(_stage_notice(conclusions, language))
+    if verdict.source:
+        lines.append(say("awards.source", language, verdict.source))
+    return lines
 
 
 @frozen(eq=False)
@@ -188,9 +214,9 @@ class Explanations:
         return OwnReasons(evolve(self.grounds, is_personal=True))
 
 
-def _figures(found: Conclusions, language: Language) -> str:
-    """Return whose figures the conclusions rest on, such as self-scored ones."""
-    stage = found.standings.stage
-    if notice := mid_year_notice(stage, themed=found.standings.covenant.themed):
+def _stage_notice(conclusions: Conclusions, language: Language) -> str:
+    """Return "By the self-scored figures" or the like; at mid-year, that the results are provisional."""
+    standings = conclusions.standings
+    if notice := mid_year_notice(standings.stage, themed=standings.covenant.themed):
         return notice.in_(language)
-    return say("awards.stage", language, stage_name(stage))
+    return say("awards.stage", language, stage_name(standings.stage))

@@ -1,4 +1,12 @@
-"""The figures of several units added up, like with like, beside their plans and last year's figures."""
+"""The figures of several units added up for a report, beside their plans and last year's figures.
+
+An *outcome* is what one line of a criterion measures for one unit. Its `indicator` says how: the formula of the
+`result`, a `share` if that is a part in per cent of a whole, and the `reference` that it is compared with.
+The `basis` says whether that reference is a target, a plan or an earlier figure.
+
+Each outcome gives *addends*. Those with the same *subject*, such as revenue beside its plan, make one `Sum`.
+A figure's *pooling* says whether papers print that as a sum or as a mean; it is None if neither makes sense.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +59,7 @@ class Figure:
 
 @frozen
 class Subject:
-    """What is added. *pace* is the share of a plan that is due."""
+    """What a sum is of: a *figure*, and what it stands *against*. *pace* is the share of a plan that is due."""
 
     figure: Figure
     against: Against = Against.NOTHING
@@ -61,7 +69,10 @@ class Subject:
 
 @frozen
 class Before:
-    """An earlier figure, with its *whole* if it is part of a rate; *since* is that of `format_change`."""
+    """An earlier figure, with its *whole* if it is part of a rate.
+
+    *since* says when it is from: the `period` before, last `year`, or the same `months` of last year.
+    """
 
     value: Fraction
     since: str
@@ -104,7 +115,10 @@ class Sum:
         return sum((addend.reference for addend in self.addends), Fraction(0))
 
     def comparisons(self) -> Iterator[tuple[Sum, Before]]:
-        """Yield this year's sum and the earlier one, both over the units that have the two."""
+        """Yield this year's sum with the earlier one, both over just the units that have both figures.
+
+        There is one such pair for each time that the earlier figures are from.
+        """
         groups = defaultdict[str, list[tuple[Addend, Before]]](list)
         for addend in self.addends:
             if addend.before is not None:
@@ -117,18 +131,23 @@ class Sum:
 
 
 def add_up(addends: Iterable[Addend]) -> Iterator[Sum]:
-    """Yield the sums that say something. A unit counts once, however many rules use its figure."""
-    subjects = defaultdict[Subject, dict[str, Addend]](dict)
-    planned = defaultdict[Figure, set[str]](set)
+    """Yield a sum for each subject. A unit counts once, however many rules use its figure.
+
+    Left out are a sum of nothing but zeros, and a bare sum whose figures all stand beside a goal in another.
+    """
+    by_subject = defaultdict[Subject, dict[str, Addend]](dict)
+    units_with_goal = defaultdict[Figure, set[str]](set)
     for addend in addends:
-        subjects[addend.subject].setdefault(addend.unit, addend)
+        by_subject[addend.subject].setdefault(addend.unit, addend)
         if addend.subject.against in BY_DIRECTION.values():
-            planned[addend.subject.figure].add(addend.unit)
-    for subject, units in subjects.items():
-        if subject.against is Against.NOTHING and units.keys() <= planned[subject.figure]:
+            units_with_goal[addend.subject.figure].add(addend.unit)
+    for subject, by_unit in by_subject.items():
+        is_bare = subject.against is Against.NOTHING
+        if is_bare and by_unit.keys() <= units_with_goal[subject.figure]:
             continue
-        pooling = max(addend.pooling for addend in units.values())
-        total = Sum(subject, list(units.values()), pooling)
+        # Where covenants disagree on sum or mean, the highest `Pooling` holds.
+        pooling = max(addend.pooling for addend in by_unit.values())
+        total = Sum(subject, list(by_unit.values()), pooling)
         if total.value or total.reference or any(before.value for _, before in total.comparisons()):
             yield total
 
@@ -144,6 +163,7 @@ class UnitFigures:
     def addends(self, outcomes: Sequence[Outcome]) -> Iterator[Addend]:
         """Yield the figures behind *outcomes* that have a sum or a mean, as far as they are known."""
         earlier = {}
+        # A change is an outcome whose reference is the earlier value of its result.
         changes = list(self.last_year.changes(self.unit, outcomes, self.period))
         for change in changes:
             assert change.reference is not None
@@ -159,31 +179,35 @@ class UnitFigures:
         return self._of_amount(outcome, earlier.get(outcome.indicator.result))
 
     def _of_share(self, outcome: Outcome, part_before: Before | None) -> Iterator[Addend]:
+        """Yield the addends of a rate such as 26/27: parts and wholes are added, never the per cents."""
         share = outcome.indicator.share
         assert share is not None
         part, whole = share
-        value = outcome.figures.get(part)
-        reference = outcome.figures.get(whole)
-        of_part = self._pooling(part)
-        of_whole = self._pooling(whole)
-        if value is None or reference is None or of_part is None or of_whole is None:
+        part_value = outcome.figures.get(part)
+        whole_value = outcome.figures.get(whole)
+        part_pooling = self._pooling(part)
+        whole_pooling = self._pooling(whole)
+        if part_value is None or whole_value is None:
             return
-        pooling = max(of_part, of_whole)
-        if is_of_plan(outcome.indicator):
+        if part_pooling is None or whole_pooling is None:
+            return
+        pooling = max(part_pooling, whole_pooling)
+        if is_of_plan(outcome.indicator):  # the whole is the plan for the part
             subject = Subject(self._figure(part), Against.PLAN)
-            yield Addend(subject, self.unit, value, reference, part_before, pooling)
+            yield Addend(subject, self.unit, part_value, whole_value, part_before, pooling)
             return
-        before = None
-        if figures := self.last_year.share(self.unit, share, self.period):
-            before = Before(figures[0], self.last_year.since(), whole=figures[1])
+        rate_before = None
+        if last_share := self.last_year.share(self.unit, share, self.period):
+            last_part, last_whole = last_share
+            rate_before = Before(last_part, self.last_year.since(), whole=last_whole)
         subject = Subject(self._figure(part), Against.WHOLE, self._figure(whole))
-        yield Addend(subject, self.unit, value, reference, before, pooling)
-        if part_before is not None:
-            yield Addend(
-                Subject(subject.figure), self.unit, value, Fraction(0), part_before, pooling
-            )
+        yield Addend(subject, self.unit, part_value, whole_value, rate_before, pooling)
+        if part_before is not None:  # the part is also compared by itself with its earlier value
+            part_alone = Subject(subject.figure)
+            yield Addend(part_alone, self.unit, part_value, Fraction(0), part_before, pooling)
 
     def _of_amount(self, outcome: Outcome, before: Before | None) -> Iterator[Addend]:
+        """Yield the addend of a single figure, such as revenue, beside its target or plan if it has one."""
         indicator = outcome.indicator
         measure = indicator.result
         pooling = self._pooling(measure)
@@ -194,10 +218,12 @@ class UnitFigures:
         reference, pace = indicator.reference_and_due_share
         if bloc_figure_name(reference, "vi") or indicator.is_index:
             return  # the sum of each unit's copy of a mean, or of a fixed base, is nobody's plan
+        # A count that starts at 1 may be a place in a ranking, and places are not added.
         is_amount = self._pooling(reference) is not None or not may_be_rank(self._measure(measure))
-        if indicator.basis is None or indicator.basis is Basis.BEFORE:
-            is_told = indicator.reference is not None or outcome.line.effect is not Effect.PENALTY
-            if is_amount and is_told:
+        has_no_goal = indicator.basis is None or indicator.basis is Basis.BEFORE
+        if has_no_goal:
+            is_bare_penalty = indicator.reference is None and outcome.line.effect is Effect.PENALTY
+            if is_amount and not is_bare_penalty:
                 yield Addend(
                     Subject(figure), self.unit, outcome.result, Fraction(0), before, pooling
                 )
@@ -206,14 +232,19 @@ class UnitFigures:
             yield Addend(subject, self.unit, outcome.result, outcome.reference, before, pooling)
 
     def _figure(self, symbol: Symbol) -> Figure:
+        """Return the measure behind a symbol of a formula, in this period, titled as inside a sentence."""
         covenant = self.last_year.standings.covenant
         measure = self._measure(symbol)
-        name = id_at_period(measure.id, self.period)
         title = Text.each(lambda language: lower_first(bare_title(measure.title.in_(language))))
-        period = next((one.title for one in covenant.periods if one.id == self.period), None)
-        folded_title = title_with_period(covenant, title, self.period or "").vi.casefold()
-        has_parameter = names_a_parameter(covenant, measure.id)
-        return Figure(name, symbol.quantity.unit, folded_title, title, period, has_parameter)
+        period_titles = (period.title for period in covenant.periods if period.id == self.period)
+        return Figure(
+            name=id_at_period(measure.id, self.period),
+            unit=symbol.quantity.unit,
+            folded_title=title_with_period(covenant, title, self.period or "").vi.casefold(),
+            title=title,
+            period=next(period_titles, None),
+            has_parameter=names_a_parameter(covenant, measure.id),
+        )
 
     def _measure(self, symbol: Symbol) -> Measure:
         measure = measure_of(self.last_year.standings, self.unit, symbol.name)

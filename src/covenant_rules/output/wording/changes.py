@@ -1,4 +1,9 @@
-"""Differences between editions and the assumptions of scenarios, with titles in place of ids."""
+"""Differences between two editions of a covenant, and the assumptions of scenarios, with titles in place of ids.
+
+A *difference* has a place (`where`), a kind (`about`) such as `cap` or `setting`, and an `old` and a `new` value.
+An *assumption* is a number that what-if scenarios vary, such as a setting, a cap or a reported figure.
+An *item* is the id of a content, a criterion or a line; that of a line is `CRITERION/LINE`.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from covenant_rules.compiled.bloc import Bloc, all_measures_of, fill
 from covenant_rules.compiled.covenant import Covenant, Source
 from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.titles import item_title, measure_title
-from covenant_rules.formula.quantity import ANY
+from covenant_rules.formula.quantity import ANY, Quantity
 from covenant_rules.formula.tree import Apply, Constant, Symbol
 from covenant_rules.model.terms import NotApplicable
 from covenant_rules.rules.rule import Rule
@@ -55,59 +60,46 @@ class ChangeWording:
         }
 
     def difference(self, difference: Difference) -> Text:
-        """Return one difference as a sentence."""
-        unit, _, item = difference.where.rpartition(":")
+        """Return one difference as "PLACE, WHAT: OLD → NEW", or as something that was added or removed."""
+        unit, _, item = difference.where.rpartition(":")  # `ID`, or `UNIT:ID` in a registration
         if not unit and item in self.units and difference.about == "registration":
-            where = self.units[item]
+            place = self.units[item]  # a unit's registration as a whole
+        elif item:
+            place = self._location(unit, item)
         else:
-            where = self._location(unit, item) if item else _say("sheet")
-        what = difference.name
-        about = _say(f"about_{difference.about}")
-        if difference.about in _NAMED:
-            what = _choice(("from",) if difference.about == "source" else ("with",), what)
-            what = about if what.vi == about.vi else Text.joined(": ", [about, what])
+            place = _say("sheet")  # "the whole covenant"
+        subject = _subject_of(difference)
         if difference.old is None and difference.new is None:
-            return _say("plain", where, what)
+            return _say("plain", place, subject)
         if difference.about in _MEMBERS and (difference.old is None or difference.new is None):
             member = Text.same("“{}”").filled(difference.old or difference.new)
-            return _say("removed" if difference.new is None else "added", where, what, member)
+            return _say("removed" if difference.new is None else "added", place, subject, member)
         old_value, new_value = difference.values
         old = self._value(difference.about, old_value, difference.old, unit)
         new = self._value(difference.about, new_value, difference.new, unit)
-        return _say("value", where, what, old, new)
+        return _say("value", place, subject, old, new)
 
     def assumption(self, assumption: Assumption) -> Text:
-        """Return what a scenario changes, and between which values."""
+        """Return what a scenario varies, as "PLACE, WHAT: from LOWEST to HIGHEST"."""
         covenant = self.blocs[0].covenant
+        place = self._location(assumption.unit or "", assumption.where)
+        subject = _varied_number(covenant, assumption)
         quantity = ANY
-        where = self._location(assumption.unit or "", assumption.where)
-        what = word(f"advice.kind_{assumption.kind}")
-        measure = covenant.measures.get(assumption.where.partition("@")[0])
-        if assumption.kind == "evidence" and measure is not None:
+        measure_id, _, _period = assumption.where.partition("@")
+        measure = covenant.measures.get(measure_id)
+        if assumption.kind == "evidence" and measure is not None:  # a reported figure has a unit
             quantity = measure.quantity
-        if assumption.kind == "cap":
-            what = word(f"caps.{assumption.name}")
-        elif assumption.name and assumption.name != assumption.kind:
-            what = Text.same("{} “{}”").filled(what, _choice(("with",), Text.same(assumption.name)))
-        at = assumption.at
-        if at is not None:
-            lines = (line for line in covenant.lines if line.id == assumption.where)
-            column = next(
-                (source.quantity for line in lines for source in line.sources.values()), ANY
-            )
-            what = Text.same("{} “{}”").filled(
-                what, Text.each(lambda language: format_figure(at, column, language))
-            )
-
-        def figure(value: Fraction) -> Text:
-            return Text.each(lambda language: format_figure(value, quantity, language))
-
-        ends = [figure(end) for end in sorted({min(assumption.values), max(assumption.values)})]
-        values = word("amounts.from_to").filled(*ends) if len(ends) > 1 else ends[0]
-        return Text.same("{}, {}: {}").filled(where, what, values)
+        lowest, highest = min(assumption.values), max(assumption.values)
+        values = _figure(lowest, quantity)
+        if highest != lowest:
+            values = word("amounts.from_to").filled(values, _figure(highest, quantity))
+        return Text.same("{}, {}: {}").filled(place, subject, values)
 
     def _covenants(self, unit: str) -> Iterator[Covenant]:
-        """Yield the covenants that may hold an item: those that *unit* signed, or else all."""
+        """Yield the covenants in which to look an item up: those that *unit* signed in each edition.
+
+        Without a unit, they are each edition's own, and then those of the units that fill slots.
+        """
         if not unit:
             yield from (bloc.covenant for bloc in self.blocs)
         for bloc in self.blocs:
@@ -116,14 +108,12 @@ class ChangeWording:
                     yield fill(bloc.covenant, signed)
 
     def _location(self, unit: str, item: str) -> Text:
+        """Return the title of an item, after the name of the *unit* if there is one."""
         criterion, _, line = item.partition("/")
         covenant = self.blocs[0].covenant
-        if (
-            line
-            and not unit
-            and any(node.id == criterion and node.slot for node in covenant.criteria)
-        ):
-            # Each unit gives a slot its own title.
+        is_slot = any(node.id == criterion and node.slot for node in covenant.criteria)
+        if line and is_slot and not unit:
+            # Each unit gives a slot its own title, so its line goes by its id.
             return Text.same("{} ({})").filled(
                 item_title([covenant], criterion), word("sentences.line").filled(line)
             )
@@ -131,7 +121,10 @@ class ChangeWording:
         return Text.joined(", ", [self.units[unit], title]) if unit in self.units else title
 
     def _value(self, about: str, value: object, text: Text | None, unit: str) -> Text:
-        """Return one end of a difference, which is *value* as data and *text* in JSON."""
+        """Return the old or the new side of a difference for a reader; "—" where that edition has none.
+
+        *value* is that side as data, and *text* is how JSON gives it, which serves if there are no better words.
+        """
         if text is None:
             return Text.same("—")
         match value:
@@ -141,7 +134,7 @@ class ChangeWording:
                 return word(f"minutes.exempt_{value}")
             case Source() | Constant() | Symbol() | Apply():
                 return value_text(value, self._measure_name) or text
-            case str() if about == "gate" and value != "full":
+            case str() if about == "gate" and value != "full":  # the id that `only_if` names
                 return item_title(self._covenants(unit), value)
         return _choice(_CHOICES.get(about, ()), text)
 
@@ -150,6 +143,37 @@ class ChangeWording:
             if name in all_measures_of(bloc.covenant):
                 return Text.same("“{}”").filled(measure_title(bloc.covenant, name))
         return Text.same(name)
+
+
+def _subject_of(difference: Difference) -> Text:
+    """Return what differs. A name that would not say what it is follows its kind, as "KIND: NAME"."""
+    kind = _say(f"about_{difference.about}")
+    if difference.about not in _NAMED:
+        return difference.name
+    group = "from" if difference.about == "source" else "with"
+    name = _choice((group,), difference.name)
+    return kind if name.vi == kind.vi else Text.joined(": ", [kind, name])
+
+
+def _varied_number(covenant: Covenant, assumption: Assumption) -> Text:
+    """Return the kind of number that a scenario varies, with its name in quotes where one is needed."""
+    subject = word(f"advice.kind_{assumption.kind}")
+    if assumption.kind == "cap":  # each cap has words of its own
+        subject = word(f"caps.{assumption.name}")
+    elif assumption.name and assumption.name != assumption.kind:
+        name = _choice(("with",), Text.same(assumption.name))
+        subject = Text.same("{} “{}”").filled(subject, name)
+    if assumption.at is not None:
+        # A band of a table, or its limit, is named by a value of the figure that the line looks up.
+        lines = (line for line in covenant.lines if line.id == assumption.where)
+        quantities = (source.quantity for line in lines for source in line.sources.values())
+        at = _figure(assumption.at, next(quantities, ANY))
+        subject = Text.same("{} “{}”").filled(subject, at)
+    return subject
+
+
+def _figure(value: Fraction, quantity: Quantity) -> Text:
+    return Text.each(lambda language: format_figure(value, quantity, language))
 
 
 def _say(key: str, *values: object) -> Text:

@@ -44,7 +44,7 @@ def is_progress_review(standings: Standings) -> bool:
 
 
 def year_end_criteria(standings: Standings) -> list[Criterion]:
-    """Return the criteria that make a half-year a review of progress."""
+    """Return the criteria that are open for most of the units that reported a half-year; none at other stages."""
     if not is_half_year_of_bloc(standings):
         return []
     reported = reporting_cards(standings)
@@ -97,16 +97,17 @@ def units_and_people(standings: Standings) -> set[str]:
 def printed_receivers(
     conclusions: Conclusions, rule: ClassRule | AwardRule, reviewed: Container[str]
 ) -> tuple[list[str], list[str]]:
-    """Return who gets a class or an award, and of whom it is not decided.
+    """Return whom a paper lists under a class or an award: those who get it, and those who are undecided.
 
-    Those whose progress is only *reviewed* get no class, and no award but a sure one.
+    *reviewed* are the units and people in a review of progress. They are listed under no class,
+    and under an award only if they surely get it. Elections are listed in full.
     """
-    given, undecided = receivers(conclusions, rule)
+    winners, undecided = receivers(conclusions, rule)
     if isinstance(rule, ClassRule):
-        given = [who for who in given if who not in reviewed]
+        winners = [who for who in winners if who not in reviewed]
     elif rule.elected:
-        return given, undecided
-    return given, [who for who in undecided if who not in reviewed]
+        return winners, undecided
+    return winners, [who for who in undecided if who not in reviewed]
 
 
 def is_left_to_year_end(
@@ -115,7 +116,10 @@ def is_left_to_year_end(
     given: Sequence[str],
     undecided: Sequence[str],
 ) -> bool:
-    """Say whether a half-year gives no line to an award that nobody gets, or to an undecided election."""
+    """Say whether a half-year's paper leaves out an award or an election that is *given* to nobody.
+
+    It leaves out an election that is still undecided, and an award for which nobody is even undecided.
+    """
     if given or isinstance(rule, ClassRule) or not is_half_year_of_bloc(standings):
         return False
     return bool(undecided) if rule.elected else not undecided

@@ -1,4 +1,10 @@
-"""What a report that is read aloud says of single units: who did best, and how many targets each met."""
+"""What a report that is read aloud says of single units: who did best, and how many targets each met.
+
+An *outcome* is what one line of a criterion measures for one unit: a `result`, and perhaps a `reference`.
+A *goal* is an outcome whose reference is to be met; its `verdict` is None while a figure is missing.
+A *ceiling* is a target where less is better, and an indicator's `direction` is then -1 instead of 1.
+An outcome lacks *cases* if it is a rate of nothing, as 0/0 is.
+"""
 
 from __future__ import annotations
 
@@ -58,66 +64,79 @@ class Highlights:
         return sorted(cards, key=lambda card: self._merit(card, criterion), reverse=True)
 
     def leaders(self, cards: Sequence[Scorecard], criterion: Criterion) -> str:
-        """Return the sentence that names the best of *cards*, which are best first; "" if none stands out."""
+        """Return "Best: An Bình (120 % of the plan)." for *cards*, which are best first; "" if none stands out."""
         ranked = [card for card in cards if card.status is not Status.EXCLUDED]
         scored = [card for card in ranked if card.score(criterion.id).points.exact is not None]
         if not scored or not criterion.points:
             return ""
         merits = [self._merit(card, criterion) for card in scored[: MAX_LEADERS + 1]]
-        count = merits.count(merits[0])
-        if count > min(MAX_LEADERS, len(scored) // 2):
-            return ""
-        if self.overview.is_under_ceiling_so_far(self.overview.outcomes(scored[0], criterion)):
-            return ""
+        leader_count = merits.count(merits[0])
+        if leader_count > min(MAX_LEADERS, len(scored) // 2):
+            return ""  # a result that so many share singles out nobody
+        leaders, others = scored[:leader_count], scored[leader_count:]
+        if self.overview.is_under_ceiling_so_far(self.overview.outcomes(leaders[0], criterion)):
+            return ""  # the rest of the year may still break the limit
         language = self.overview.language
-        names = joined_names([card.title.in_(language) for card in scored[:count]])
-        return self._say("leaders", names, self._figure(scored[:count], scored[count:], criterion))
+        names = joined_names([card.title.in_(language) for card in leaders])
+        return self._say("leaders", names, self._leading_figure(leaders, others, criterion))
 
     def targets_met(self) -> str:
-        """Return the sentence that counts the met targets of each unit in a small bloc, at the year's end."""
+        """Return "As to the targets: An Bình met 3/4 targets; …."; "" for a large bloc and at mid-year."""
         standings = self.overview.standings
         cards = [result.card for result in standings if result.card.is_classified]
         if len(cards) > MAX_LISTED or is_half_year(standings.stage):
             return ""
         counts = []
         for card in cards:
-            verdicts = list(self._verdicts(card, standings.covenant.criteria).values())
-            if verdicts.count(_Progress.OPEN) < len(verdicts):
-                counts.append(self._say("unit_met", card.title, self._count(verdicts)))
+            states = list(self._progress_by_criterion(card, standings.covenant.criteria).values())
+            if any(state is not _Progress.OPEN for state in states):
+                counts.append(self._say("unit_met", card.title, self._count_text(states)))
         return self._say("targets_met", "; ".join(counts)) if counts else ""
 
     def of_unit(self, card: Scorecard, slots: Sequence[Criterion]) -> str:
-        """Return each of a unit's own targets once, with its result and its change from last year."""
-        verdicts = self._verdicts(card, slots)
+        """Return a unit's own targets with their results: "It has met 2/3 targets: …. It has not met 1/3 …."."""
+        progress_of = self._progress_by_criterion(card, slots)
         sentences = []
         for progress in _Progress:
-            own = [self._titled(card, slot) for slot in slots if verdicts.get(slot.id) is progress]
-            if own:
-                count = self._say("met_of", len(own), len(verdicts))
-                sentences.append(self._say(f"own_{progress}", count, "; ".join(own)))
+            targets = [
+                self._slot_text(card, slot)
+                for slot in slots
+                if progress_of.get(slot.id) is progress
+            ]
+            if targets:
+                count = self._say("met_of", len(targets), len(progress_of))
+                sentences.append(self._say(f"own_{progress}", count, "; ".join(targets)))
         return " ".join(sentences)
 
     def _say(self, key: str, *values: object) -> str:
         return say(f"overview.{key}", self.overview.language, *values)
 
-    def _count(self, verdicts: Sequence[_Progress]) -> str:
-        text = self._say("met_of", verdicts.count(_Progress.MET), len(verdicts))
-        if _Progress.OPEN in verdicts:
-            return self._say("some_open", text, verdicts.count(_Progress.OPEN))
+    def _count_text(self, states: Sequence[_Progress]) -> str:
+        """Return how many targets are met: "2/4 targets (1 still without figures)"."""
+        text = self._say("met_of", states.count(_Progress.MET), len(states))
+        if _Progress.OPEN in states:
+            return self._say("some_open", text, states.count(_Progress.OPEN))
         return text
 
-    def _verdicts(self, card: Scorecard, criteria: Iterable[Criterion]) -> dict[str, _Progress]:
-        """Return how each slot stands, and each other criterion with a target."""
-        verdicts = {}
+    def _progress_by_criterion(
+        self, card: Scorecard, criteria: Iterable[Criterion]
+    ) -> dict[str, _Progress]:
+        """Return how each of a unit's targets stands: each slot that it filled, and each criterion with a goal."""
+        progress = {}
         for criterion in criteria:
             outcomes = self.overview.outcomes(card, criterion)
             if goals_of(outcomes) or (outcomes and criterion.slot is not None):
-                verdicts[criterion.id] = self._progress(card, criterion, outcomes)
-        return verdicts
+                progress[criterion.id] = self._progress(card, criterion, outcomes)
+        return progress
 
     def _progress(
         self, card: Scorecard, criterion: Criterion, outcomes: Sequence[Outcome]
     ) -> _Progress:
+        """Return how one target stands.
+
+        Before the year's end it may be *under way*: a yearly ceiling that holds so far is not met yet,
+        and at mid-year nothing is missed yet but a ceiling that is already broken.
+        """
         goals = goals_of(outcomes)
         if goals:
             is_met = verdict_of(outcomes) in MET_VERDICTS
@@ -143,32 +162,34 @@ class Highlights:
         return None
 
     def _merit(self, card: Scorecard, criterion: Criterion) -> tuple[Fraction, bool, Fraction]:
+        """Return a key that is higher for the better unit: its points, whether it has a result, and that result."""
         points = card.score(criterion.id).points.low or Fraction(0)
         goal = self._goal(card, criterion)
         # The indicators in a slot differ, so only their points can be compared.
         if goal is None or goal.result is None or criterion.slot is not None:
             return points, False, Fraction(0)
-        if _is_planned_amount(goal):
+        if _is_planned_amount(goal):  # units differ in size, so each is held against its own plan
             return points, True, _excess(goal)
         return points, True, goal.result * goal.indicator.direction
 
-    def _figure(
+    def _leading_figure(
         self, best: Sequence[Scorecard], rest: Sequence[Scorecard], criterion: Criterion
     ) -> str:
-        """Return the number by which the *best* units lead: the share of a plan, a rate, or else the points."""
+        """Return the number by which the *best* units lead: the share of a plan, a result, or else the points."""
         card = best[0]
         goal = self._goal(card, criterion)
         if goal is None or criterion.slot is not None:
             return self._points(card, criterion)
         if _is_planned_amount(goal) or self._phrases(card).completion(goal):
-            return self._done(goal)
+            return self._percent_done(goal)
         result = self._result(card, goal)
         others = (self._goal(other, criterion) for other in rest)
         if goal.reference is None or not any(_leads_by_target(goal, other) for other in others):
             return result
-        tied = filter(None, (self._goal(other, criterion) for other in best))
-        if any(other.reference != goal.reference for other in tied):
-            return self._points(card, criterion)
+        # Another unit's result is as good, so the lead needs explaining: "95 %, against its own target of 90 %".
+        leading_goals = filter(None, (self._goal(leader, criterion) for leader in best))
+        if any(other.reference != goal.reference for other in leading_goals):
+            return self._points(card, criterion)  # the leaders have no common target to name
         target = format_figure(goal.reference, goal.indicator.quantity, self.overview.language)
         key = "against_own_target" if goal.indicator.more_is_better else "against_own_ceiling"
         return self._say(key, result, target)
@@ -180,30 +201,39 @@ class Highlights:
         points = self.overview.points(card, criterion).exact
         return "" if points is None else format_figure(points, POINTS, self.overview.language)
 
-    def _done(self, goal: Outcome) -> str:
-        _, pace = goal.indicator.reference_and_due_share
-        done = round_without_crossing(100 * pace * (1 + _excess(goal)), 100 * pace)
+    def _percent_done(self, goal: Outcome) -> str:
+        """Return "120 % of the plan", or of the target. The per cent is of the whole, also if only a share is due."""
+        _, due_share = goal.indicator.reference_and_due_share
+        percent_due = 100 * due_share
+        done = round_without_crossing(percent_due * (1 + _excess(goal)), percent_due)
         return self._say(f"of_{goal.indicator.basis}", format_number(done, self.overview.language))
 
     def _result(self, card: Scorecard, outcome: Outcome) -> str:
-        """Return a result with its unit, which for an amount stands in the title of its figure."""
+        """Return a result with its unit of measure. An amount takes it from its title: "120 ha" for "Forest (ha)"."""
         language = self.overview.language
         quantity = outcome.indicator.quantity
-        text = format_figure(printed_result(outcome), quantity, language)
-        if quantity.unit not in AMOUNT_UNITS or outcome.indicator.result not in outcome.figures:
-            return text
+        number = format_figure(printed_result(outcome), quantity, language)
+        is_single_figure = outcome.indicator.result in outcome.figures
+        if quantity.unit not in AMOUNT_UNITS or not is_single_figure:
+            return number
         if any(names_a_parameter(card.filled, figure.name) for figure in outcome.figures):
-            return text
-        title = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
-        own_title = self._phrases(card).title_of(outcome)
-        _, unit = title_and_unit(own_title, quantity.unit, title, language)
+            return number  # the brackets of the title hold a rule's parameter, and no unit
+        vietnamese = Phrases(self.overview.evidence(card.unit), None, "vi").title_of(outcome)
+        title = self._phrases(card).title_of(outcome)
+        _, unit = title_and_unit(title, quantity.unit, vietnamese, language)
         if unit:
-            return f"{text} {unit}"
-        if states_denomination(title) or (quantity.unit is Unit.NUMBER and own_title.endswith(")")):
-            return f"{text} ({own_title})"
-        return text
+            return f"{number} {unit}"
+        # A unit that cannot be cut out of the title is shown by quoting the whole title.
+        may_hold_unit = quantity.unit is Unit.NUMBER and title.endswith(")")
+        if states_denomination(vietnamese) or may_hold_unit:
+            return f"{number} ({title})"
+        return number
 
-    def _titled(self, card: Scorecard, slot: Criterion) -> str:
+    def _slot_text(self, card: Scorecard, slot: Criterion) -> str:
+        """Return a unit's own target with its results: "“Files on time” 95 % (target 90 %)".
+
+        The main results are its goals, or else its rates. With nothing to tell, or with periods, it gets its points.
+        """
         title = bare_title(card.filled.nodes[slot.id].title.in_(self.overview.language))
         outcomes = [] if card.filled.periods else self.overview.outcomes(card, slot)
         main = goals_of(outcomes)
@@ -215,22 +245,23 @@ class Highlights:
         return f"“{title}” {', '.join(results)}".strip()
 
     def _beside_target(self, card: Scorecard, goal: Outcome) -> str:
-        if goal.verdict is None:
+        """Return a result beside its target, as "95 % (target 90 %)" or "120 ha (120 % of the plan)"."""
+        if goal.verdict is None:  # no target is known
             return self._result(card, goal)
         indicator = goal.indicator
-        is_share = indicator.is_index and indicator.more_is_better
-        if is_share or self._phrases(card).completion(goal):
-            return self._done(goal)
+        # An index, or a rate of completion, is itself a per cent of the plan.
+        is_index_to_reach = indicator.is_index and indicator.more_is_better
+        if is_index_to_reach or self._phrases(card).completion(goal):
+            return self._percent_done(goal)
         result = self._result(card, goal)
         if _is_planned_amount(goal):
-            return f"{result} ({self._done(goal)})"
+            return f"{result} ({self._percent_done(goal)})"
         if goal.verdict is GoalVerdict.JUST_MET and indicator.more_is_better:
             return result  # the target is that same number
         assert goal.reference is not None
         target = format_figure(goal.reference, indicator.quantity, self.overview.language)
-        return self._say(
-            "with_target" if indicator.more_is_better else "with_ceiling", result, target
-        )
+        key = "with_target" if indicator.more_is_better else "with_ceiling"
+        return self._say(key, result, target)
 
     def _results(
         self, card: Scorecard, main: Sequence[Outcome], outcomes: Sequence[Outcome]
@@ -247,10 +278,11 @@ class Highlights:
                 continue
             text = self._beside_target(card, outcome)
             share = outcome.indicator.share
-            if len(main) == 1:
+            if len(main) == 1:  # the slot's title names it
                 yield text
-            elif share is not None:
-                yield f"{figure_title(card.filled, share[0].name, language)}: {text}"
+            elif share is not None:  # a rate is named by its part
+                part, _ = share
+                yield f"{figure_title(card.filled, part.name, language)}: {text}"
             else:
                 yield f"{phrases.title_of(outcome)}: {text}"
             if change := changes.pop(outcome.indicator.result, None):
@@ -275,7 +307,7 @@ def _leads_by_target(goal: Outcome, other: Outcome | None) -> bool:
 
 
 def _excess(goal: Outcome | None) -> Fraction:
-    """Return by which share of its target a result is better; 0 where that cannot be said."""
+    """Return by which share of its target a result is better: 1/5 for 120 against 100; 0 if that is unknown."""
     if goal is None or goal.result is None or not goal.reference:
         return Fraction(0)
     return (goal.result - goal.reference) * goal.indicator.direction / abs(goal.reference)

@@ -1,4 +1,10 @@
-"""Every target of several blocs, each with its sum, its mean or the number of units that met it."""
+"""The results of several blocs together, for a summary: each target with its sum, or with how many units met it.
+
+A *target* is here a criterion that has something to meet. Units of any bloc share it if its title and figures agree.
+An *entry* is one unit's part in a target. Its *outcomes* are the results that the criterion's lines measure.
+The *subject* of a sum is what is added, such as revenue beside its plan. A unit goes by a *key*, which is
+the same in every bloc in which it sits.
+"""
 
 from __future__ import annotations
 
@@ -60,12 +66,14 @@ class _Entry:
     @property
     def measures(self) -> list[Measure]:
         names = (figure.name for outcome in self.outcomes for figure in outcome.figures)
-        found = (measure_of(self.overview.standings, self.card.unit, name) for name in names)
-        return [measure for measure in found if measure is not None]
+        measures = (measure_of(self.overview.standings, self.card.unit, name) for name in names)
+        return [measure for measure in measures if measure is not None]
 
     @property
     def figures(self) -> str:
-        titles = {lower_first(one.title.in_(self.overview.language)) for one in self.measures}
+        """The titles of its measures, as a sorted list inside a sentence."""
+        language = self.overview.language
+        titles = {lower_first(measure.title.in_(language)) for measure in self.measures}
         return ", ".join(sorted(titles))
 
     @property
@@ -87,11 +95,15 @@ class _Entry:
         if self.card.filled.periods:
             return []
         figures = UnitFigures(self.overview.last_year, self.card.unit, None)
-        return [addend.subject for one in self.outcomes for addend in figures.of_outcome(one, {})]
+        return [
+            addend.subject
+            for outcome in self.outcomes
+            for addend in figures.of_outcome(outcome, {})
+        ]
 
     @property
     def verdict(self) -> GoalVerdict | None:
-        """That of `verdict_of`; a criterion without a target is met at its standard points."""
+        """Whether the unit met the target, or None while that is open. Without a goal, the standard points meet it."""
         if self.has_goal:
             return verdict_of(self.outcomes)
         if self.overview.reaches(self.card, self.criterion):
@@ -100,7 +112,10 @@ class _Entry:
 
 
 def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
-    """Return the results of *blocs*, which are of the same months, bloc by bloc in the order of its covenant."""
+    """Return the results of *blocs*, which are of the same months, bloc by bloc in the order of its covenant.
+
+    A target that one sum tells in full is told with that sum. Each other target gets a result of its own.
+    """
     addends = [
         evolve(addend, unit=keys[addend.unit])
         for overview, keys in blocs
@@ -108,38 +123,55 @@ def joint_results(blocs: Sequence[KeyedBloc]) -> list[JointResult]:
     ]
     sums = {total.subject: total for total in add_up(addends)}
     targets = _targets(blocs)
-    titles = Counter(entries[0].title for entries in targets)
+    beside_sum, without_sum = _assign_to_sums(targets, sums)
+    title_counts = Counter(entries[0].title for entries in targets)
+    results = [
+        _counted(entries, is_ambiguous=title_counts[entries[0].title] > 1)
+        for entries in without_sum
+    ]
+    # The result of a single unit's target has all its figures, so their sums might only repeat them.
+    already_printed = {
+        subject for entries in without_sum if len(entries) == 1 for subject in entries[0].subjects
+    }
+    positions = _positions(blocs, targets)
+    first_overview, _ = blocs[0]
+    for subject, total in sums.items():
+        entries = list(beside_sum[subject].values())
+        says_more = entries or len(total.addends) > 1 or any(total.comparisons())
+        if says_more or subject not in already_printed:
+            measure, _, _period = subject.figure.name.partition("@")
+            first_unit = total.addends[0].unit
+            position = positions.get((first_unit, measure), positions[first_unit, None])
+            results.append(_summed(first_overview, total, entries, position))
+    return sorted(results, key=lambda result: result.position)
+
+
+def _assign_to_sums(
+    targets: Sequence[Sequence[_Entry]], sums: Mapping[Subject, Sum]
+) -> tuple[defaultdict[Subject, dict[str, _Entry]], list[Sequence[_Entry]]]:
+    """Return the entries that each sum tells, by unit, and the targets that no sum tells.
+
+    A sum tells at most one target of each unit.
+    """
     beside_sum = defaultdict[Subject, dict[str, _Entry]](dict)
-    told_in_full = set()
-    results = []
+    without_sum = []
     for entries in targets:
-        first = entries[0]
         units = {entry.key: entry for entry in entries}
         subject = _only_subject(entries)
         if subject is not None and subject in sums and beside_sum[subject].keys().isdisjoint(units):
             beside_sum[subject] |= units
-            continue
-        results.append(_counted(entries, is_ambiguous=titles[first.title] > 1))
-        if len(entries) == 1:
-            told_in_full.update(first.subjects)
-    positions = _positions(blocs, targets)
-    for subject, total in sums.items():
-        entries = list(beside_sum[subject].values())
-        says_more = entries or len(total.addends) > 1 or any(total.comparisons())
-        if says_more or subject not in told_in_full:
-            name = subject.figure.name.partition("@")[0]
-            unit = total.addends[0].unit
-            position = positions.get((unit, name), positions[unit, None])
-            results.append(_summed(blocs[0][0], total, entries, position))
-    return sorted(results, key=lambda result: result.position)
+        else:
+            without_sum.append(entries)
+    return beside_sum, without_sum
 
 
 def _positions(
     blocs: Sequence[KeyedBloc], targets: Sequence[Sequence[_Entry]]
 ) -> dict[tuple[str, str | None], Position]:
-    """Return where each unit's measures stand, since blocs may use one id for different things.
+    """Return the position of the first target that uses each measure, by a unit's key and the measure's id.
 
-    None stands for the measures of no target, which come at the end of the unit's bloc.
+    It is kept for each unit, since blocs may use one id for different things.
+    The id None stands for the measures of no target, which come at the end of the unit's bloc.
     """
     positions: dict[tuple[str, str | None], Position] = {}
     for number, (overview, keys) in enumerate(blocs):
@@ -157,15 +189,18 @@ def _targets(blocs: Sequence[KeyedBloc]) -> list[list[_Entry]]:
     """Return the entries of each target. Units share one if its title and its figures are the same."""
     targets = defaultdict[object, dict[str, _Entry]](dict)
     for number, (overview, keys) in enumerate(blocs):
-        repeats = Counter[object]()  # a unit may have two targets that read alike
+        # A unit may have two targets that read alike. Its second joins the second of other units.
+        repeats = Counter[object]()
         for entry in _entries(overview, keys, number):
             name = (entry.title.casefold(), entry.figures.casefold(), entry.has_goal)
             repeats[entry.key, name] += 1
-            targets[name, repeats[entry.key, name]].setdefault(entry.key, entry)
+            occurrence = repeats[entry.key, name]
+            targets[name, occurrence].setdefault(entry.key, entry)
     return [list(entries.values()) for entries in targets.values()]
 
 
 def _entries(overview: Overview, keys: Mapping[str, str], bloc_number: int) -> Iterator[_Entry]:
+    """Yield an entry for each ranked unit of a bloc in each criterion that has something to meet."""
     contents = overview.standings.covenant.contents
     criteria = [(content, criterion) for content in contents for criterion in content.criteria]
     for number, (content, criterion) in enumerate(criteria):
@@ -181,7 +216,7 @@ def _is_result(criterion: Criterion, outcomes: Sequence[Outcome]) -> bool:
     """Say whether there is something to meet; a mark by judgement, a bonus or a penalty alone is not."""
     if goals_of(outcomes) or criterion.slot is not None:
         return bool(outcomes)
-    has_figures = any(one.indicator.quantity.unit is not Unit.POINTS for one in outcomes)
+    has_figures = any(outcome.indicator.quantity.unit is not Unit.POINTS for outcome in outcomes)
     return has_figures and bool(criterion.points)
 
 
@@ -196,30 +231,40 @@ def _only_subject(entries: Sequence[_Entry]) -> Subject | None:
 def _summed(
     overview: Overview, total: Sum, entries: Sequence[_Entry], position: Position
 ) -> JointResult:
+    """Return a sum as a result: "Revenue in 3 units came to …. 2/3 units met the target.".
+
+    *entries* are those of the targets that the sum tells, if any.
+    """
     words = overview.sum_words(total)
     units = {addend.unit for addend in total.addends} | {entry.key for entry in entries}
-    goals = [entry for entry in entries if entry.has_goal]
+    with_goal = [entry for entry in entries if entry.has_goal]
     title = upper_first(words.title)
-    cell = words.cell if len(units) > 1 else words.under(title)
-    counts = []
     if len(units) > 1:
-        counts = list(_counts(goals)) if goals else []
-    elif entries:
+        cell = words.cell
+        verdicts = list(_counts(with_goal)) if with_goal else []
+    elif entries:  # the target of a single unit keeps its own title
         title = entries[0].title
         cell = words.under(title)
-        counts = list(_own_verdict(entries[0]))
+        verdicts = list(_own_verdict(entries[0]))
+    else:
+        cell = words.under(title)
+        verdicts = []
     return JointResult(
         units=sorted(units),
-        sentence=" ".join([words.of_units(), *counts]),
+        sentence=" ".join([words.of_units(), *verdicts]),
         title=title,
-        cell=" ".join([cell, *counts]),
-        has_target=bool(goals),
+        cell=" ".join([cell, *verdicts]),
+        has_target=bool(with_goal),
         position=position,
         total=total,
     )
 
 
 def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
+    """Return a target without a sum as a result: how many units met it, or the figures of its only unit.
+
+    If it *is_ambiguous*, another target has the same title, so its figures are named in brackets.
+    """
     first = entries[0]
     language = first.overview.language
     title = upper_first(first.title)
@@ -241,7 +286,7 @@ def _counted(entries: Sequence[_Entry], *, is_ambiguous: bool) -> JointResult:
 
 
 def _counts(entries: Sequence[_Entry]) -> Iterator[str]:
-    """Yield how many units met a target, and how many lack the figures."""
+    """Yield "2/3 units met the target." or reached the standard points, and how many lack the figures."""
     overview = entries[0].overview
     verdicts = [entry.verdict for entry in entries]
     undecided = verdicts.count(None)

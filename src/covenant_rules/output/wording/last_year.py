@@ -1,4 +1,12 @@
-"""The units and figures of the year before, with which a paper compares this year's."""
+"""Last year's figures, with which a paper compares this year's.
+
+A unit may report last year's value of a measure `x` now, as its *baseline* `x_before`. Otherwise the value is taken
+from last year's reports of its *predecessors*: the unit itself, or the units from which it was merged.
+
+An *outcome* is what one line of a criterion measures: a `result`, the `figures` behind it, and a `reference`.
+Its indicator has a `share`, a part and a whole, if the result is a rate.
+A *change* is an outcome whose reference is the earlier value of its result, so that its basis is `BEFORE`.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +54,7 @@ class LastYear:
 
     @cached_property
     def _linked(self) -> set[str]:
+        """The measures whose figures come from another year through a link."""
         links = self.standings.bloc.links
         stage = self.standings.stage
         return {name for unit in links.figures for name in links.figures_of(unit, stage)}
@@ -70,17 +79,21 @@ class LastYear:
     def figure(
         self, unit: str, measure: Symbol, period: str | None, *, in_rate: bool = False
     ) -> Fraction | None:
-        """Return last year's figure for the same months: as the unit gives it now, or else as it did then."""
-        given = self._given(unit, measure)
+        """Return last year's figure for the same months: the unit's baseline, or else what its predecessors reported.
+
+        The figures of merged units are added, if they are all known and can be added at all.
+        A count that might be a rank is added only *in_rate*, as the part or the whole of a rate.
+        """
+        baseline = self._baseline_value(unit, measure)
         declared = measure_of(self.standings, unit, measure.name)
-        if given is not None or declared is None or unit not in self.predecessors:
-            return given
-        formers = self.predecessors[unit]
+        if baseline is not None or declared is None or unit not in self.predecessors:
+            return baseline
+        predecessors = self.predecessors[unit]
         adds_up = pooling_of(declared) is Pooling.SUM and (in_rate or not may_be_rank(declared))
-        if len(formers) > 1 and not adds_up:
+        if len(predecessors) > 1 and not adds_up:
             return None
         total = Fraction(0)
-        for former in formers:
+        for former in predecessors:
             value = self._reported_then(former, declared, period)
             if value is None:
                 return None
@@ -99,8 +112,8 @@ class LastYear:
         name = self._baseline_of.get(measure.name)
         return None if name is None else Symbol(name, measure.quantity)
 
-    def _given(self, unit: str, measure: Symbol) -> Fraction | None:
-        """Return a unit's `x_before`, in the unit of measure of `x`."""
+    def _baseline_value(self, unit: str, measure: Symbol) -> Fraction | None:
+        """Return a unit's `x_before` in the unit of measure of `x`; None unless it covers the same months."""
         baseline = self._baseline(measure)
         if baseline is None:
             return None
@@ -112,15 +125,16 @@ class LastYear:
         return value * conversion_factor(measures[baseline.name].title.vi, measures[measure.name])
 
     def _name_then(self, former: Member, measure: Measure) -> str | None:
-        """Return a predecessor's id of a measure. An author's id lasts, but the number of a row does not."""
-        if all(map(_PART_OF_NUMBER.fullmatch, re.split("[.-]", measure.id))):
+        """Return the id under which a predecessor reported a measure last year."""
+        is_row_number = all(map(_PART_OF_NUMBER.fullmatch, re.split("[.-]", measure.id)))
+        if is_row_number:  # an imported id such as `II.3.a-1` changes when rows move
             return self._partners[former.bloc].get(measure.id)
         return reported_as(former.standings, former.unit, measure.id)
 
     def _reported_then(
         self, former: Member, measure: Measure, period: str | None
     ) -> Fraction | None:
-        """Return the figure of a predecessor, in this year's unit of measure."""
+        """Return a predecessor's figure in this year's unit of measure; None unless it surely means the same."""
         previous = former.standings
         name = self._name_then(former, measure)
         if name is None:
@@ -128,8 +142,10 @@ class LastYear:
         declared = measure_of(previous, former.unit, name)
         if declared is None or declared.quantity.unit is not measure.quantity.unit:
             return None
-        titles = {split_unit(one.title.vi)[0].casefold() for one in (declared, measure)}
-        if previous is not self.previous and len(titles) > 1:
+        title_then, _ = split_unit(declared.title.vi)
+        title_now, _ = split_unit(measure.title.vi)
+        is_from_other_bloc = previous is not self.previous
+        if is_from_other_bloc and title_then.casefold() != title_now.casefold():
             return None  # another bloc may use the id for something else
         if has_unclear_unit(declared.title.vi, measure):
             return None
@@ -138,7 +154,10 @@ class LastYear:
         return None if value is None else value * conversion_factor(declared.title.vi, measure)
 
     def since(self, baseline: Node | None = None) -> str:
-        """Return the time that *baseline*, or else the previous standings, are of; see `format_change`."""
+        """Return which time a *baseline* covers, or without one, which time last year's standings cover.
+
+        That is the same `months` of last year, last `year`, or for any other reference just the `period` before.
+        """
         stage = self.standings.stage
         if baseline is not None:
             if not isinstance(baseline, Symbol) or baseline.name not in self._baselines:
@@ -151,7 +170,10 @@ class LastYear:
     def changes(
         self, unit: str, outcomes: Sequence[Outcome], period: str | None = None
     ) -> Iterator[Outcome]:
-        """Yield each result of *outcomes* that is known for both years, held against last year's."""
+        """Yield one change for each rate or amount of *outcomes* that is known for both years.
+
+        The comparisons that the rules themselves make go before those that only the paper adds.
+        """
         changes = [
             outcome
             for outcome in _with_baselines(outcomes)
@@ -160,55 +182,66 @@ class LastYear:
         for outcome in outcomes:
             if not outcome.indicator.is_index:
                 changes += self._unscored_changes(unit, outcome, period)
-        told = set()
+        seen = set()
         for change in changes:
             subject = change.indicator.share or change.indicator.result
-            if subject not in told and change.result is not None and change.reference is not None:
-                told.add(subject)
+            if subject not in seen and change.result is not None and change.reference is not None:
+                seen.add(subject)
                 yield change
 
     def _unscored_changes(
         self, unit: str, outcome: Outcome, period: str | None
     ) -> Iterator[Outcome]:
-        """Yield a rate against last year's rate, and an amount against last year's amount."""
+        """Yield the changes that no rule scores: of an outcome's rate, and of the amounts that are worth telling.
+
+        Those amounts are the result itself, and the part of a rate if it is money or has a plan.
+        Where no rate can be compared, they include each figure whose baseline the unit reported just for the papers.
+        """
         indicator = outcome.indicator
-        share = indicator.share
         amounts = [indicator.result]
-        rate = self._rate_change(unit, outcome, period)
-        if rate is not None:
-            yield rate
+        rate_change = self._rate_change(unit, outcome, period)
+        if rate_change is not None:
+            yield rate_change
         else:
-            amounts += [one for one in outcome.figures if self._has_unscored_baseline(unit, one)]
-        if share is not None and (is_of_plan(indicator) or share[0].quantity.unit is Unit.MONEY):
-            amounts.append(share[0])
+            amounts += [
+                figure for figure in outcome.figures if self._has_unscored_baseline(unit, figure)
+            ]
+        if indicator.share is not None:
+            part, _ = indicator.share
+            if is_of_plan(indicator) or part.quantity.unit is Unit.MONEY:
+                amounts.append(part)
         for figure in outcome.figures:
             if figure in amounts and figure.quantity.unit not in (*UNITS_IN_WORDS, Unit.POINTS):
-                baseline = None if self._given(unit, figure) is None else self._baseline(figure)
-                yield _against(outcome, figure, baseline, self.figure(unit, figure, period))
+                has_baseline = self._baseline_value(unit, figure) is not None
+                baseline = self._baseline(figure) if has_baseline else None
+                yield _change_of(outcome, figure, baseline, self.figure(unit, figure, period))
 
     def _has_unscored_baseline(self, unit: str, measure: Symbol) -> bool:
-        """Say whether a unit gave an `x_before` that none of its rules tells."""
-        if self._given(unit, measure) is None:
+        """Say whether a unit gave an `x_before` that none of its rules uses."""
+        if self._baseline_value(unit, measure) is None:
             return False
         lines = self.standings[unit].card.filled.lines
         return not any(self._baseline_of[measure.name] in line.measures for line in lines)
 
     def _rate_change(self, unit: str, outcome: Outcome, period: str | None) -> Outcome | None:
+        """Return a rate with last year's rate as its reference; None unless both can be computed."""
         share = outcome.indicator.share
         if share is None or is_of_plan(outcome.indicator):
             return None
-        part = outcome.figures.get(share[0])
-        whole = outcome.figures.get(share[1])
+        part, whole = (outcome.figures.get(figure) for figure in share)
         before = self.share(unit, share, period)
-        if part is None or not whole or before is None or not before[1]:
+        if part is None or not whole or before is None:
+            return None
+        part_before, whole_before = before
+        if not whole_before:
             return None
         if outcome.result != 100 * part / whole:
             return None  # the rule caps this rate, and the capped one is printed
         indicator = evolve(outcome.indicator, basis=Basis.BEFORE, reference=None)
-        return evolve(outcome, indicator=indicator, reference=100 * before[0] / before[1])
+        return evolve(outcome, indicator=indicator, reference=100 * part_before / whole_before)
 
     def change_text(self, change: Outcome, language: Language) -> str:
-        """Return one of `changes` in words, without the figure's title and value."""
+        """Return a change in words, such as "up 20 (25 %) on last year (80)"."""
         assert change.result is not None
         assert change.reference is not None
         indicator = change.indicator
@@ -234,37 +267,38 @@ def is_of_plan(indicator: Indicator) -> bool:
 def format_rate_change(now: Fraction, before: Fraction, language: Language, since: str) -> str:
     """Return the change between two rates as they are printed; rounding never hides or turns it."""
     limits = [Fraction(0), HUNDRED.value]
-    if now != before and round_without_crossing(now, *limits) == round_without_crossing(
-        before, *limits
-    ):
-        limits.append((now + before) / 2)
-    printed = round_without_crossing(now, *limits)
+    printed_now = round_without_crossing(now, *limits)
     printed_before = round_without_crossing(before, *limits)
-    return format_change(printed, printed_before, PERCENT, language, since=since)
+    if now != before and printed_now == printed_before:
+        # They would look equal, so each gets the decimals that keep it on its side of the middle.
+        limits.append((now + before) / 2)
+        printed_now = round_without_crossing(now, *limits)
+        printed_before = round_without_crossing(before, *limits)
+    return format_change(printed_now, printed_before, PERCENT, language, since=since)
 
 
 def _with_baselines(outcomes: Sequence[Outcome]) -> list[Outcome]:
-    """Return *outcomes*, and one more for each pair `x`, `x_before` that only stands inside a computed figure."""
-    told = {one.indicator.result for one in outcomes if one.indicator.basis is Basis.BEFORE}
-    pairs = []
+    """Return *outcomes*, and a change for each pair `x`, `x_before` that only stands inside a computed figure."""
+    compared = {
+        outcome.indicator.result for outcome in outcomes if outcome.indicator.basis is Basis.BEFORE
+    }
+    changes = []
     for outcome in outcomes:
         figures = {figure.name: figure for figure in outcome.figures}
         for name, figure in figures.items():
             baseline = figures.get(name + BASELINE_SUFFIX)
-            if (
-                baseline is None
-                or figure in told
-                or baseline.quantity.unit is not figure.quantity.unit
-            ):
+            if baseline is None or figure in compared:
                 continue
-            told.add(figure)
-            pairs.append(_against(outcome, figure, baseline, outcome.figures[baseline]))
-    return [*outcomes, *pairs]
+            if baseline.quantity.unit is figure.quantity.unit:
+                compared.add(figure)
+                changes.append(_change_of(outcome, figure, baseline, outcome.figures[baseline]))
+    return [*outcomes, *changes]
 
 
-def _against(
+def _change_of(
     outcome: Outcome, figure: Symbol, baseline: Symbol | None, before: Fraction | None
 ) -> Outcome:
+    """Return a change that holds one *figure* of an outcome against its value *before*."""
     now = outcome.figures[figure]
     indicator = Indicator(figure, figure.quantity, Basis.BEFORE, baseline)
     return Outcome(outcome.line, indicator, now, before, {figure: now}, ())
@@ -280,7 +314,7 @@ def same_months_of(previous: Standings, stage: str) -> Standings | None:
 
 
 def linked_year_before(standings: Standings) -> Standings | None:
-    """Return the source that is last year's edition of the same covenant, for the same months."""
+    """Return last year's standings for the same months, if this year links to them under the same covenant's id."""
     covenant = standings.covenant
     if covenant.year.last is None or any(not period.weight for period in covenant.periods):
         return None

@@ -11,18 +11,23 @@ from covenant_rules.text.language import Language, Text, say
 
 BLANK = "……………………"
 _BODIES = {"khối": Body.BLOC, "bloc": Body.BLOC, "cụm": Body.CLUSTER, "cluster": Body.CLUSTER}
+# "Khối lượng" (volume) and "cụm công nghiệp" (industrial estate) name no body.
 _BODY = re.compile(r"\b(khối(?! lượng)|cụm(?! công nghiệp)|bloc|cluster)\b", re.IGNORECASE)
 
 
 def body_of(office: Office, covenant: Covenant, bloc: str = "") -> Body:
-    """Return who meets: as the office says, or else as its name or the title of the covenant does."""
+    """Return the kind of body that issues the papers: a bloc, a cluster, a council, or an agency that rates its staff.
+
+    If the office does not say, it is read from the names and from the covenant's title.
+    """
     if office.kind is not None:
         return office.kind
     if covenant.periods and "335/2025" in f"{covenant.source} {covenant.title.vi}":
-        return Body.STAFF
+        return Body.STAFF  # Decree 335/2025 rates civil servants month by month
     named = _BODY.search(f"{bloc}, {text_or(office.name, '', 'vi')}, {covenant.title.vi}")
     if named:
         return _BODIES[named[0].lower()]
+    # "Giao ước" is a covenant, which blocs sign.
     return Body.BLOC if "giao ước" in covenant.title.vi.lower() else Body.COUNCIL
 
 
@@ -32,7 +37,10 @@ def text_or(text: Text | None, blank: str, language: Language) -> str:
 
 
 def letterhead(office: Office, body: Body, language: Language, bloc: str = "") -> dict[str, str]:
-    """Return the words of heading and signatures; one of several blocs issues its papers under the office."""
+    """Return the template fields of a paper's heading and signatures, with dots for what is not known.
+
+    *bloc* names one of several blocs. It stands under the office, whose code and signers are not its own.
+    """
     body_name = say(f"minutes.body_{body}", language)
     name = text_or(office.name, f"{upper_first(body_name)} ………", language)
     parent = office.name if bloc else office.parent

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from attrs import frozen
 
 from covenant_rules.compiled.bloc import BUILT_IN_MEASURES, Report
+from covenant_rules.compiled.covenant import Covenant
 from covenant_rules.compiled.switches import Role, split_variable_name
 from covenant_rules.compiled.titles import line_titles, measure_title
 from covenant_rules.scoring.evidence import measures_of
@@ -26,31 +27,45 @@ class Missing:
 def missing_items(card: Scorecard, reports: Mapping[str, Report]) -> Iterator[Missing]:
     """Yield what is missing of the unit of *card*, in the order of the covenant."""
     covenant = card.filled
-    rejected = reports[card.unit].invalid if card.unit in reports else {}
+    rejections = reports[card.unit].invalid if card.unit in reports else {}
     for name in card.missing:
         role, key = split_variable_name(name)
-        if role is Role.TARGET:
-            where = [c.id for c in covenant.criteria if key[0] in {line.id for line in c.lines}]
-            title, why = (
-                word("page.target_of").filled(line_titles(covenant, key[:1])),
-                word("page.no_target"),
+        if role is Role.TARGET:  # the unit registered no target for a line
+            yield _missing_target(covenant, line_id=key[0])
+        elif role is Role.SLOT:  # it left a slot empty
+            slot = key[0]
+            yield Missing(word("page.slot").filled(slot), (slot,), word("page.no_slot"))
+        elif role is Role.BLOC:  # a figure such as the bloc's mean waits for other units
+            aggregate, measure = key[0], key[1]
+            title = word("sentences.of_units").filled(
+                word(f"ledger.{aggregate}"), measure_title(covenant, measure)
             )
-        elif role is Role.SLOT:
-            title, why, where = word("page.slot").filled(key[0]), word("page.no_slot"), [key[0]]
-        elif role is Role.BLOC:
-            measure = measure_title(covenant, key[1])
-            title = word("sentences.of_units").filled(word(f"ledger.{key[0]}"), measure)
-            why, where = word("page.others"), []
+            yield Missing(title, (), word("page.others"))
         else:
-            title, why = (
-                measure_title(covenant, name),
-                word(f"page.{'undated' if name in BUILT_IN_MEASURES else 'absent'}"),
-            )
-            if name in rejected:
-                why = word("page.rejected").filled(rejected[name])
-            lines = {
-                c.id: [m for line in c.lines for m in measures_of(line, covenant)]
-                for c in covenant.criteria
-            }
-            where = [criterion for criterion, needed in lines.items() if name in needed]
-        yield Missing(title, tuple(where), why)
+            yield _missing_figure(covenant, name, rejections)
+
+
+def _missing_target(covenant: Covenant, line_id: str) -> Missing:
+    criteria = tuple(
+        criterion.id
+        for criterion in covenant.criteria
+        if any(line.id == line_id for line in criterion.lines)
+    )
+    title = word("page.target_of").filled(line_titles(covenant, (line_id,)))
+    return Missing(title, criteria, word("page.no_target"))
+
+
+def _missing_figure(covenant: Covenant, name: str, rejections: Mapping[str, object]) -> Missing:
+    """Return a missing figure with the criteria that need it; *rejections* are the appraisal's reasons."""
+    if name in rejections:
+        why = word("page.rejected").filled(rejections[name])
+    elif name in BUILT_IN_MEASURES:  # computed from the day on which the unit registered
+        why = word("page.undated")
+    else:
+        why = word("page.absent")
+    criteria = tuple(
+        criterion.id
+        for criterion in covenant.criteria
+        if any(name in measures_of(line, covenant) for line in criterion.lines)
+    )
+    return Missing(measure_title(covenant, name), criteria, why)

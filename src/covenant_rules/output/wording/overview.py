@@ -1,9 +1,16 @@
-"""What a report says of a whole bloc: how many units met each target, and their sums. It judges nothing."""
+"""The sentences of a report about a whole bloc: how many units met each target, their sums, and their results.
+
+A *node* is a content or a criterion. `card.filled` is the covenant as one unit signed it, with its own targets.
+An *outcome* is what one line of a criterion measures for one unit, and a *goal* is an outcome with a target to meet.
+A *ceiling* is a target where less is better. A *mark* is a criterion whose points are given by judgement.
+A unit that is exempt from part of a node is scored on the remaining *portion* of its standard points.
+A *review of progress* is a half-year with too few figures to rank the units.
+"""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
 from itertools import groupby
@@ -97,32 +104,37 @@ class Overview:
         return LastYear(self.standings, self.previous, predecessors)
 
     def of_content(self, content: Content) -> str:
-        """Return how many units reached the standard points, and the points of each."""
+        """Return the paragraph on a content: "2/3 units reached the standard points (30). In detail: …"."""
         cards = self.taking_part(content)
         sentences = [*self._at_standard(content, cards)]
         if cards:
             sentences += self._exempt(content)
-        criteria = [criterion for criterion in content.criteria if criterion.points]
-        flawless = sum(
-            not card.contents[content.id].stated
-            and all(
-                self.reaches(card, criterion)
-                for criterion in criteria
-                if self.applies(card, criterion)
-            )
-            for card in cards
-        )
-        if flawless and len(criteria) > 1:
-            if all(self.applies(card, criterion) for card in cards for criterion in criteria):
-                sentences.append(self._say("all_criteria", flawless, len(cards), len(criteria)))
-            else:
-                sentences.append(self._say("all_that_apply", flawless, len(cards)))
+        sentences += self._at_standard_in_all_criteria(content, cards)
         if len(cards) > MAX_LISTED:  # else the points of each follow
             sentences += self._distribution(content, cards)
         sentences += self._points_of_units(cards, content)
         if blank := self.without_figures(content):
             sentences.append(self._say("without_figures", quoted_titles(blank)))
         return " ".join(sentences)
+
+    def _at_standard_in_all_criteria(
+        self, content: Content, cards: Sequence[Scorecard]
+    ) -> Iterator[str]:
+        """Yield "2/3 units reached them in all 4 criteria.", if any unit has the standard points of each."""
+        criteria = [criterion for criterion in content.criteria if criterion.points]
+        flawless = 0
+        for card in cards:
+            if card.contents[content.id].stated:
+                continue  # it gave only the points of the whole content
+            applying = (criterion for criterion in criteria if self.applies(card, criterion))
+            if all(self.reaches(card, criterion) for criterion in applying):
+                flawless += 1
+        if not flawless or len(criteria) <= 1:
+            return
+        if all(self.applies(card, criterion) for card in cards for criterion in criteria):
+            yield self._say("all_criteria", flawless, len(cards), len(criteria))
+        else:
+            yield self._say("all_that_apply", flawless, len(cards))
 
     def without_figures(self, content: Content) -> list[Criterion]:
         """Return the criteria of which a review of progress has nothing to tell, so that they share a sentence."""
@@ -142,40 +154,60 @@ class Overview:
         return any(outcome.result is not None for outcome in self.outcomes(card, criterion))
 
     def of_criterion(self, content: Content, criterion: Criterion) -> CriterionTexts:
-        """Return what holds of the bloc in a criterion, and the results of its units."""
+        """Return the texts on a criterion: how many units met it, the sums of their figures, and each one's result."""
+        covenant = self.standings.covenant
         taking_part = [card for card in self.taking_part(content) if self.applies(card, criterion)]
+        # A unit that stated the points of the whole content has none for its criteria.
         cards = [card for card in taking_part if not card.contents[content.id].stated]
         outcomes = {card.unit: self.outcomes(card, criterion) for card in cards}
+
+        # Units are counted by their targets if all have one, and else by their points.
         sentences = [*self._against_target(cards, list(outcomes.values()))]
         by_points = not _all_have_goals(list(outcomes.values()))
-        if by_points and (cards or not taking_part):
+        have_all_stated = bool(taking_part) and not cards
+        if by_points and not have_all_stated:
             sentences += self._at_standard(criterion, cards)
         if cards:
             sentences += self._exempt(criterion)
         if len(cards) < len(taking_part):
             sentences.append(self._say("stated", len(taking_part) - len(cards)))
+
         has_goals = any(map(goals_of, outcomes.values()))
-        if not has_goals and _reads_as_rules(self.standings.covenant, criterion):
+        if not has_goals and _reads_as_rules(covenant, criterion):
+            # Such figures have no titles to quote, so only the points are told.
             points = list(self._points_of_units(cards, criterion))
             if not criterion.points:  # only the few that gained or lost are named
                 return CriterionTexts(" ".join([*sentences, *points]))
             return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
+
         totals = self.sums([criterion])
         heading = bare_title(criterion.title.in_(self.language))
         sums = [self.sum_words(total).sentence(heading) for total in totals]
-        if not self.standings.covenant.periods:
+        if not covenant.periods:  # the sums of a single year join the summary
             sentences += sums
             sums = []
+        results = self._result_lines(cards, outcomes, criterion, with_points=by_points)
+        has_figures = bool(covenant.periods) or not _is_mark(criterion)
+        return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
+
+    def _result_lines(
+        self,
+        cards: Sequence[Scorecard],
+        outcomes: Mapping[str, Sequence[Outcome]],
+        criterion: Criterion,
+        *,
+        with_points: bool,
+    ) -> list[str]:
+        """Return the results of the units that have any, best first; of a large bloc only those of the best few."""
         reporting = [
             card
             for card in cards
             if any(outcome.result is not None for outcome in outcomes[card.unit])
         ]
-        results = self._results(_listed(reporting, criterion), criterion, with_points=by_points)
+        lines = self._results(_listed(reporting, criterion), criterion, with_points=with_points)
         if len(reporting) > MAX_LISTED:
-            results.insert(0, self._say("highest_follow", HIGHEST_LISTED))
-        has_figures = bool(self.standings.covenant.periods) or not _is_mark(criterion)
-        return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
+            lines.insert(0, self._say("highest_follow", HIGHEST_LISTED))
+        return lines
 
     def as_common_criterion(self, content: Content, criterion: Criterion) -> Criterion:
         """Return a slot that all units fill with the same indicator as an ordinary criterion, else *criterion*."""
@@ -185,11 +217,14 @@ class Overview:
         fillings = {self._filling(card, criterion) for card in cards}
         if len(cards) <= 1 or len(fillings) > 1 or None in fillings:
             return criterion
-        signed = next(one for one in cards[0].filled.criteria if one.id == criterion.id)
+        signed = next(filled for filled in cards[0].filled.criteria if filled.id == criterion.id)
         return evolve(signed, slot=None)
 
     def _filling(self, card: Scorecard, slot: Criterion) -> tuple[str, frozenset[object]] | None:
-        """Return the title of a unit's indicator, with its figures and their directions; None if it has none."""
+        """Return a key that is equal for units that fill a slot with the same indicator; None if it has no figures.
+
+        The key is the indicator's title, and its measures with whether more or less is better.
+        """
         figures = set[object]()
         for outcome in self.outcomes(card, slot):
             for figure in outcome.figures:
@@ -211,20 +246,29 @@ class Overview:
         return results
 
     def achievements(self, card: Scorecard) -> Iterator[str]:
-        """Yield the criteria in which a unit met all its targets."""
+        """Yield "TITLE: RESULT." for each criterion in which a unit met all its targets.
+
+        A slot without a target counts as met at its standard points.
+        """
         for criterion in card.filled.criteria:
             outcomes = self.outcomes(card, criterion)
             if self.is_under_ceiling_so_far(outcomes):
                 continue
-            is_own = criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
-            if verdict_of(outcomes) in MET_VERDICTS or (is_own and self.reaches(card, criterion)):
-                title = bare_title(criterion.title.in_(self.language))
-                result = self.result(card, criterion)
-                figure, _, rest = result.partition(": ")
-                if addition := bracketed_addition(figure, title):
-                    yield f"{title} ({addition}): {rest}."
-                else:
-                    yield f"{title}: {result}."
+            is_slot_without_goal = (
+                criterion.slot is not None and bool(outcomes) and not goals_of(outcomes)
+            )
+            is_met = verdict_of(outcomes) in MET_VERDICTS or (
+                is_slot_without_goal and self.reaches(card, criterion)
+            )
+            if not is_met:
+                continue
+            title = bare_title(criterion.title.in_(self.language))
+            result = self.result(card, criterion)
+            figure_title, _, values = result.partition(": ")
+            if addition := bracketed_addition(figure_title, title):
+                yield f"{title} ({addition}): {values}."  # not "Forest: forest (ha): 120"
+            else:
+                yield f"{title}: {result}."
 
     def is_under_ceiling_so_far(self, outcomes: Sequence[Outcome]) -> bool:
         """Say whether a target seems met only because half of the year's cases are still to come."""
@@ -267,22 +311,25 @@ class Overview:
         return standards_of(self.evidence(card.unit))[node.id].portion
 
     def _exempt(self, node: Content | Criterion) -> Iterator[str]:
-        """Yield the units that the counts leave out."""
+        """Yield "It does not apply to: A; B.", unless those units are none or too many to name."""
         cards = (result.card for result in self.standings if result.card.is_classified)
         names = [card.title for card in cards if not self.applies(card, node)]
         if 0 < len(names) <= MAX_LISTED:
             yield self._say("exempt", Text.joined("; ", names))
 
     def points(self, card: Scorecard, node: Content | Criterion) -> Interval:
-        """Return the points as tables print them, unless they would seem to reach a mark that they miss."""
+        """Return the points as tables print them, or with more decimals if rounding would cross a threshold.
+
+        So 29.996 is not printed as 30 in a report which says that the unit missed the standard of 30.
+        """
         points = card.score(node.id).points
         printed = printed_points(points, card.filled.rounding)
         if points.exact is not None and printed.exact is not None:
-            marks = [node.points * self._portion(card, node)]
+            thresholds = [node.points * self._portion(card, node)]
             if isinstance(node, Content):
-                marks += _marks(node)
-            if any((points.exact >= mark) != (printed.exact >= mark) for mark in marks):
-                return Interval.point(round_without_crossing(points.exact, *marks))
+                thresholds += _round_thresholds(node)
+            if any((points.exact >= least) != (printed.exact >= least) for least in thresholds):
+                return Interval.point(round_without_crossing(points.exact, *thresholds))
         return printed
 
     def points_text(self, card: Scorecard, criterion: Criterion) -> str:
@@ -302,31 +349,33 @@ class Overview:
     def _points_of_units(
         self, cards: Sequence[Scorecard], node: Content | Criterion
     ) -> Iterator[str]:
-        """Yield the sentence that names the points of the units, the highest first."""
+        """Yield "In detail: A scored 30; B, C each scored 24.", or for a large bloc "Among the highest: …"."""
         scored = [card for card in cards if card.score(node.id).points.exact is not None]
-        if not node.points:
-            scored = [card for card in scored if card.score(node.id).points.exact]
+        if not node.points:  # a bonus or a penalty: only those who gained or lost are named
+            scored = [card for card in scored if card.score(node.id).points.exact != 0]
         elif all(card.score(node.id).points.exact == node.points for card in cards):
-            return
+            return  # all have the standard points, so there is nothing to add
         listed = _listed(scored, node)
         clauses = []
         groups = groupby(listed, lambda card: (self.points(card, node), self._portion(card, node)))
         for (points, portion), equals in groups:
             names = [card.title.in_(self.language) for card in equals]
-            key = "unit_points" if len(names) == 1 else "equal_points"
-            shown = points
-            if not node.points and points.exact is not None and points.exact < 0:
-                key = "lost_points"
-                shown = -points
-            clause = self._say(key, joined_names(names), format_points(shown, self.language))
+            is_penalty = not node.points and points.exact is not None and points.exact < 0
+            if is_penalty:  # "A lost 2"
+                key, amount = "lost_points", -points
+            else:
+                key, amount = "unit_points" if len(names) == 1 else "equal_points", points
+            clause = self._say(key, joined_names(names), format_points(amount, self.language))
             clauses.append(self._with_standard(clause, portion, node))
         if clauses:
-            yield self._say(
-                "points" if len(listed) == len(scored) else "highest", "; ".join(clauses)
-            )
+            are_all_listed = len(listed) == len(scored)
+            yield self._say("points" if are_all_listed else "highest", "; ".join(clauses))
 
     def _periods(self, card: Scorecard, criterion: Criterion) -> dict[str | None, Criterion]:
-        """Return the criterion as the unit signed it, for each period in which evidence decides it."""
+        """Return the criterion as the unit signed it, for each period in which its points come from figures.
+
+        A year without periods has the one key None.
+        """
         participation = self.evidence(card.unit).participation
         return {
             period: signed
@@ -351,7 +400,7 @@ class Overview:
         return Phrases(self.evidence(card.unit), period, self.language, is_mid_year)
 
     def result(self, card: Scorecard, criterion: Criterion) -> str:
-        """Return the results of a unit in a criterion in words."""
+        """Return a unit's results in a criterion in words, period by period; of many periods, just the mean points."""
         periods = self._periods(card, criterion)
         if len(periods) > MAX_PERIODS_LISTED:
             return self._say(
@@ -361,7 +410,7 @@ class Overview:
             period: _named_result(self.phrases(card, period), signed)
             for period, signed in periods.items()
         }
-        if None in results:
+        if None in results:  # the year has no periods
             return results[None]
         return "; ".join(
             f"{period.title.in_(self.language)}: {results[period.id]}"
@@ -372,23 +421,28 @@ class Overview:
     def _results(
         self, cards: Sequence[Scorecard], criterion: Criterion, *, with_points: bool
     ) -> list[str]:
-        """Return a line for each different result, after the units that have it."""
-        units = defaultdict[str, list[str]](list)
+        """Return a line "A, B: RESULT." for each different result, or "Each unit: RESULT." if the bloc has only one."""
+        names_by_result = defaultdict[str, list[str]](list)
         for card in cards:
             result = self.result(card, criterion)
             if with_points and self._adds_points(card, criterion):
                 key = "earned_in_all" if self.standings.covenant.periods else "earned"
                 points = format_points(self.points(card, criterion), self.language)
-                result = self._say(key, result, points)
+                result = self._say(key, result, points)  # "RESULT; points: 24"
                 result = self._with_standard(result, self._portion(card, criterion), criterion)
-            title = card.filled.nodes[criterion.id].title
-            if title != criterion.title:
-                result = f"{title.in_(self.language)}: {result}"
-            units[result].append(card.title.in_(self.language))
-        if len(units) == 1 and len(cards) == len(self.standings) > 1:
-            return [self._say("all_alike", next(iter(units)))]
-        mark = ":" if criterion.slot is None else "."
-        return [f"{joined_names(names)}{mark} {result}." for result, names in units.items()]
+            own_title = card.filled.nodes[criterion.id].title
+            if own_title != criterion.title:  # a slot that the unit named itself
+                result = f"{own_title.in_(self.language)}: {result}"
+            names_by_result[result].append(card.title.in_(self.language))
+        is_whole_bloc = len(cards) == len(self.standings) > 1
+        if is_whole_bloc and len(names_by_result) == 1:
+            (result,) = names_by_result
+            return [self._say("all_alike", result)]
+        separator = ":" if criterion.slot is None else "."  # a slot's title brings its own colon
+        return [
+            f"{joined_names(names)}{separator} {result}."
+            for result, names in names_by_result.items()
+        ]
 
     def _adds_points(self, card: Scorecard, criterion: Criterion) -> bool:
         """Say whether the points of a unit are known, and are not its result already."""
@@ -397,41 +451,44 @@ class Overview:
         return not _is_mark(criterion) and len(self._periods(card, criterion)) <= MAX_PERIODS_LISTED
 
     def _at_standard(self, node: Content | Criterion, cards: Sequence[Scorecard]) -> Iterator[str]:
+        """Yield "2/3 units reached the standard points (30).", and how many are exempt in part or undecided."""
         if not cards:
             yield self._say("nobody")
             return
-        points = [self._comparable(card, node) for card in cards]
         if node.points:
             reached = sum(self.reaches(card, node) for card in cards)
             missed = sum(self.misses(card, node) for card in cards)
             undecided = len(cards) - reached - missed
             if not reached and isinstance(node, Content) and self.is_review:
                 return  # nobody is expected to have a year's points yet
-            sentence = self._say(
-                "at_standard" if reached else "none_at_standard",
-                reached,
-                len(cards),
-                format_points(node.points, self.language),
-            )
-        else:
-            known = [earned.exact for earned in points if earned.exact is not None]
+            key = "at_standard" if reached else "none_at_standard"
+            standard = format_points(node.points, self.language)
+            sentence = self._say(key, reached, len(cards), standard)
+        else:  # a bonus or a penalty has no standard to reach
+            ranges = [self._comparable(card, node) for card in cards]
+            known = [points.exact for points in ranges if points.exact is not None]
             undecided = len(cards) - len(known)
-            counts = {
-                "gained": sum(value > 0 for value in known),
-                "lost": sum(value < 0 for value in known),
-            }
-            moved = [self._say(key, count, len(cards)) for key, count in counts.items() if count]
-            sentence = " ".join(moved) or self._say("unmoved")
+            sentence = self._gained_and_lost(known, len(cards))
         if undecided < len(cards):
             yield sentence
         partly_exempt = sum(self._portion(card, node) != 1 for card in cards)
         if partly_exempt and node.points:
             yield self._say("less_applies", partly_exempt, len(cards))
+        # Units that sent no report are counted under the content, not again under each criterion.
         if undecided and (isinstance(node, Content) or not self._are_late(undecided, cards)):
             yield self._say("undecided", undecided, len(cards))
 
+    def _gained_and_lost(self, points: Sequence[Fraction], unit_count: int) -> str:
+        """Return "2/5 units gained points. 1/5 units lost points.", or that none did either."""
+        counts = {
+            "gained": sum(value > 0 for value in points),
+            "lost": sum(value < 0 for value in points),
+        }
+        sentences = [self._say(key, count, unit_count) for key, count in counts.items() if count]
+        return " ".join(sentences) or self._say("unmoved")
+
     def _are_late(self, undecided: int, cards: Sequence[Scorecard]) -> bool:
-        """Say whether only units without a report are *undecided*. That is said once for a whole content."""
+        """Say whether the *undecided* units are just those that sent no report, while some others did."""
         pending = (card.unit for card in cards if card.status is Status.PENDING)
         late = sum(not has_reported(self.evidence(unit)) for unit in pending)
         return undecided == late < len(cards)
@@ -448,7 +505,10 @@ class Overview:
             yield self._say("undecided", undecided, len(units))
 
     def how_many_met(self, units: Sequence[Sequence[Outcome]]) -> Iterator[str]:
-        """Yield how many *units*, each given by its outcomes, met a target; nothing if it is too early."""
+        """Yield "2/3 units met the target." or the like; each of *units* is given by its outcomes.
+
+        Nothing is said while no unit's figures are known, or while it is too early.
+        """
         verdicts = [verdict_of(outcomes) for outcomes in units]
         exceeded = verdicts.count(GoalVerdict.EXCEEDED)
         met = exceeded + verdicts.count(GoalVerdict.JUST_MET)
@@ -457,12 +517,10 @@ class Overview:
         if verdicts.count(None) == len(units) or is_too_early:
             return
         goals = [goal.indicator for outcomes in units for goal in goals_of(outcomes)]
-        # "Vượt" says both that a target was bettered and that a limit was broken, so no ceiling gets that word.
-        ceilings = [goal for goal in goals if goal.less_is_better]
-        are_limits = len(ceilings) == len(goals) and all(
-            goal.basis is not Basis.BEFORE for goal in goals
-        )
+        # Less is better in all, and against a set limit rather than against an earlier figure.
+        are_limits = all(goal.less_is_better and goal.basis is not Basis.BEFORE for goal in goals)
         if any(map(self.is_under_ceiling_so_far, units)):
+            # "After six months, 2/3 units are still within the year's limit."
             key = "within_movement" if self.standings.covenant.themed else "within_so_far"
             yield self._say(key, met, len(units))
         elif are_limits:
@@ -472,12 +530,14 @@ class Overview:
                 yield self._say("beyond", verdicts.count(GoalVerdict.MISSED), len(units))
         elif not exceeded:
             yield self._say("met" if met else "none_met", met, len(units))
-        elif ceilings:
+        elif any(goal.less_is_better for goal in goals):
+            # "Vượt" (exceeded) also says that a limit was broken, so no ceiling gets that word.
             yield self._say("did_better", met, len(units), exceeded)
         else:
             key = "all_exceeded" if exceeded == met else "exceeded"
             yield self._say(key, met, len(units), exceeded)
-        if sum(bool(period.weight) for period in self.standings.covenant.periods) > 1:
+        weighted_periods = [period for period in self.standings.covenant.periods if period.weight]
+        if len(weighted_periods) > 1:
             yield self._say("in_every_period")
 
     def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
@@ -517,26 +577,30 @@ class Overview:
         return SumWords(total, self.language, self.is_interim)
 
     def _distribution(self, content: Content, cards: Sequence[Scorecard]) -> Iterator[str]:
-        """Yield how many units reached round shares of the standard; a share that adds nobody is left out."""
-        whole = [card for card in cards if self._portion(card, content) == 1]
-        ranges = [card.score(content.id).points for card in whole]
+        """Yield "12/20 units have 27 points or more; 18/20 units have 22.5 points or more", for a large bloc.
+
+        The thresholds are round shares of the standard, and one that adds no unit is skipped.
+        Units that are exempt in part are left out. Nothing is said while some points are open.
+        """
+        counted = [card for card in cards if self._portion(card, content) == 1]
+        ranges = [card.score(content.id).points for card in counted]
         points = [earned.exact for earned in ranges if earned.exact is not None]
-        if len(points) < len(whole) or content.points <= 0:
+        if len(points) < len(counted) or content.points <= 0:
             return
-        counts = []
-        counted = sum(value >= content.points for value in points)
-        for mark in _marks(content):
-            reached = sum(value >= mark for value in points)
-            if reached > counted:
-                least = format_points(mark, self.language)
-                counts.append(self._say("from_points", reached, len(whole), least))
-            counted = reached
-        if counts:
-            key = "distribution" if len(whole) == len(cards) else "distribution_of_rest"
-            yield self._say(key, "; ".join(counts))
+        clauses = []
+        reached_higher = sum(value >= content.points for value in points)
+        for threshold in _round_thresholds(content):
+            reached = sum(value >= threshold for value in points)
+            if reached > reached_higher:
+                least = format_points(threshold, self.language)
+                clauses.append(self._say("from_points", reached, len(counted), least))
+            reached_higher = reached
+        if clauses:
+            key = "distribution" if len(counted) == len(cards) else "distribution_of_rest"
+            yield self._say(key, "; ".join(clauses))
 
 
-def _marks(content: Content) -> list[Fraction]:
+def _round_thresholds(content: Content) -> list[Fraction]:
     return [content.points * percent / 100 for percent in ROUND_SHARES]
 
 
@@ -554,6 +618,7 @@ def joined_names(names: Sequence[str]) -> str:
 
 
 def _listed(cards: Sequence[Scorecard], node: Content | Criterion) -> list[Scorecard]:
+    """Return the units that a report names, most points first: all of a small bloc, or else the best few."""
     ordered = sorted(cards, key=lambda card: -(card.score(node.id).points.low or 0))
     return ordered if len(ordered) <= MAX_LISTED else ordered[:HIGHEST_LISTED]
 
@@ -585,11 +650,15 @@ def _is_mark(criterion: Criterion) -> bool:
 
 
 def _all_have_goals(units: Sequence[Sequence[Outcome]]) -> bool:
+    """Say whether some unit has outcomes, and each that does has a goal among them."""
     return any(units) and all(goals_of(outcomes) for outcomes in units if outcomes)
 
 
 def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:
-    """Say whether the figures of a criterion are titled by their scoring rule, as in imported tables."""
+    """Say whether the figures of a criterion are titled by their scoring rule, as in imported tables.
+
+    Such a title states points instead of what is counted. A bonus or a penalty by judgement is treated alike.
+    """
     for line in criterion.lines:
         if line.rule.id == GRADED and line.effect is not Effect.AWARD:
             return True

@@ -19,23 +19,28 @@ class Pooling(IntEnum):
 
 
 def pooling_of(measure: Measure) -> Pooling | None:
-    """Return how the figures of *measure* are put together; None if they have neither sum nor mean."""
+    """Return whether a paper adds the units' figures of *measure* or takes their mean; None if it does neither.
+
+    The covenant's `merge`, which says how the figures of merged units combine, goes before any default.
+    But rates, points, dates and levels get no mean.
+    """
     quantity = measure.quantity
     if quantity.range.exact is not None:  # the fixed base of an index
         return None
     if measure.merge == "sum":
         return Pooling.SUM
-    if quantity.unit in _NO_AMOUNTS or last_brackets(measure.title.vi) in ("%", "‰"):
+    unit_in_title = last_brackets(measure.title.vi)
+    if quantity.unit in _NO_AMOUNTS or unit_in_title in ("%", "‰"):
         return None
     if measure.merge is not None:
         return Pooling.MEAN
-    if "/" in last_brackets(measure.title.vi):  # a count per head, as in "(lần/người/năm)"
+    if "/" in unit_in_title:  # a count per head, as in "(lần/người/năm)": times a person a year
         return Pooling.MEAN_BY_DEFAULT
     # Money may be revenue or income per head, and a mean is true of both.
     return Pooling.SUM if quantity.unit is Unit.COUNT else Pooling.MEAN_BY_DEFAULT
 
 
 def may_be_rank(measure: Measure) -> bool:
-    """Say whether *measure* is a count that cannot be zero, and does not say that it adds up."""
+    """Say whether *measure* may be a place in a ranking: a count that cannot be zero, and has no `merge`."""
     quantity = measure.quantity
     return quantity.unit is Unit.COUNT and bool(quantity.low) and measure.merge is None

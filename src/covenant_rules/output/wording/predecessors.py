@@ -1,4 +1,9 @@
-"""Which units of last year each unit continues, though it has merged or changed its bloc."""
+"""Which units of last year each unit continues, so that papers can compare their figures.
+
+A unit's *predecessors* are the unit itself as it was last year, perhaps under another id or in another bloc,
+and the units that were merged into it since. A *member* is a unit in one bloc and one year.
+`same` maps each member of this year to the member of last year that is the same unit.
+"""
 
 from __future__ import annotations
 
@@ -40,46 +45,64 @@ TwoYears = tuple[Standings, Standings | None]
 
 
 def former_ids(standings: Standings, previous: Standings) -> dict[str, str]:
-    """Return the id that each unit has in *previous*; where that year is linked, as the link says."""
+    """Return the id that each unit has in *previous*: as a link to that year says, or else by ids and titles."""
     links = standings.bloc.links
     titles_before = {result.unit: result.title for result in previous}
     for source, counterparts in links.counterparts.items():
         extract = links.extracts[source]
-        if extract.edition == previous.covenant.edition and extract.units == titles_before:
-            return {unit: names[0] for unit, names in counterparts.items() if len(names) == 1}
-    titles = {unit.unit: unit.title for unit in standings.bloc.registrations}
+        is_previous = (
+            extract.edition == previous.covenant.edition and extract.units == titles_before
+        )
+        if is_previous:  # a merged unit has several counterparts, and so no one former id
+            return {unit: ids[0] for unit, ids in counterparts.items() if len(ids) == 1}
+    titles = {signed.unit: signed.title for signed in standings.bloc.registrations}
     return dict(pair_by_id_and_title(titles, titles_before).pairs)
 
 
 def predecessors_of(blocs: Sequence[TwoYears]) -> list[Predecessors]:
-    """Return the predecessors for each of *blocs*. A unit has none if one was divided, or is in doubt."""
+    """Return the predecessors of the units, for each of *blocs*.
+
+    A unit has none if one of them is not found or was divided, since its figures would not be comparable.
+    """
+    now, before, same = _members(blocs)
+    mergers = _Mergers(_with_moves(same, now, before), before)
+    parts_of = {member: mergers.parts_of(member) for member in now}
+    successor_counts = Counter(part for parts in parts_of.values() for part in parts)
+    predecessors: list[dict[str, list[Member]]] = [{} for _ in blocs]
+    for member, parts in parts_of.items():
+        only_its_own = [part for part in parts if part is not None and successor_counts[part] == 1]
+        took_all_whole = all(share == WHOLE_SHARE for share in member.registration.shares.values())
+        if parts and len(only_its_own) == len(parts) and took_all_whole:
+            predecessors[member.bloc][member.unit] = only_its_own
+    return list(predecessors)
+
+
+def _members(blocs: Sequence[TwoYears]) -> tuple[list[Member], list[Member], dict[Member, Member]]:
+    """Return the members of this year, those of last year, and which are the same unit within each bloc."""
     now: list[Member] = []
     before: list[Member] = []
     same: dict[Member, Member] = {}
     for bloc, (standings, previous) in enumerate(blocs):
-        units = [Member(bloc, one.unit, standings) for one in standings.bloc.registrations]
-        now += units
-        if previous is not None:
-            before += [Member(bloc, result.unit, previous) for result in previous]
-            ids = former_ids(standings, previous)
-            same |= {one: Member(bloc, ids[one.unit], previous) for one in units if one.unit in ids}
-    same = _with_moves(same, now, before)
-    mergers = _Mergers(same, before)
-    claims = {member: mergers.parts_of(member) for member in now}
-    successors = Counter(part for parts in claims.values() for part in parts)
-    found: list[dict[str, list[Member]]] = [{} for _ in blocs]
-    for member, parts in claims.items():
-        own = [part for part in parts if part is not None and successors[part] == 1]
-        is_whole = all(share == WHOLE_SHARE for share in member.registration.shares.values())
-        if own and len(own) == len(parts) and is_whole:
-            found[member.bloc][member.unit] = own
-    return list(found)
+        members = [Member(bloc, signed.unit, standings) for signed in standings.bloc.registrations]
+        now += members
+        if previous is None:
+            continue
+        before += [Member(bloc, result.unit, previous) for result in previous]
+        ids = former_ids(standings, previous)
+        for member in members:
+            if member.unit in ids:
+                same[member] = Member(bloc, ids[member.unit], previous)
+    return now, before, same
 
 
 def _with_moves(
     same: Mapping[Member, Member], now: Sequence[Member], before: Sequence[Member]
 ) -> dict[Member, Member]:
-    """Add to *same* each newcomer that has the title of the one unit which left another bloc."""
+    """Return *same* with the units that changed their bloc.
+
+    A unit has moved if it is the only newcomer with its title, and the only unit that left with that title
+    was in another bloc. Such a move replaces a pairing by id.
+    """
     # Blocs that number their units give a newcomer the id of the unit that left.
     stayed = {new: old for new, old in same.items() if new.name == old.name}
     continued = set(stayed.values())
@@ -112,7 +135,7 @@ class _Mergers:
             self._by_id[member.unit].append(member)
 
     def parts_of(self, member: Member) -> list[Member | None]:
-        """Return what *member* was last year; None stands for a unit that is not found."""
+        """Return what *member* was last year: itself, and the units merged into it since. None is one not found."""
         parts: list[Member | None] = []
         merged_earlier: Sequence[str] = ()
         if member in self._same:
@@ -123,12 +146,15 @@ class _Mergers:
         return list(dict.fromkeys(parts))
 
     def _find(self, former: str, successor: Member) -> Member | None:
-        """Return the one such unit of the successor's bloc, or else the one that left another."""
+        """Return last year's member that `merged_from` calls *former*; None unless exactly one fits.
+
+        It is sought by title or id in the successor's own bloc, and then among those that no unit continues.
+        """
         title = successor.registration.former_names.get(former, Text.same(former))
         candidates = set(self._by_name[name_key(title.vi)])
         for member in self._by_id[former]:
             if ids_with_agreeing_titles({former: title}, {former: member.registration.title}):
                 candidates.add(member)
         at_home = {member for member in candidates if member.bloc == successor.bloc}
-        found = at_home or candidates - self._continued
-        return found.pop() if len(found) == 1 else None
+        matches = at_home or (candidates - self._continued)
+        return matches.pop() if len(matches) == 1 else None

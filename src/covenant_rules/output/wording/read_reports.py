@@ -42,8 +42,9 @@ def describe_reports(standings: Standings, *, language: Language = "vi") -> str:
 
 
 def _lines(standings: Standings, language: Language) -> Iterator[str]:
-    every = evidence_of(standings.bloc, standings.stage)
-    units = [every.of(result.unit) for result in standings]
+    """Yield "Units with figures: 2 of 3.", who lacks figures or targets, and the results farthest from theirs."""
+    evidence = evidence_of(standings.bloc, standings.stage)
+    units = [evidence.of(result.unit) for result in standings]
     counts = (sum(map(has_reported, units)), len(units))
     numbers = [format_number(Fraction(count), language) for count in counts]
     if standings.stage == FINAL:
@@ -72,7 +73,10 @@ def lacking_figures(results: Iterable[Result], language: Language) -> Iterator[s
 def _lacking(
     results: Iterable[Result], key: str, roles: tuple[Role | None, ...], language: Language
 ) -> Iterator[str]:
-    """Yield the line that names the units which lack something of these *roles*, if there are any."""
+    """Yield the sentence *key* with the units that lack a target, a slot or a figure, if there are any.
+
+    *roles* say which of these is meant; the role of an ordinary figure is None.
+    """
     names = [
         result.title.in_(language)
         for result in results
@@ -85,10 +89,12 @@ def _lacking(
 
 
 def _gap_text(gap: Gap, language: Language) -> str:
+    """Return a result beside its target or ceiling: "- An Bình: New jobs: 15,400, target 1,600"."""
     covenant = gap.evidence.shared
     figure = title_with_period(
         covenant, describe_target(gap.target, covenant).figure, gap.period or ""
     )
+    # A gap holds its numbers as pairs of numerator and denominator.
     number = Fraction(*gap.number)
     result = round_without_crossing(Fraction(*gap.result), number, Fraction(0))
     return say(

@@ -1,4 +1,9 @@
-"""The words of a review, for every format."""
+"""The rows and notes of a review, which shows the points of several stages side by side, for every format.
+
+Each column is a *view*: a stage, or one of two files of reports. A *step* leads from one view to the next,
+and a row's *deltas* are by how much its points moved in each step. Points are None in a view without a report.
+An *entry* is one row of a unit's report: a figure such as `cases`, or a special row such as `points:1.1`.
+"""
 
 from __future__ import annotations
 
@@ -50,18 +55,18 @@ def review_text(key: str, *values: object) -> Text:
 
 
 class ReviewWording:
-    """Says what one review has to say; *names* are those of its views."""
+    """Words one review. *found* is that review with its points as printed, and *names* are those of its views."""
 
-    def __init__(self, found: Review) -> None:
-        self.rounding = found.covenant.rounding
+    def __init__(self, review: Review) -> None:
+        self.rounding = review.covenant.rounding
         # Differences are taken between printed points, so that a reader gets the same.
         self.found = build_review(
-            found.views, tuple(_printed(unit, self.rounding) for unit in found.units)
+            review.views, tuple(_printed(unit, self.rounding) for unit in review.units)
         )
-        self.registrations = {signed.unit: signed for signed in found.views[0].bloc.registrations}
+        self.registrations = {signed.unit: signed for signed in review.views[0].bloc.registrations}
         self.names = [
             review_text(view.name) if view.name in (EARLIER, LATER) else stage_name(view.name)
-            for view in found.views
+            for view in review.views
         ]
 
     def _covenant(self, unit: UnitReview) -> Covenant:
@@ -70,7 +75,10 @@ class ReviewWording:
     def rows(
         self, unit: UnitReview, *, with_lines: bool = False
     ) -> Iterator[tuple[int, NodeReview]]:
-        """Yield the rows under a unit's total with their depth; the rows under each one add up to it."""
+        """Yield a unit's contents, criteria and, if asked, lines, at the depths 0, 1 and 2.
+
+        A row's `node` is the number to print. Where rows do not add up to the one above, an adjustment follows them.
+        """
         covenant = self._covenant(unit)
         rows = {(row.kind, row.node): row for row in unit.rows}
         contents = [rows[CONTENT, content.id] for content in covenant.contents]
@@ -83,12 +91,13 @@ class ReviewWording:
                 if with_lines and len(lines) > 1:
                     for line in lines:
                         yield 2, evolve(line, node="", title=line_title(covenant, line.node))
-                    yield from _steps(2, row, lines)
-            yield from _steps(1, content_row, criteria)
-        yield from _steps(0, unit.rows[0], contents)
+                    yield from _adjustment(2, row, lines)
+            yield from _adjustment(1, content_row, criteria)
+        total_row = unit.rows[0]
+        yield from _adjustment(0, total_row, contents)
 
     def notes(self, unit: UnitReview) -> Iterator[Text]:
-        """Yield what changed in the reports of a unit, what lacks, and what strikes."""
+        """Yield the notes on a unit: where it has no report or is vetoed, then what changed in each step."""
         covenant = self._covenant(unit)
         for name, status, vetoes in zip(self.names, unit.statuses, unit.vetoes, strict=True):
             if status is None:
@@ -97,50 +106,63 @@ class ReviewWording:
                 yield review_text("veto", line_titles(covenant, vetoes), name)
         for step in range(len(unit.steps)):
             if None in unit.statuses[step : step + 2]:
-                continue
-            told: list[tuple[Text, Points]] = []
-            for group in unit.groups(step):
-                *first, last = (self._change(covenant, change) for change in group)
-                told += [(text, None) for text in first]
-                by = unit.moved(group[0], step, *group[1:])
-                if first and by is not None:
-                    told.append((review_text("together", last, len(group), self.delta(by)), None))
-                else:
-                    told.append((last, by))
-            for row in unit.rows:
-                unexplained = row.kind == CRITERION and not unit.reasons(row)[step]
-                if unexplained and may_have_changed(row.deltas[step]):
-                    told.append(
-                        (review_text("through", node_names(covenant, [row.node])), row.deltas[step])
-                    )
-            for text, by in told:
-                points = "" if by is None else Text.same(" ({})").filled(self.delta(by))
-                yield Text.same("{}: {}{}").filled(self.names[step + 1], text, points)
+                continue  # one of the two views has no report
+            later_view = self.names[step + 1]
+            for text, delta in self._changes_in_step(covenant, unit, step):
+                points = "" if delta is None else Text.same(" ({})").filled(self.delta(delta))
+                yield Text.same("{}: {}{}").filled(later_view, text, points)
+
+    def _changes_in_step(
+        self, covenant: Covenant, unit: UnitReview, step: int
+    ) -> Iterator[tuple[Text, Points]]:
+        """Yield each changed entry with the points that it moved, then the criteria that moved without one.
+
+        Changes in the same criterion have one delta together, which stands in the text of the last.
+        """
+        for group in unit.groups(step):
+            *others, last = (self._change(covenant, change) for change in group)
+            for text in others:
+                yield text, None
+            delta = unit.moved(group[0], step, *group[1:])
+            if others and delta is not None:
+                yield review_text("together", last, len(group), self.delta(delta)), None
+            else:
+                yield last, delta
+        for row in unit.rows:
+            is_unexplained = row.kind == CRITERION and not unit.reasons(row)[step]
+            if is_unexplained and may_have_changed(row.deltas[step]):
+                # It reads "[criterion 1.1] moved through other units or items"
+                yield review_text("through", node_names(covenant, [row.node])), row.deltas[step]
 
     def _change(self, covenant: Covenant, change: EntryChange) -> Text:
-        """Return what changed, where it counts, and the reason that the report gives."""
-        mark, separator, name = change.entry.partition(":")
-        if not separator:
-            what = measure_title(covenant, mark)
-        elif mark == "invalid":
-            what = review_text(mark, measure_title(covenant, name))
-        else:
-            what = review_text(mark, item_title([covenant], name))
+        """Return a changed entry with the report's reason: "[criterion 1] Files on time: 95 % → 90 % — NOTE"."""
+        kind, separator, name = change.entry.partition(":")
+        is_figure = not separator
+        is_rejection = kind == "invalid"
+        if is_figure:
+            subject = measure_title(covenant, change.entry)
+        elif is_rejection:
+            subject = review_text(kind, measure_title(covenant, name))
+        else:  # another special row, which names its own content, criterion or line
+            subject = review_text(kind, item_title([covenant], name))
         criteria = [criterion.id for criterion in covenant.criteria if criterion.id in change.nodes]
-        where = Text.same("")
-        if criteria and (not separator or mark == "invalid"):
-            where = Text.same("[{}] ").filled(node_names(covenant, criteria))
-        ends = [self._value(covenant, change, value) for value in (change.before, change.after)]
+        place = Text.same("")
+        if criteria and (is_figure or is_rejection):
+            place = Text.same("[{}] ").filled(node_names(covenant, criteria))
+        before = self._value(covenant, change, change.before)
+        after = self._value(covenant, change, change.after)
         note = f" — {change.note}" if change.note and change.note != change.after else ""
-        return Text.same("{}{}: {} → {}{}").filled(where, what, *ends, note)
+        return Text.same("{}{}: {} → {}{}").filled(place, subject, before, after, note)
 
     def _value(self, covenant: Covenant, change: EntryChange, value: Fraction | str | None) -> Text:
+        """Return the value of an entry: words as they are, a figure with its unit, or else points."""
         if not isinstance(value, Fraction):
             return Text.same(value) if value else review_text("none")
-        declared = covenant.measures.get(change.entry.partition("@")[0])
-        if declared is None:
-            return Text.each(lambda at: format_points(value, at))
-        return Text.each(lambda at: format_figure(value, declared.quantity, at))
+        measure_id, _, _period = change.entry.partition("@")
+        measure = covenant.measures.get(measure_id)
+        if measure is None:
+            return Text.each(lambda language: format_points(value, language))
+        return Text.each(lambda language: format_figure(value, measure.quantity, language))
 
     def points(self, points: Points) -> Text:
         """Return points, or both ends of an interval, with a true minus sign."""
@@ -171,17 +193,18 @@ def _printed(unit: UnitReview, rounding: Rounding) -> UnitReview:
     return evolve(unit, rows=tuple(rows))
 
 
-def _steps(
+def _adjustment(
     depth: int, whole: NodeReview, parts: Sequence[NodeReview]
 ) -> Iterator[tuple[int, NodeReview]]:
-    """Yield what stands between *parts* and their *whole* at each stage, if anything does."""
-    steps: list[Points] = []
-    for points in zip(whole.points, *(part.points for part in parts), strict=True):
-        total, *summands = (value or Interval(None, None) for value in points)
-        step = total - sum(summands, Interval.of(0, 0))
-        steps.append(None if step.exact is None else step)
-    if any(step and step.exact for step in steps):
-        yield depth, NodeReview(STEP, "", word("papers.adjusted"), tuple(steps))
+    """Yield the row "Means, caps, scaling and rounding", if *parts* do not add up to their *whole* in some view."""
+    unknown = Interval(None, None)
+    differences: list[Points] = []
+    for in_view in zip(whole.points, *(part.points for part in parts), strict=True):
+        total, *summands = (points or unknown for points in in_view)
+        difference = total - sum(summands, Interval.of(0, 0))
+        differences.append(None if difference.exact is None else difference)
+    if any(difference and difference.exact for difference in differences):
+        yield depth, NodeReview(STEP, "", word("papers.adjusted"), tuple(differences))
 
 
 def may_have_changed(delta: Points) -> bool:

@@ -58,21 +58,15 @@ def total_text(card: Scorecard, rounding: Rounding, language: Language) -> str:
 
 
 def standings_notes(standings: Standings, *, with_advice: bool = False) -> Iterator[Text]:
-    """Yield what has to be said under the standings: stated points, shared ranks, what is missing.
+    """Yield the notes under the standings: stated points, shared ranks, what is missing, vetoes and broken ties.
 
-    Advice on the files belongs on a screen, not on a paper that is signed.
+    *with_advice* is for a screen. It adds what to do about the files, which no signed paper should say.
     """
     stated = dict.fromkeys(node for result in standings for node in result.card.stated)
     if stated:
         yield word("standings.stated").filled(node_names(standings.covenant, stated))
-    is_large = len(standings) > MAX_NOTED
-    ties = {(r.card.bloc, r.rank): r.position.tied for r in standings if r.position.tied}
-    if is_large and ties:
-        yield word("standings.many_tied")
-    elif ties:
-        for (_, rank), units in ties.items():
-            names = Text.joined(", ", (standings[unit].title for unit in units))
-            yield word("standings.tied").filled(rank, len(units), names)
+    yield from _shared_ranks(standings)
+    # Missing figures are told once for many units, by their titles on a paper, and unit by unit on a screen.
     pending = sum(result.status is Status.PENDING for result in standings)
     if pending > MAX_NOTED:
         yield word("standings.many_pending").filled(pending)
@@ -81,7 +75,7 @@ def standings_notes(standings: Standings, *, with_advice: bool = False) -> Itera
     for result in standings:
         if with_advice and result.status is Status.PENDING and pending <= MAX_NOTED:
             yield word("standings.pending").filled(result.title, len(result.card.missing))
-        yield from _note(standings, result.card)
+        yield from _status_and_vetoes(standings, result.card)
     if any(result.position.broken_by for result in standings):
         from covenant_rules.output.wording.ties import broken_ties  # noqa: PLC0415  (commands start sooner)
 
@@ -92,8 +86,23 @@ def standings_notes(standings: Standings, *, with_advice: bool = False) -> Itera
         yield word("standings.illustrative")
 
 
+def _shared_ranks(standings: Standings) -> Iterator[Text]:
+    """Yield "Rank 2 is shared by 2 units: A, B" for each tie; a large bloc only gets a note on the sign "="."""
+    ties = {
+        (result.card.bloc, result.rank): result.position.tied
+        for result in standings
+        if result.position.tied
+    }
+    if ties and len(standings) > MAX_NOTED:
+        yield word("standings.many_tied")
+        return
+    for (_, rank), units in ties.items():
+        names = Text.joined(", ", (standings[unit].title for unit in units))
+        yield word("standings.tied").filled(rank, len(units), names)
+
+
 def _missing_figures(standings: Standings) -> Iterator[Text]:
-    """Yield what is missing, once for all units that lack the same; many figures are only counted."""
+    """Yield "A, B: the total is a range, for lack of “Revenue”"; where many figures lack, they are only counted."""
     from covenant_rules.output.wording.missing import missing_items  # noqa: PLC0415  (commands start sooner)
 
     units = defaultdict[Text, list[Text]](list)
@@ -111,17 +120,18 @@ def _missing_figures(standings: Standings) -> Iterator[Text]:
 
 
 def check_code(standings: Standings) -> str:
-    """Return the short digest of the reports; a year that takes results from others has theirs in it."""
+    """Return the 12 hex digits by which a paper identifies its reports, and those of the years that it links to."""
     sources = standings.bloc.sources
     if not sources:
-        return standings.receipt.reports[7:19]
+        return standings.receipt.reports[7:19]  # after "sha256:"
     parts = [standings.receipt.reports]
     for name in sorted(sources):
         parts += [sources[name].receipt.covenant, check_code(sources[name])]
     return sha256(" ".join(parts).encode()).hexdigest()[:12]
 
 
-def _note(standings: Standings, card: Scorecard) -> Iterator[Text]:
+def _status_and_vetoes(standings: Standings, card: Scorecard) -> Iterator[Text]:
+    """Yield why a unit is not classified or not ranked, and which vetoes strike it."""
     if card.because is not None:
         yield word(f"standings.{card.status}").filled(card.title, card.status_reason)
     if card.vetoes:

@@ -1,4 +1,9 @@
-"""A sum or a mean in words: how many units it covers, and how it stands to its plan and to last year."""
+"""A sum or a mean in words: "For 3 units together, revenue came to …", beside its plan and last year's.
+
+The `total` is the sum of one figure over several units. Its `value` is this year's, and its `reference` is the sum of
+what the figure stands `against`: the wholes of a rate, the plans or the ceilings. Both are sums even where
+the paper prints a mean, since they are divided only for printing.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,8 @@ def title_and_unit(title: str, kind: Unit, vietnamese: str, language: Language) 
     if unit:
         return bare, unit
     unit = last_brackets(title)
-    # A count titled "Số vụ (hình sự)" has said what it counts before its brackets.
+    # The brackets hold no known unit. They may still hold one, unless they look like a remark or an abbreviation.
+    # A count titled "Số vụ (hình sự)", "number of cases (criminal)", has said what it counts before its brackets.
     is_named = kind is Unit.COUNT and vietnamese.lower().startswith("số ")
     is_remark = is_named or unit.isupper() or len(unit.split()) > MAX_UNIT_WORDS
     if unit and (states_denomination(unit) or (kind is not Unit.MONEY and not is_remark)):
@@ -65,7 +71,7 @@ class SumWords:
 
     @property
     def cell(self) -> str:
-        """The sentence without the figure's title."""
+        """The sentence without the figure's title: "For 3 units together: 120 ha."."""
         count = len(self.total.addends)
         return say(f"overview.bare_{self._kind}", self.language, count, self._result)
 
@@ -97,27 +103,32 @@ class SumWords:
         return "; ".join([self.value() + self._goal(), *self._changes()])
 
     def _repeats(self, heading: str) -> bool:
+        """Say whether *heading* is the figure's title, with or without its unit of measure."""
         figure = self.total.subject.figure
         if figure.period is None and heading.lower() == figure.title.in_(self.language).lower():
             return True
         return heading.lower() == self.title.lower()
 
     def _split(self, figure: Figure) -> tuple[str, str]:
+        """Return the title and the unit of measure of a figure; brackets that name a parameter are no unit."""
         title = figure.title
         if figure.has_parameter:
             return title.in_(self.language), ""
         return title_and_unit(title.in_(self.language), figure.unit, title.vi, self.language)
 
     def _printed(self, added: Fraction) -> Fraction:
-        """Return a sum itself, or its mean, which rounding keeps apart from the figure and its plan."""
+        """Return the number to print for the sum *added*: itself, or the rounded mean per unit.
+
+        A mean keeps enough decimals not to look equal to zero, to this year's mean or to the mean plan.
+        """
         total = self.total
         if not total.is_mean:
             return added
         count = len(total.addends)
-        others = {Fraction(0), total.value, total.reference} - {added}
-        return round_without_crossing(
-            added / count, *((added + other) / (2 * count) for other in others)
-        )
+        mean = added / count
+        other_sums = {Fraction(0), total.value, total.reference} - {added}
+        midpoints = [(mean + other / count) / 2 for other in other_sums]
+        return round_without_crossing(mean, *midpoints)
 
     def amount(self, added: Fraction, figure: Figure | None = None) -> str:
         """Return a sum over these units, or its mean, with the unit of measure."""
@@ -126,7 +137,7 @@ class SumWords:
         return f"{number} {self._split(figure)[1]}".strip()
 
     def value(self) -> str:
-        """Return this year's amount or rate, without comparisons."""
+        """Return this year's amount, "120 ha", or its rate, "26/27, or 96.3 % of files", without comparisons."""
         language = self.language
         total = self.total
         whole = total.subject.whole
@@ -135,12 +146,14 @@ class SumWords:
             return part
         whole_title, whole_unit = self._split(whole)
         if whole_unit == self._split(total.subject.figure)[1]:
+            # The unit is said once, after the whole.
             part = format_number(self._printed(total.value), language)
         share = format_share(total.value, total.reference, language)
         counts = f"{part}/{self.amount(total.reference, whole)}"
         return say("overview.rate", language, counts, share, whole_title)
 
     def _goal(self) -> str:
+        """Return what follows the amount: " (limit 10)", " (target 10)" or ", reaching 80 % of the plan …"."""
         language = self.language
         total = self.total
         subject = total.subject
@@ -152,12 +165,16 @@ class SumWords:
             return say("overview.with_ceiling", language, "", reference)
         if subject.against is Against.GOAL:
             return say("overview.with_target", language, "", reference)
-        if self.is_mid_year and subject.pace == 1:
+        if self.is_mid_year and subject.pace == 1:  # the whole year's plan, so nobody is short yet
             return f", {format_progress(total.value, total.reference, language)} ({reference})"
         plan = format_plan(total.value, total.reference, subject.pace, language, amount=self.amount)
         return f", {plan}"
 
     def _changes(self) -> Iterator[str]:
+        """Yield how the amount or the rate changed, such as "up 20 (25 %) on last year (80)".
+
+        If only some units have both years' figures, the words say how many, and give their sum of this year.
+        """
         language = self.language
         for now, before in self.total.comparisons():
             compared = evolve(self, total=now)
@@ -176,7 +193,7 @@ class SumWords:
                 rate_before = 100 * before.value / before.whole
                 text = format_rate_change(rate, rate_before, language, before.since)
             else:
-                continue
+                continue  # a rate of nothing in one of the years
             if len(now.addends) < len(self.total.addends):
                 key = "overview.mean_last_year" if now.is_mean else "overview.last_year"
                 text = say(key, language, len(now.addends), compared.value(), text)

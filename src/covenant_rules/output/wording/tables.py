@@ -1,4 +1,8 @@
-"""Tables of points that add up as printed; terminal, page, workbook and Word draw the same ones."""
+"""Tables of points that add up as printed; terminal, page, workbook and Word draw the same ones.
+
+A *series* is a column with one cell for each unit. A *step* is what stands between the sum of the parts and
+their total, such as a cap, a rescaling or rounding. It gets a series of its own, so that each row adds up.
+"""
 
 from __future__ import annotations
 
@@ -101,7 +105,7 @@ class PointsTable:
         return texts
 
     def legend(self) -> Iterator[Text]:
-        """Yield what a reader with a calculator has to know."""
+        """Yield the notes under the table: the full title of each shortened step, and what the signs mean."""
         for series in self.series:
             if series.kind == RowKind.STEP and series.head != series.title:
                 yield Text.joined(": ", [series.head, series.title])
@@ -129,7 +133,7 @@ def sort_best_first(standings: Standings) -> Standings:
 
 
 def _printed_place(result: Result) -> tuple[str, bool, int, Fraction]:
-    """Return a key that orders units by the rank that each is sure of, and then by the points."""
+    """Return a sort key: by bloc, the unranked last, by the rank that a unit is sure of, then by its sure points."""
     bloc = result.card.bloc or ""
     sure_rank = result.rank or result.position.worst
     if sure_rank is None:
@@ -148,7 +152,7 @@ def standings_by_bloc(standings: Standings) -> dict[str, Standings]:
 
 
 def ranking_table(standings: Standings) -> PointsTable:
-    """Return the contents, the steps to the total, the total, and the bonus and penalty in it."""
+    """Return the contents, the steps to the total, the total, and the bonus and penalty that it includes."""
     covenant = standings.covenant
     cards = [result.card for result in standings]
     series = [
@@ -160,7 +164,7 @@ def ranking_table(standings: Standings) -> PointsTable:
         )
         for content in covenant.contents
     ]
-    series += _step_series(covenant, [_changes(standings, card, None) for card in cards])
+    series += _step_series(covenant, [_steps(standings, card, None) for card in cards])
     sums = {
         "total": [card.total for card in cards],
         "with_bonus": [card.bonus for card in cards],
@@ -174,7 +178,7 @@ def ranking_table(standings: Standings) -> PointsTable:
         head = word(f"standings.{key}")
         if key == "total":
             series.append(Series(RowKind.TOTAL, "", head, head, cells))
-        elif any(cell.points and cell.points.exact != 0 for cell in cells):
+        elif any(cell.points and cell.points.exact != 0 for cell in cells):  # some unit has one
             series.append(Series(INCLUDED, "", head, word(f"standings.{key}_title"), cells))
     return PointsTable(tuple(series), covenant.rounding.decimals)
 
@@ -193,48 +197,47 @@ def periods_table(standings: Standings) -> PointsTable:
 
 
 def content_table(standings: Standings, content: Content) -> PointsTable:
-    """Return the criteria of *content* with their subtotals, the steps to its points, and these."""
+    """Return the table of one content: its criteria under their subtotals, the steps to its points, and its points."""
     cards = [result.card for result in standings]
-    details = [_details(standings, card, content) for card in cards]
-    derived = [card for card, _ in details]
+    breakdowns = [_breakdown(standings, card, content) for card in cards]
+    # None stands for a unit without points for single criteria, whose cells stay empty.
+    itemised = [card for card, _ in breakdowns]
     series = []
     for headings, criterion in content.outline():
-        for heading in headings:
-            sums = tuple(
-                Cell(printed_subtotal(card, content, heading) if card else None) for card in derived
+        for heading in headings:  # those that begin at this criterion
+            subtotals = tuple(
+                Cell(printed_subtotal(card, content, heading) if card else None)
+                for card in itemised
             )
+            head = word("standings.subtotal").filled(heading.id)
             series.append(
-                Series(
-                    RowKind.SUBTOTAL,
-                    heading.id,
-                    word("standings.subtotal").filled(heading.id),
-                    heading.title,
-                    sums,
-                    heading.points,
-                )
+                Series(RowKind.SUBTOTAL, heading.id, head, heading.title, subtotals, heading.points)
             )
-        cells = [_cell(card, criterion.id) if card else Cell() for card in derived]
+        cells = [_cell(card, criterion.id) if card else Cell() for card in itemised]
         head = Text.same(criterion.id) if printed_number(criterion.id) else criterion.title
         series.append(_node_series(RowKind.CRITERION, criterion, head, cells))
-    series += _step_series(content, [changes for _, changes in details])
+    series += _step_series(content, [steps for _, steps in breakdowns])
     totals = tuple(_cell(card, content.id) for card in cards)
     title = word("papers.sum")
     series.append(Series(RowKind.TOTAL, content.id, title, title, totals, content.points))
     return PointsTable(tuple(series), standings.covenant.rounding.decimals)
 
 
-def _details(
+def _breakdown(
     standings: Standings, card: Scorecard, content: Content
 ) -> tuple[Scorecard | None, dict[str, Fraction]]:
-    """Return the card whose criteria make up a content, if they do, and the steps from them to it."""
+    """Return the card with a unit's points for the criteria of a content, and the steps from them to its points.
+
+    There is no such card if the unit is not classified, is exempt from the content, or stated its points.
+    """
     participation = evidence_of(standings.bloc, standings.stage).of(card.unit).participation
     earned = card.contents[content.id]
     if not card.is_classified or not earned.applies or content.id in participation.stated:
         return None, {}
-    if not any(
-        mark.startswith(f"{content.id}@") for mark in participation.exempt | participation.stated
-    ):
-        return card, _changes(standings, card, content)
+    special_rows = participation.exempt | participation.stated
+    if not any(name.startswith(f"{content.id}@") for name in special_rows):
+        return card, _steps(standings, card, content)
+    # The content is exempt or stated in some periods, as in `1@q2`. The unit's account has the parts for that.
     ledger = standings[card.unit].ledger
     (chapter,) = ledger.chapters(content.id)
     if not chapter.parts:
@@ -252,6 +255,7 @@ def _node_series(
 
 
 def _cell(card: Scorecard, node: str) -> Cell:
+    """Return a unit's printed points in a content or criterion. If it is exempt, they show only if it is given any."""
     if not card.is_classified:
         return Cell()
     earned = card.score(node)
@@ -261,7 +265,11 @@ def _cell(card: Scorecard, node: str) -> Cell:
     return Cell(printed_points(earned.points, card.filled.rounding), earned.stated, is_applying)
 
 
-def _changes(standings: Standings, card: Scorecard, content: Content | None) -> dict[str, Fraction]:
+def _steps(standings: Standings, card: Scorecard, content: Content | None) -> dict[str, Fraction]:
+    """Return what each step adds between a unit's criteria and its points in *content*.
+
+    Without a content, they are the steps between its contents and its total. There are none while points are open.
+    """
     if content is None:
         parts = [earned.points for earned in card.contents.values()]
         total = card.total
@@ -274,25 +282,26 @@ def _changes(standings: Standings, card: Scorecard, content: Content | None) -> 
     if subtotal is None or not card.is_classified:
         return {}
     steps = {}
-    if subtotal != unrounded.exact:
+    if subtotal != unrounded.exact:  # more than rounding lies between
         steps = changes_by_step(evidence_of(standings.bloc, standings.stage).of(card.unit), content)
     return balancing_steps(parts, steps, total, card.filled.rounding)
 
 
 def _step_series(
-    node: Covenant | Content, changes: Sequence[Mapping[str, Fraction]]
+    node: Covenant | Content, steps_of_units: Sequence[Mapping[str, Fraction]]
 ) -> Iterator[Series]:
-    kinds = {kind for unit in changes for kind in unit}
+    """Yield a series for each kind of step that some unit has, in the order in which the steps apply."""
+    kinds = {kind for steps in steps_of_units for kind in steps}
     for kind in sorted(kinds, key=STEP_ORDER.index):
         title = Text(
             vi=upper_first(step_title(kind, node, "vi")),
             en=upper_first(step_title(kind, node, "en")),
         )
         head = title
-        if isinstance(node, Covenant) and kind != ROUNDING:
+        if isinstance(node, Covenant) and kind != ROUNDING:  # the ranking needs short heads
             name = word(f"caps.{kind}" if kind in CAPS else f"standings.head_{kind}")
             head = Text(vi=upper_first(name.vi), en=upper_first(name.en))
         cells = tuple(
-            Cell(Interval.point(unit[kind]) if kind in unit else None) for unit in changes
+            Cell(Interval.point(steps[kind]) if kind in steps else None) for steps in steps_of_units
         )
         yield Series(RowKind.STEP, "", head, title, cells, step=kind)

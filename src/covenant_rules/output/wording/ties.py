@@ -34,6 +34,7 @@ def ties_by_unit(standings: Standings) -> Mapping[str, list[Text]]:
 
 
 def _parted(standings: Standings) -> Iterator[tuple[tuple[str, str], Text]]:
+    """Yield each two neighbours that a tie-breaker parted, with "B has the same total as A, and follows it by …"."""
     covenant = standings.covenant
     for ahead, behind in pairwise(standings):
         if behind.position.broken_by is None:
@@ -47,24 +48,29 @@ def _parted(standings: Standings) -> Iterator[tuple[tuple[str, str], Text]]:
 
 
 def breaker_title(name: str, covenant: Covenant) -> Text:
-    """Return a tie-breaker such as `penalty 1.2` in words."""
-    what, _, of = name.partition(" ")
-    if not of:
-        return word(f"standings.by_{what}")
-    named = (
-        all_measures_of(covenant).get(of)
-        if what in MEASURE_TIE_BREAKERS
-        else covenant.nodes.get(of)
+    """Return a tie-breaker in words: `penalty` is "the penalty", and `penalty 1.2` is "the penalty of “TITLE”"."""
+    kind, _, subject_id = name.partition(" ")
+    if not subject_id:
+        return word(f"standings.by_{kind}")
+    subject = (
+        all_measures_of(covenant).get(subject_id)
+        if kind in MEASURE_TIE_BREAKERS
+        else covenant.nodes.get(subject_id)
     )
-    return word(f"standings.by_{what}_of").filled(of if named is None else named.title)
+    return word(f"standings.by_{kind}_of").filled(subject_id if subject is None else subject.title)
 
 
 def _cause(ahead: Result, behind: Result, covenant: Covenant) -> Text:
+    """Return the first tie-breaker in which two units differ, as "the bonus (2 against 5)".
+
+    Both numbers keep enough decimals to look different. If none differs, the order of registration decided.
+    """
     for breaker, better, worse in zip(
         covenant.ranking.tie_breakers, ahead.card.ties, behind.card.ties, strict=True
     ):
         if better == worse or better.exact is None or worse.exact is None:
             continue
+        # A card holds a value negated where less is better.
         sign = -1 if breaker.what in LESS_IS_BETTER else 1
         between = sign * (better.exact + worse.exact) / 2
         quantity = ANY if breaker.source is None else breaker.source.quantity

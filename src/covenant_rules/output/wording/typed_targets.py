@@ -1,4 +1,8 @@
-"""What the figure of a target is, where a unit typed that target on the server."""
+"""The measure behind a *typed target*, which a unit typed into a slot on the server.
+
+The server names that measure after the slot's number, so its id does not say what it measures.
+Papers add and compare figures by an id made from the title instead.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +27,7 @@ def measure_of(standings: Standings, unit: str, name: str) -> Measure | None:
     registration = evidence_of(standings.bloc, standings.stage).registrations[unit]
     for filling in registration.slots.values():
         if {used for line in filling.lines for used in line.measures} == {name}:
+            # This slot measures nothing else. Its title serves, unless the measure's has a unit in brackets.
             title = measure.title
             if filling.title is not None and not last_brackets(title.vi):
                 title = filling.title

@@ -1,4 +1,7 @@
-"""What a reader can tell from the ranking and the lists of winners alone."""
+"""What a reader can tell from the ranking and the lists of winners alone, so that a paper need not explain it.
+
+While figures are missing, a unit's rank is a range from its `best` to its `worst`; both are None if it is not ranked.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +79,7 @@ class Winners:
             if verdict.state is State.GIVEN and verdict.who in standings:
                 result = standings[verdict.who]
                 positions[verdict.sort, verdict.name, result.card.bloc].append(result.position)
-        return {key: _Holders.of(held) for key, held in positions.items()}
+        return {key: _Holders.of(of_winners) for key, of_winners in positions.items()}
 
 
 def is_undivided(rule: ClassRule | AwardRule) -> bool:
