@@ -1,4 +1,12 @@
-"""Which papers a year has, and the public way to get them."""
+"""Which papers a year has, and the public way to get them.
+
+The papers are the covenant (`giao-uoc`), the mid-year and the final report (`bao-cao-so-ket`, `bao-cao-tong-ket`),
+the minutes (`bien-ban`), the proposal (`to-trinh`), the ranking (`xep-hang`), the summary of several blocs
+(`tong-hop`), and forms 01 and 02 of civil servants (`mau-01`, `mau-02`). A *writer* makes one when it is called.
+
+A `Year` holds standings with all that their papers need. A *province* is a year that takes its units from other
+blocs, its *members*. A *movement* is a themed covenant beside the year's own. A *council* stands above several blocs.
+"""
 
 from __future__ import annotations
 
@@ -103,8 +111,9 @@ def papers(  # noqa: PLR0913  (all but the first are optional keywords)
     return _Papers(writers, notices, _log if warnings is None else warnings.extend)
 
 
-def _names(given: Sequence[str]) -> list[str]:
-    return [given] if isinstance(given, str) else list(given)
+def _names(names: Sequence[str]) -> list[str]:
+    """Return *names* as a list; a single string is one name, not a sequence of letters."""
+    return [names] if isinstance(names, str) else list(names)
 
 
 def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command adds)
@@ -118,45 +127,64 @@ def paper_writers(  # noqa: PLR0913  (those of `papers`, and what the command ad
     labels: Sequence[str] = (),
     caveats: Mapping[str, Sequence[str]] | None = None,
 ) -> Writers:
-    """Return what writes each of `papers`.
+    """Return the writer of each paper by its file name. A sequence of standings gives only a council's papers.
 
     Blocs whose covenants have the same title are called by their *labels*. *caveats* has the names for each
     sentence of the summary about missing or outdated results, by the key of that sentence.
     """
-    several = list(standings) if isinstance(standings, Sequence) else [standings]
-    if not several:
-        raise ValueError("`standings` is empty; wanted is what `score` returned")
-    if language not in ("vi", "en"):
-        raise ValueError(f"`language` is {language!r}; wanted is 'vi' or 'en'")
-    for scored in several:
-        require_type(scored, Standings, "standings")
-    earlier = _years_before(several, previous)
-    for scored in several:
+    all_standings = _checked_standings(standings, language)
+    earlier = _years_before(all_standings, previous)
+    for scored in all_standings:
         _log_warnings(scored.bloc.warnings)
-    issuer = read_office(office, *(scored.bloc for scored in several))
+    issuer = read_office(office, *(scored.bloc for scored in all_standings))
     own_templates = {} if templates is None else read_templates(Path(templates))
-    years = [Year(scored, language, issuer, own_templates, notices=notices) for scored in several]
+    years = [
+        Year(scored, language, issuer, own_templates, notices=notices) for scored in all_standings
+    ]
     if labels:
         years = [evolve(year, label=label) for year, label in zip(years, labels, strict=True)]
-    years = [_compared(year, earlier) for year in years]
-    years.sort(key=lambda year: year.is_movement)  # the first one dates the papers
+    years = _with_movements_last([_with_year_before(year, earlier) for year in years])
     first = years[0]
-    if not first.is_movement:
-        years = [evolve(one, beside=first.standings) if one.is_movement else one for one in years]
     notes = [first.say(key, "; ".join(names)) for key, names in (caveats or {}).items() if names]
     blocs = _distinct(bloc for year in years for bloc in _blocs(year))
+
     writers = _year_writers(first, blocs) if isinstance(standings, Standings) else {}
-    if not writers or (len(blocs) > 1 and first.body is not Body.STAFF):
+    has_several_blocs = len(blocs) > 1 and first.body is not Body.STAFF
+    if not isinstance(standings, Standings) or has_several_blocs:
         council = evolve(first, office=evolve(issuer, kind=Body.COUNCIL))
         writers["tong-hop.docx"] = partial(_write_summary, council, years, earlier, notes)
         if not council.is_interim:
             writers["to-trinh.docx"] = partial(write_proposal, council, blocs)
     elif _members(first.standings) or issuer.kind is Body.COUNCIL:
+        # A province, or a council's own year, has its own proposal already and only gains a summary.
         writers["tong-hop.docx"] = partial(_write_summary, first, years, earlier, notes)
     for name, write in writers.items():
         if name.startswith(SHOWING_AWARDS):
             writers[name] = partial(_write_with_warnings, write, years)
     return writers
+
+
+def _checked_standings(
+    standings: Standings | Sequence[Standings], language: Language
+) -> list[Standings]:
+    """Return a caller's *standings* as a list, and raise an error if they or the *language* are wrong."""
+    all_standings = list(standings) if isinstance(standings, Sequence) else [standings]
+    if not all_standings:
+        raise ValueError("`standings` is empty; wanted is what `score` returned")
+    if language not in ("vi", "en"):
+        raise ValueError(f"`language` is {language!r}; wanted is 'vi' or 'en'")
+    for scored in all_standings:
+        require_type(scored, Standings, "standings")
+    return all_standings
+
+
+def _with_movements_last(years: Sequence[Year]) -> list[Year]:
+    """Return *years* with the movements at the end, each beside the first year, which dates the papers."""
+    ordered = sorted(years, key=lambda year: year.is_movement)
+    first = ordered[0]
+    if first.is_movement:  # there are only movements
+        return ordered
+    return [evolve(year, beside=first.standings) if year.is_movement else year for year in ordered]
 
 
 def _write_with_warnings(write: Callable[[], bytes], years: Sequence[Year]) -> bytes:
@@ -169,23 +197,25 @@ def _write_with_warnings(write: Callable[[], bytes], years: Sequence[Year]) -> b
 
 
 def _years_before(
-    several: Sequence[Standings], previous: Standings | Sequence[Standings | None] | None
+    current: Sequence[Standings], previous: Standings | Sequence[Standings | None] | None
 ) -> YearsBefore:
-    """Return the results that a caller gave for the year before each of *several*, and of their members."""
+    """Pair the *previous* standings that a caller gave with the *current* ones, and with their member blocs."""
     if previous is None:
         return {}
-    given = list(previous) if isinstance(previous, Sequence) else [previous]
-    for before in given:
+    last_years = list(previous) if isinstance(previous, Sequence) else [previous]
+    for before in last_years:
         if before is not None:
             require_type(before, Standings, "previous")
-    if len(given) != len(several):
-        several = [scored for scored in several if not scored.covenant.themed] or several
-    if len(several) == 1 and not isinstance(previous, Standings):
-        several = list(_members(several[0]).values()) or several
-    if len(given) != len(several):
-        raise ReportError(diagnostic(PREVIOUS_OF_SEVERAL, blocs=len(several), given=len(given)))
+    if len(last_years) != len(current):  # the caller may have left out the movements
+        current = [scored for scored in current if not scored.covenant.themed] or current
+    if len(current) == 1 and not isinstance(previous, Standings):
+        # A sequence beside a single province has one item for each of its blocs.
+        current = list(_members(current[0]).values()) or current
+    if len(last_years) != len(current):
+        problem = diagnostic(PREVIOUS_OF_SEVERAL, blocs=len(current), given=len(last_years))
+        raise ReportError(problem)
     earlier = {}
-    for now, before in zip(several, given, strict=True):
+    for now, before in zip(current, last_years, strict=True):
         if before is None:
             continue
         earlier[id(now.bloc)] = before
@@ -196,7 +226,7 @@ def _years_before(
     return earlier
 
 
-def _compared(year: Year, earlier: YearsBefore) -> Year:
+def _with_year_before(year: Year, earlier: YearsBefore) -> Year:
     """Return *year* with the same months of the year before: as given, or else as linked."""
     standings = year.standings
     previous = earlier.get(id(standings.bloc))
@@ -214,7 +244,7 @@ def _comparable(previous: Standings, stage: str) -> Standings | None:
 
 
 def _log_warnings(warnings: Sequence[Diagnostic]) -> None:
-    """Tell whoever prints official papers of the doubts about their figures.
+    """Tell whoever prints official papers of the warnings that can affect their results.
 
     They are logged, not issued by `warnings.warn`, which would stop a program that turns warnings into errors.
     """
@@ -233,13 +263,16 @@ def unit_paper(year: Year, unit: str) -> bytes:
 
 
 def read_templates(folder: Path) -> dict[str, tuple[bytes, str]]:
-    """Return the templates of *folder* with their paths; one under a wrong name is never passed over."""
+    """Return each template in *folder*, with its path, by the name of the paper.
+
+    A document under a wrong name is an error, since the office would think that it is used.
+    """
     known = {f"{name}.docx": name for name in TEMPLATES}
     templates = {}
     for path in sorted(folder.iterdir()) if folder.is_dir() else ():
         name = path.name.lower()
         if name.startswith(("~", ".")) or not name.endswith((".docx", ".doc", ".dotx", ".odt")):
-            continue
+            continue  # Word's lock file, a hidden file, or no document
         if name not in known:
             raise ReportError(
                 unknown_name_diagnostic(
@@ -260,20 +293,29 @@ def _blocs(year: Year) -> list[Year]:
 
 
 def _distinct(blocs: Iterable[Year]) -> list[Year]:
-    """Return each bloc once, though it was given twice, or both alone and in its province."""
-    distinct: dict[object, tuple[Year, Year]] = {}
+    """Return each bloc once, though it was given twice, or both alone and in its province.
+
+    The first copy stays, with a warning if another has different results.
+    A bloc keeps its label only if its own name would not tell it from another.
+    """
+    first_copies: dict[object, tuple[Year, Year]] = {}  # each without its label, and with it
     for labelled in blocs:
-        bloc = evolve(labelled, label="") if labelled.label else labelled
-        units = frozenset((result.unit, result.title) for result in bloc.standings)
-        time = (bloc.years, bloc.dates) if bloc.is_movement else bloc.years
-        key = (bloc.standings.covenant.id, bloc.bloc_name, time, bloc.is_interim, units)
-        _, first = distinct.setdefault(key, (bloc, labelled))
+        plain = evolve(labelled, label="") if labelled.label else labelled
+        _, first = first_copies.setdefault(_identity(plain), (plain, labelled))
         if first is not labelled and _totals_and_ranks(first) != _totals_and_ranks(labelled):
-            bloc.notices.note_other_copy(first.bloc_name, labelled.bloc_name)
-    names = Counter(bloc.bloc_name for bloc, _ in distinct.values())
+            plain.notices.note_other_copy(first.bloc_name, labelled.bloc_name)
+    name_counts = Counter(plain.bloc_name for plain, _ in first_copies.values())
     return [
-        bloc if names[bloc.bloc_name] == 1 else labelled for bloc, labelled in distinct.values()
+        plain if name_counts[plain.bloc_name] == 1 else labelled
+        for plain, labelled in first_copies.values()
     ]
+
+
+def _identity(bloc: Year) -> tuple[object, ...]:
+    """Return a key that is equal for two copies of a bloc: the same covenant, name, time and units."""
+    units = frozenset((result.unit, result.title) for result in bloc.standings)
+    time = (bloc.years, bloc.dates) if bloc.is_movement else bloc.years
+    return bloc.standings.covenant.id, bloc.bloc_name, time, bloc.is_interim, units
 
 
 def _totals_and_ranks(bloc: Year) -> dict[str, object]:
@@ -291,28 +333,30 @@ def _members(standings: Standings) -> dict[str, Standings]:
 def _write_summary(
     council: Year, years: Sequence[Year], earlier: YearsBefore, caveats: Sequence[str]
 ) -> bytes:
-    """Return the summary of *years*, in which a province stands for its blocs."""
-    covenants = []
+    """Return the summary of *years*. A province among them gives its member blocs, and adds its own awards."""
+    covered = []  # the years of blocs and movements whose results are told
     provinces = []
     for year in years:
         members = _members(year.standings)
-        stage = year.standings.stage
         if not members:
-            covenants.append(year)
-        elif is_half_year(stage) and not all(is_half_year(bloc.stage) for bloc in members.values()):
+            covered.append(year)
+            continue
+        stage = year.standings.stage
+        if is_half_year(stage) and not all(is_half_year(bloc.stage) for bloc in members.values()):
             # Its links take the year's end, so its own awards are not of these months.
             members = {name: same_months_of(bloc, stage) or bloc for name, bloc in members.items()}
         else:
             provinces.append(year)
         for name, member in members.items():
-            covenants.append(_compared(evolve(year, standings=member, label=name), earlier))
-    blocs = _distinct(bloc for year in covenants if not year.is_movement for bloc in _blocs(year))
-    movements = _distinct(year for year in covenants if year.is_movement)
+            covered.append(_with_year_before(evolve(year, standings=member, label=name), earlier))
+    blocs = _distinct(bloc for year in covered if not year.is_movement for bloc in _blocs(year))
+    movements = _distinct(year for year in covered if year.is_movement)
     write = partial(write_summary, council, blocs, _distinct(provinces), movements, caveats)
-    return _write_with_warnings(write, [*covenants, *provinces])
+    return _write_with_warnings(write, [*covered, *provinces])
 
 
 def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
+    """Return the writers of one year: each bloc's papers, the ranking, and the forms of each civil servant."""
     writers: Writers = {}
     stems = file_stems([bloc.bloc for bloc in blocs])
     for bloc in blocs:
@@ -323,9 +367,8 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
         standings_workbook, year.standings, year.language, year.office
     )
     if year.body is Body.STAFF:
-        for unit, stem in file_stems(
-            [registration.unit for registration in year.registrations]
-        ).items():
+        people = [registration.unit for registration in year.registrations]
+        for unit, stem in file_stems(people).items():
             writers[f"mau-01-{stem}.docx"] = partial(write_form_01, year, unit)
             if not year.is_interim:
                 writers[f"mau-02-{stem}.docx"] = partial(write_form_02, year, unit)
@@ -333,21 +376,23 @@ def _year_writers(year: Year, blocs: Sequence[Year]) -> Writers:
 
 
 def _bloc_writers(year: Year) -> Iterator[tuple[str, Callable[[Year], bytes]]]:
+    """Yield the name of each paper that one bloc has, with the function that writes it."""
     bloc = year.standings.bloc
     # The units of a province signed the covenants of their blocs, and its report is the summary.
-    if year.body is not Body.STAFF and (year.is_movement or not bloc.links.member_blocs):
-        if not year.is_partial:
+    is_province = bool(bloc.links.member_blocs) and not year.is_movement
+    if year.body is not Body.STAFF and not is_province:
+        if not year.is_partial:  # all periods are scored
             yield "giao-uoc", write_covenant
-        for stage in bloc.stages:
+        for stage in bloc.stages:  # a year that has ended still gets its mid-year report
             if is_half_year(stage) and not year.is_interim:
                 yield "bao-cao-so-ket", partial(_write_earlier_report, stage)
         yield "bao-cao-so-ket" if year.is_interim else "bao-cao-tong-ket", write_report
     yield "bien-ban", write_minutes
-    if bloc.awards is None:
-        has_awards = year.body is not Body.STAFF and not year.is_interim
+    if bloc.awards is None:  # without a policy, the proposal has a blank for the award
+        has_proposal = year.body is not Body.STAFF and not year.is_interim
     else:
-        has_awards = any(not rule.elected for rule in bloc.awards.awards)
-    if has_awards:
+        has_proposal = any(not rule.elected for rule in bloc.awards.awards)
+    if has_proposal:
         yield "to-trinh", write_proposal
 
 
@@ -361,7 +406,7 @@ def _write_earlier_report(stage: str, year: Year) -> bytes:
 
 
 class _Papers(Mapping[str, bytes]):
-    """Keeps no file: an agency may have ten thousand."""
+    """The papers by file name. Each is written when it is looked up, and not kept: an agency may have ten thousand."""
 
     def __init__(
         self, writers: Writers, notices: Notices, warn: Callable[[Sequence[Diagnostic]], None]

@@ -14,16 +14,17 @@ from covenant_rules.text.language import say
 
 
 def write_account(year: Year, unit: str) -> bytes:
-    """Return a sentence and the points for each criterion, with the class, the awards, and why there are no more."""
+    """Return a unit's account (giải trình) as a Word file: its points with their sentences, its class and awards."""
     language = year.language
+    result = year.standings[unit]
+    rounding = year.standings.covenant.rounding
     rows = []
-    for row in statement_rows(year.standings[unit].ledger, language):
+    for row in statement_rows(result.ledger, language):
         standard = "" if row.standard is None else format_points(row.standard, language)
-        points = row.amount(language, year.standings.covenant.rounding.decimals)
-        cells = [printed_number(row.id), row.title, standard, points]
+        points = row.amount(language, rounding.decimals)
         rows.append(
             Row(
-                cells,
+                [printed_number(row.id), row.title, standard, points],
                 bold=row.depth == 0,
                 heading=row.kind in (RowKind.CONTENT, RowKind.SUBTOTAL),
                 remark="\n".join(row.sentences),
@@ -32,17 +33,16 @@ def write_account(year: Year, unit: str) -> bytes:
     heads = [
         say(f"papers.{key}", language) for key in ("head_number", "text", "standard", "points")
     ]
+    widths = [number_width(rows), 0, 19, 20]  # in millimetres; 0 takes what is left
     policy = year.standings.bloc.awards
-    given = year.classes.get(unit)
+    class_id = year.classes.get(unit)
     return year.write(
         "giai-trinh",
         name=year.names[unit],
-        account=table(
-            heads, rows, [number_width(rows), 0, 19, 20], "clrr", together=False, signed=True
-        ),
-        rating=policy.title(given).in_(language) if policy and given else "",
+        account=table(heads, rows, widths, alignments="clrr", together=False, signed=True),
+        rating=policy.title(class_id).in_(language) if policy and class_id else "",
         reasons=year.own_reasons(unit),
         representative=text_or(year.member(unit).name, "", language),
-        total=total_text(year.standings[unit].card, year.standings.covenant.rounding, language),
-        rank=year.standings[unit].rank or "",
+        total=total_text(result.card, rounding, language),
+        rank=result.rank or "",
     )

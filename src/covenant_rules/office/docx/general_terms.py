@@ -1,6 +1,10 @@
 """The general terms of the covenant to sign: what decides totals and ranks, beside the rule of each line.
 
-A sentence is printed only where the covenant has something that it applies to.
+Each subject, such as sums or exemptions, is one paragraph. A sentence is printed only where the covenant
+has something that it applies to. `say` gives the sentence of a key in `terms.toml`.
+
+A *treatment* is what the covenant does about a figure that is missing or rejected, or a part that does not apply.
+A *place* is the number or title by which the paper refers to a content, a criterion or a line.
 """
 
 from __future__ import annotations
@@ -97,15 +101,19 @@ class _GeneralTerms:
     def deciding_measures(self) -> set[str]:
         """The reported and built-in measures that a line, a tie-breaker or a condition reads."""
         policy = self.year.standings.bloc.awards
+        # The key of a figure of the whole bloc, such as its mean, ends with the measure.
         names = [
             key[-1] for line in self.year.lines for role, key in line.roles if role is Role.BLOC
         ]
         names += [name for line in self.year.lines for name in line.measures]
         names += [breaker.node or "" for breaker in self.covenant.ranking.tie_breakers]
         names += policy.measures if policy else ()
-        bare_names = {name.partition("@")[0] for name in names}
+        without_periods = {name.partition("@")[0] for name in names}
+        # A computed figure stands for those that it is computed from.
         return {
-            behind for name in bare_names for behind in underlying_measures(name, self.covenant)
+            measure
+            for name in without_periods
+            for measure in underlying_measures(name, self.covenant)
         }
 
     @cached_property
@@ -114,8 +122,8 @@ class _GeneralTerms:
         return {node.not_applicable for node in self.covenant.nodes.values()} - {None}
 
     @cached_property
-    def asked(self) -> list[Measured | Marked]:
-        """What the conditions of classes and awards ask about."""
+    def conditions(self) -> list[Measured | Marked]:
+        """The simple conditions of classes and awards: on a number such as the rank, or on a yes or no."""
         policy = self.year.standings.bloc.awards
         conditions = conditions_of(policy) if policy else ()
         return [part for part in conditions if isinstance(part, Measured | Marked)]
@@ -129,29 +137,36 @@ class _GeneralTerms:
         return printed_number(node.id) or f"“{title}”"
 
     def sums(self) -> Iterator[str]:
+        """Yield how lines add up to the total, what counts as a bonus or a penalty, and how the caps apply."""
         covenant = self.covenant
         parents: list[Covenant | Content] = [covenant, *covenant.contents]
         is_summed = all(parent.combine is Combine.SUM for parent in parents)
         if covenant.scale is not None:
             yield self.say("scale", format_number(covenant.scale, self.year.language))
         yield self.say("sum", "" if is_summed else self.say("unless_combined"))
-        if self._is_looked_at(Effect.BONUS) or self._is_looked_at(Effect.PENALTY):
-            yield from self._sides()
-        if self.year.bonus_gate:
+        if self._matters_by_itself(Effect.BONUS) or self._matters_by_itself(Effect.PENALTY):
+            yield from self._words_for_bonus_and_penalty()
+        if self.year.bonus_gate:  # all bonuses have the same condition
             yield self.say("every_bonus", self.year.bonus_gate)
         has_mean = any(parent.combine is Combine.MEAN for parent in parents)
         if has_mean or any(node.weight != 1 for node in covenant.nodes.values()):
-            yield self.say("weights")
-        yield self.say("no_other_limits")
-        if any(len(own) > 1 for own in self.caps):
-            yield self.say("order_of_caps")
-        if any("net_high" in own or "net_low" in own for own in self.caps):
-            yield self.say("net")
-        for cap, effect in (("ceiling", Effect.BONUS), ("floor", Effect.PENALTY)):
-            if any(cap in own for own in self.caps) and self._is_looked_at(effect):
-                yield self.say(f"{cap}_first")
+            yield self.say("weights")  # "A weight that is not given is 1"
+        yield from self._caps()
 
-    def _sides(self) -> Iterator[str]:
+    def _caps(self) -> Iterator[str]:
+        """Yield that only the stated caps limit points, in which order they apply, and what each takes first."""
+        yield self.say("no_other_limits")
+        if any(len(of_node) > 1 for of_node in self.caps):
+            yield self.say("order_of_caps")
+        names = {name for of_node in self.caps for name in of_node}
+        if "net_high" in names or "net_low" in names:
+            yield self.say("net")  # "A net cap limits the bonus less the penalty: …"
+        if "ceiling" in names and self._matters_by_itself(Effect.BONUS):
+            yield self.say("ceiling_first")  # "What exceeds a ceiling comes off the bonus first"
+        if "floor" in names and self._matters_by_itself(Effect.PENALTY):
+            yield self.say("floor_first")
+
+    def _words_for_bonus_and_penalty(self) -> Iterator[str]:
         """Yield which words of the table mark a bonus or a penalty, and which only seem to."""
         yield self.say("sides")
         if self.year.language != "vi":
@@ -161,36 +176,44 @@ class _GeneralTerms:
             if self.say(key) in printed:
                 yield self.say("no_side", self.say(key))
 
-    def _is_looked_at(self, effect: Effect) -> bool:
-        """Say whether the amount of bonus or penalty can matter apart from the points that it is in."""
+    def _matters_by_itself(self, effect: Effect) -> bool:
+        """Say whether the amount of bonus, or of penalty, matters apart from the points that it is in.
+
+        It does if some line gives one, and a cap above the criteria, a tie-breaker or a condition reads it.
+        """
         covenant = self.covenant
         parents: list[Covenant | Content] = [covenant, *covenant.contents]
-        names = {name for parent in parents for name, _ in parent.limits}
-        names |= {breaker.what for breaker in covenant.ranking.tie_breakers}
-        if any(part.what == "without_bonus" for part in self.asked):
-            names.add(Effect.BONUS)
-        return effect in self.year.effects and not names.isdisjoint({effect, "net_low", "net_high"})
+        # Caps and tie-breakers have the names of the effects that they read: "bonus" and "penalty".
+        read = {name for parent in parents for name, _ in parent.limits}
+        read |= {breaker.what for breaker in covenant.ranking.tie_breakers}
+        if any(condition.what == "without_bonus" for condition in self.conditions):
+            read.add(Effect.BONUS)
+        is_read = effect in read or "net_low" in read or "net_high" in read  # a net cap reads both
+        return effect in self.year.effects and is_read
 
     def definitions(self) -> Iterator[str]:
-        """Yield how the figures come about that only a tie-breaker or a condition reads."""
+        """Yield how the figures are computed that only a tie-breaker or a condition reads, so no row defines them."""
         covenant = self.covenant
+        language = self.year.language
         policy = self.year.standings.bloc.awards
+        # A tie-breaker has a source if it compares a figure rather than points.
         names = [breaker.node or "" for breaker in covenant.ranking.tie_breakers if breaker.source]
         names += policy.measures if policy else ()
         figures = (covenant.computed.get(name.partition("@")[0]) for name in names)
-        sources = [figure.source for figure in figures if figure is not None]
+        formulas = [figure.source for figure in figures if figure is not None]
         of_lines = [source for line in covenant.lines for source in line.sources.values()]
-        told = set(figure_texts(of_lines, covenant, self.year.language))
-        yield from (
-            text for text in figure_texts(sources, covenant, self.year.language) if text not in told
-        )
-        asked = {part.what for part in self.asked}
-        if "months" in asked:
+        defined_in_table = set(figure_texts(of_lines, covenant, language))
+        for text in figure_texts(formulas, covenant, language):
+            if text not in defined_in_table:
+                yield text
+        subjects = {condition.what for condition in self.conditions}
+        if "months" in subjects:  # how months of work are counted
             yield self.say("months")
-        if "violation" in asked:
+        if "violation" in subjects:  # only those on record count
             yield self.say("violations", self.year.kind)
 
     def dates(self) -> Iterator[str]:
+        """Yield when the covenant runs, how its periods make up the year, and which stages only correct others."""
         covenant = self.covenant
         language = self.year.language
         if covenant.year != ALWAYS:
@@ -212,8 +235,9 @@ class _GeneralTerms:
             yield self.say("corrects", stage_name(stage), stage_name(corrected))
 
     def gaps(self) -> Iterator[str]:
-        missing = self._gap_text(self._treatments(lambda line: line.when_missing))
-        rejected = self._gap_text(
+        """Yield "If a figure is missing or rejected, the points wait for it" or the like, and what a waiver does."""
+        missing = self._treatments_text(self._treatments(lambda line: line.when_missing))
+        rejected = self._treatments_text(
             self._treatments(lambda line: line.when_invalid or line.when_missing)
         )
         if missing != rejected:
@@ -221,51 +245,57 @@ class _GeneralTerms:
             yield self.say("rejected", rejected)
         elif missing:
             yield self.say("missing_or_rejected", missing)
-        if any(
-            Unknown.PENDING in (line.when_missing, line.when_invalid) for line in self.year.lines
-        ):
-            yield self.say("ranks_wait")
+        lines = self.year.lines
+        if any(Unknown.PENDING in (line.when_missing, line.when_invalid) for line in lines):
+            yield self.say("ranks_wait")  # "Meanwhile no rank is final, …"
         if Effect.VETO in self.year.effects:
             yield self.say("waivers_of_vetoes")
         elif Effect.PENALTY in self.year.effects:
             yield self.say("waivers")
 
     def _treatments(self, treatment_of: Callable[[Line], Unknown]) -> list[tuple[str, Unknown]]:
-        """Return the treatment of each criterion; where its units or its lines differ, that of each."""
+        """Return the place and the treatment of each criterion.
+
+        Units may fill a slot with rules that are treated differently. Each then gets a place such as "3.1 of An Bình".
+        """
         treatments: list[tuple[str, Unknown]] = []
         for criterion in self.covenant.criteria:
-            signers = self.year.signed if criterion.slot else {"": self.covenant}
+            covenants = self.year.signed if criterion.slot else {"": self.covenant}
             by_unit = {
                 unit: self._line_treatments(signed, criterion.id, treatment_of)
-                for unit, signed in signers.items()
+                for unit, signed in covenants.items()
             }
-            distinct = {tuple(own) for own in by_unit.values() if own}
-            if len(distinct) == 1:
+            distinct = {tuple(of_unit) for of_unit in by_unit.values() if of_unit}
+            if len(distinct) == 1:  # the same for all units
                 treatments += distinct.pop()
                 continue
-            for unit, own in by_unit.items():
-                for place, treatment in own:
-                    treatments.append(
-                        (self.say("of_unit", place, self.year.names[unit]), treatment)
-                    )
+            for unit, of_unit in by_unit.items():
+                for place, treatment in of_unit:
+                    units_place = self.say("of_unit", place, self.year.names[unit])
+                    treatments.append((units_place, treatment))
         return treatments
 
     def _line_treatments(
         self, signed: Covenant, criterion_id: str, treatment_of: Callable[[Line], Unknown]
     ) -> list[tuple[str, Unknown]]:
+        """Return the place and treatment of a criterion, or of each of its lines with figures if they differ."""
         criterion = signed.nodes[criterion_id]
         assert isinstance(criterion, Criterion)
         place = self.item(self.covenant.nodes[criterion_id])
         by_line = {line.id: treatment_of(line) for line in criterion.lines if line.measures}
-        if len(set(by_line.values())) == 1:
-            return [(place, by_line.popitem()[1])]
+        distinct = set(by_line.values())
+        if len(distinct) == 1:
+            return [(place, distinct.pop())]
         return [
             (f"{place} ({line_title(signed, line).in_(self.year.language)})", treatment)
             for line, treatment in by_line.items()
         ]
 
-    def _gap_text(self, treatments: Iterable[tuple[str, Unknown]]) -> str:
-        """Return the commonest treatment, and then the places that have another."""
+    def _treatments_text(self, treatments: Iterable[tuple[str, Unknown]]) -> str:
+        """Return the commonest treatment, and then the places that have another.
+
+        An example is "the points wait for it; but in 2.1, 2.3, that line gives and takes nothing".
+        """
         places = defaultdict[Unknown, list[str]](list)
         for place, treatment in treatments:
             places[treatment].append(place)
@@ -279,51 +309,62 @@ class _GeneralTerms:
         return "; ".join(clauses)
 
     def figures(self) -> Iterator[str]:
-        covenant = self.covenant
+        """Yield how special figures count: a share of nothing, a figure of the bloc, jurors' marks, and tasks."""
         language = self.year.language
         if self.year.usual_if_zero is not None:
             yield self.say("if_zero", format_figure(self.year.usual_if_zero, PERCENT, language))
-        lines = self.year.lines
-        statistics = {key[0] for line in lines for role, key in line.roles if role is Role.BLOC}
-        if statistics:
-            yield self.say("bloc_figures", self.year.kind)
-        if statistics and {line.when_invalid or line.when_missing for line in lines} != {
-            Unknown.PENDING
-        }:
-            yield self.say("bloc_rejected")
-        if "mean" in statistics:
-            yield self.say("bloc_mean")
+        yield from self._bloc_figures()
         marks = []
-        for measure, juror in covenant.jurors.items():
-            mark = f"“{measure_title(covenant, measure).in_(language)}”"
-            if juror in self.year.names:
+        for measure, juror in self.covenant.jurors.items():
+            mark = f"“{measure_title(self.covenant, measure).in_(language)}”"
+            if juror in self.year.names:  # the juror is one of the units
                 mark = self.say("of_unit", mark, self.year.names[juror])
             marks.append(mark)
         if marks:
             yield self.say("jurors", "; ".join(marks))
-        for tasks in covenant.tasks.values():
-            fault = format_figure(tasks.each_fault, PERCENT, language)
-            idle = format_figure(tasks.none_assigned, PERCENT, language)
-            yield self.say("tasks", tasks.title, fault, fault, idle)
+        for tasks in self.covenant.tasks.values():
+            each_fault = format_figure(tasks.each_fault, PERCENT, language)
+            none_assigned = format_figure(tasks.none_assigned, PERCENT, language)
+            yield self.say("tasks", tasks.title, each_fault, each_fault, none_assigned)
+
+    def _bloc_figures(self) -> Iterator[str]:
+        """Yield which units count in a figure of the whole bloc, such as its mean, if some line uses one."""
+        lines = self.year.lines
+        # The key of such a figure begins with its kind, such as "mean".
+        kinds = {key[0] for line in lines for role, key in line.roles if role is Role.BLOC}
+        if not kinds:
+            return
+        yield self.say("bloc_figures", self.year.kind)
+        when_rejected = {line.when_invalid or line.when_missing for line in lines}
+        if when_rejected != {Unknown.PENDING}:
+            yield self.say("bloc_rejected")  # "A rejected figure that is not awaited is left out"
+        if "mean" in kinds:
+            yield self.say("bloc_mean")
 
     def exemptions(self) -> Iterator[str]:
+        """Yield what it means that a part does not apply to a unit, if the covenant provides for that."""
         covenant = self.covenant
         if not self.treatments:
             return
         if self.year.effects - {Effect.AWARD}:
-            yield self.say("exempt")
+            yield self.say("exempt")  # such a part has no bonus, penalty or veto
         if any(line.effect is Effect.AWARD and line.valid != ALWAYS for line in self.year.lines):
-            yield self.say("out_of_force")
+            yield self.say("out_of_force")  # a scoring line's dates can exempt a unit too
         if NotApplicable.DROP in self.treatments:
-            yield self.say("dropped")
+            yield self.say("dropped")  # "Nothing makes up for a part that is left out, …"
         posts = [
             f"{post} ({', '.join(self.item(covenant.nodes[node]) for node in nodes) or '—'})"
             for post, nodes in covenant.posts.items()
         ]
-        if posts:
+        if posts:  # some items apply only to those who hold a post
             yield self.say("posts", "; ".join(posts))
 
     def scaling(self) -> Iterator[str]:
+        """Yield how the remaining points of an exempt unit are scaled up, if they ever are.
+
+        The order of scaling, caps and rounding is added where it can matter: with several treatments,
+        or with rounding before the total.
+        """
         standard = self._rescaled_standard()
         if not standard:
             return
@@ -335,27 +376,32 @@ class _GeneralTerms:
             yield self.say("rescaled_in_order")
 
     def exempt_parts(self) -> Iterator[str]:
-        """Yield how an exempt part counts, if a tie-breaker, a condition or a floor looks at parts."""
+        """Yield how a part counts in conditions and ties if a unit is exempt from some or all of it."""
         if self.treatments <= {NotApplicable.FULL, NotApplicable.ZERO}:
-            return
+            return  # nothing is left out or scaled, so each part keeps its standard
         policy = self.year.standings.bloc.awards
-        asked = (
-            [*self.asked, *(part for rule in policy.classes for part in rule.asks)]
+        conditions = (
+            [*self.conditions, *(condition for rule in policy.classes for condition in rule.asks)]
             if policy
             else []
         )
-        numbers = [part for part in asked if isinstance(part, Measured)]
-        has_floors = any(part.what == "weakest" for part in numbers)
-        has_parts = any(
-            part.what == "percent" or part.node in self.covenant.nodes for part in numbers
+        on_numbers = [condition for condition in conditions if isinstance(condition, Measured)]
+        # A floor asks that even the weakest content or criterion has some share of its points.
+        has_floors = any(condition.what == "weakest" for condition in on_numbers)
+        asks_for_parts = any(
+            condition.what == "percent" or condition.node in self.covenant.nodes
+            for condition in on_numbers
         )
-        has_ties = any(breaker.source is None for breaker in self.covenant.ranking.tie_breakers)
-        if has_floors or has_parts or has_ties:
-            yield self.say("exempt_compared")
-        if has_parts or has_ties:
-            yield self.say("exempt_stands_in")
+        # A tie-breaker without a source compares points rather than a figure.
+        ties_by_points = any(
+            breaker.source is None for breaker in self.covenant.ranking.tie_breakers
+        )
+        if has_floors or asks_for_parts or ties_by_points:
+            yield self.say("exempt_compared")  # it counts by its percentage
+        if asks_for_parts or ties_by_points:
+            yield self.say("exempt_stands_in")  # if nothing of it applies, by that of its content
         if has_floors:
-            yield self.say("exempt_floors")
+            yield self.say("exempt_floors")  # "One of which nothing applies fails no floor"
 
     def _rescaled_standard(self) -> str:
         """Return whose standard points the remaining parts are scaled up to, or "" if none ever are."""
@@ -369,31 +415,40 @@ class _GeneralTerms:
         return ""
 
     def targets(self) -> Iterator[str]:
-        language = self.year.language
+        """Yield when registrations are due, what happens while one is incomplete, and the limits of slots."""
+        year = self.year
+        language = year.language
         if self.covenant.registration_due is not None:
             yield self.say("registration_due", day_text(self.covenant.registration_due, language))
         slots = [(self.item(node), node.slot) for node in self.covenant.criteria if node.slot]
-        criteria = (one for signed in self.year.signed.values() for one in signed.criteria)
-        is_open = any(one.slot and not one.items for one in criteria)
-        if is_open:
-            unfilled = [(place, slot.unfilled) for place, slot in slots]
-            yield self.say("unfilled", self._gap_text(unfilled))
+        has_empty_slot = any(
+            criterion.slot and not criterion.items
+            for signed in year.signed.values()
+            for criterion in signed.criteria
+        )
+        if has_empty_slot:
+            treatments = [(place, slot.unfilled) for place, slot in slots]
+            yield self.say("unfilled", self._treatments_text(treatments))
         if any(
-            lacks_target(self.year.signed[own.unit].lines, own) for own in self.year.registrations
+            lacks_target(year.signed[registration.unit].lines, registration)
+            for registration in year.registrations
         ):
             yield self.say("no_target")
-        floors = defaultdict[tuple[str, Fraction], list[str]](list)
+        # A slot's floor is the least that a unit should register for a setting, such as its target.
+        places_by_floor = defaultdict[tuple[str, Fraction], list[str]](list)
         for place, slot in slots:
-            for floor in slot.floors.items():
-                floors[floor].append(place)
-        for (setting, least), places in floors.items():
+            for setting, least in slot.floors.items():
+                places_by_floor[setting, least].append(place)
+        for (setting, least), places in places_by_floor.items():
             name = words("choices").get(f"with.{setting}") or self.say("setting", setting)
             yield self.say("floor", name, ", ".join(places), format_number(least, language))
+        # A bounded slot limits what a rule that is yet to be registered may give.
         bounded = [place for place, slot in slots if slot.bounded]
-        if bounded and is_open:
+        if bounded and has_empty_slot:
             yield self.say("bounded", ", ".join(bounded))
 
     def members(self) -> Iterator[str]:
+        """Yield what is special about each unit, and how a merged unit gets its figures from the former ones."""
         for registration in self.year.registrations:
             clauses = "; ".join(self._member(registration))
             if clauses:
@@ -401,15 +456,23 @@ class _GeneralTerms:
         if not any(registration.merged_from for registration in self.year.registrations):
             return
         yield self.say("mergers")
-        titles = defaultdict[str, list[str]](list)
+        titles_by_merge = defaultdict[str, list[str]](list)
         for name, measure in self.covenant.measures.items():
             if measure.merge and name in self.deciding_measures:
-                titles[measure.merge].append(f"“{measure.title.in_(self.year.language)}”")
-        ways = [self.say(f"merge_{way}", ", ".join(own)) for way, own in titles.items()]
-        if ways:
-            yield self.say("merged_figures", "; ".join(ways))
+                titles_by_merge[measure.merge].append(f"“{measure.title.in_(self.year.language)}”")
+        # One clause for each way to merge, such as "the highest for “Grade”".
+        merges = [
+            self.say(f"merge_{merge}", ", ".join(titles))
+            for merge, titles in titles_by_merge.items()
+        ]
+        if merges:
+            yield self.say("merged_figures", "; ".join(merges))
 
     def _member(self, registration: Registration) -> Iterator[str]:
+        """Yield the clauses on one unit: that it is not ranked, its days, its former units, and its posts.
+
+        The day on which it registered is named only if being late can change a result.
+        """
         language = self.year.language
         if not registration.ranked:
             yield self.say("unranked")
@@ -430,6 +493,7 @@ class _GeneralTerms:
             yield self.say("post", self._posts(registration))
 
     def _posts(self, registration: Registration) -> str:
+        """Return a person's post, or each post with its periods unless one was held throughout."""
         periods = defaultdict[str, list[str]](list)
         for period in self.covenant.periods:
             if period.id in registration.posts:
@@ -440,19 +504,22 @@ class _GeneralTerms:
         return ", ".join(f"{post} ({', '.join(titles)})" for post, titles in periods.items())
 
     def ranks(self) -> Iterator[str]:
+        """Yield "Units are ranked by the total, highest first", and what happens to equal totals."""
         ranking = self.covenant.ranking
         total = total_name(self.covenant, self.year.language, is_rounded=ranking.rounded)
-        if ranking.decimals is not None:
+        if ranking.decimals is not None:  # the ranking rounds to decimals of its own
             total = self.say(key_for_count("total_at", ranking.decimals), ranking.decimals)
         yield self.say("rank_in_bloc" if self.year.bloc else "rank", total, self.year.kind)
-        at_last = self.say("ties_listed" if ranking.listed_last else f"ties_{ranking.method}")
+        # Units that stay equal keep the covenant's order, or share a rank.
+        if_equal = self.say("ties_listed" if ranking.listed_last else f"ties_{ranking.method}")
         if not ranking.tie_breakers:
-            yield self.say("ties", at_last)
+            yield self.say("ties", if_equal)
             return
         key = key_for_count("ties_broken", len(ranking.tie_breakers))
-        yield self.say(key, "; ".join(map(self._breaker, ranking.tie_breakers)), at_last)
+        yield self.say(key, "; ".join(map(self._breaker, ranking.tie_breakers)), if_equal)
 
     def _breaker(self, breaker: TieBreaker) -> str:
+        """Return a tie-breaker with its direction: "the bonus after limits (the higher goes first)"."""
         title = breaker_title(breaker.name, self.covenant).in_(self.year.language)
         if breaker.what in MEASURE_TIE_BREAKERS:  # its title gives the direction
             return title

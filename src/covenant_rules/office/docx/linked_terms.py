@@ -1,4 +1,9 @@
-"""The terms of the covenant to sign on what it takes from the results of other years."""
+"""The terms of the covenant to sign on what it takes from the results of other years.
+
+In `links.yaml`, a *source* is another year, and a *link* takes a result from sources, such as a total or a class.
+That result becomes a figure of this year, or decides who is in a group. The `shape` is that file as written,
+and an *extract* holds the results and titles that were read from one source.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +42,10 @@ class _LinkedTerms:
         return say(f"terms.linked_{key}", self.year.language, *values)
 
     def paragraphs(self) -> Iterator[str]:
+        """Yield where each linked figure and group comes from, whose earlier awards count, and each source's terms.
+
+        Those say whose results each unit takes, that merged units take their former units', and that vetoes carry over.
+        """
         for name, link in self.shape.figures.items():
             title = measure_title(self.year.standings.covenant, name)
             yield self.say("figure", title, "; ".join(self._link(link)))
@@ -61,26 +70,28 @@ class _LinkedTerms:
         return Text.joined(", ", labels)
 
     def _link(self, link: shapes.Link) -> Iterator[str]:
+        """Yield the clauses of a link: which result it takes from where, and one for each of its options."""
         language = self.year.language
         yield say("links.origin", language, self._result(link), self._labels(link.from_))
-        if link.is_ is not None:
+        if link.is_ is not None:  # the result becomes yes or no, by whether it lies in a range
             yield self.say("is", format_band(link.is_, ANY, language))
-        if link.over is not None:
+        if link.over is not None:  # "of several results the mean is taken"
             yield self.say(link.over)
         if link.rounding is not None:
             yield self.say("rounding", word(f"choices.rounding.mode.{link.rounding}"))
-        if link.default is not None:
+        if link.default is not None:  # "without a result it is 0"
             yield self.say("default", format_number(link.default, language))
         if set(link.stages) == set(year_end_stages()):
-            yield self.say("year_end")
+            yield self.say("year_end")  # shorter than naming them all
         elif link.stages:
             yield self.say("stages", Text.joined(", ", map(stage_name, link.stages)))
 
     def _result(self, link: shapes.Link) -> Text:
-        """Return the title of the result that *link* takes."""
+        """Return the title of the result that *link* takes; `take` is its kind, and `of` has the ids that it names."""
         extract = self.links.extracts.get(link.from_[0])
-        if extract is not None:
+        if extract is not None:  # another year, whose extract has the title
             return extract.columns[column_key(link)].title
+        # The source is this year itself, so its own covenant and policy have the titles.
         if link.period == EACH_PERIOD:
             return word("links.each").filled(self._result(evolve(link, period=None)))
         covenant = self.year.standings.covenant
@@ -90,21 +101,23 @@ class _LinkedTerms:
             return word(f"links.{link.among}").filled(titles) if link.among else titles
         if link.take is shapes.Take.FIGURE:
             title = measure_title(covenant, link.of[0])
-        elif link.of:
+        elif link.of:  # a result of one content or criterion, such as its points
             title = word(f"links.{link.take}_of").filled(item_title([covenant], link.of[0]))
-        else:
+        else:  # a result of the whole covenant, such as the rank
             title = word(f"links.{link.take}")
         return title_with_period(covenant, title, link.period or "")
 
     def _matches(self, source: str) -> Iterator[str]:
-        """Yield, for each unit that does not simply take its own results, whose it takes."""
+        """Yield "UNIT (ITS COUNTERPARTS IN THE SOURCE)" for each unit that does not simply take its own results."""
         language = self.year.language
         extract = self.links.extracts.get(source)
-        titles = dict(self.year.names)
+        names_in_source = dict(self.year.names)
         if extract is not None:
-            titles = {unit: title.in_(language) for unit, title in extract.units.items()}
-        for unit, names in self.shape.sources[source].match.items():
-            counterparts = ", ".join(titles.get(name, name) for name in names)
-            if names == ALL_UNITS:
+            names_in_source = {unit: title.in_(language) for unit, title in extract.units.items()}
+        for unit, ids in self.shape.sources[source].match.items():
+            if ids == ALL_UNITS:
                 counterparts = self.say("all")
-            yield f"{self.year.names.get(unit) or titles.get(unit, unit)} ({counterparts or self.say('none')})"
+            else:
+                counterparts = ", ".join(names_in_source.get(other, other) for other in ids)
+            name = self.year.names.get(unit) or names_in_source.get(unit, unit)
+            yield f"{name} ({counterparts or self.say('none')})"

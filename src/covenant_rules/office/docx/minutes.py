@@ -1,4 +1,7 @@
-"""The minutes of the meeting that scores a bloc; what only the meeting knows is left blank."""
+"""The minutes (biên bản) of the meeting that scores a bloc; what only the meeting knows is left blank.
+
+A table has a width in millimetres and a letter of alignment for each column; the width 0 takes what is left.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ def minutes(standings: Standings, language: Language, office: Office = BLANK_OFF
 
 
 def write_minutes(year: Year) -> bytes:
-    """Return the minutes of *year*."""
+    """Return the minutes as a Word file: who attended, the ranking, the ballots, the classes and the awards."""
     rows = []
     for number, registration in enumerate(year.registrations, 1):
         member = year.member(registration.unit)
@@ -47,7 +50,7 @@ def write_minutes(year: Year) -> bytes:
 
 
 def _progress(year: Year) -> list[str]:
-    """Return how far the bloc has come with each target that its units share; the report has the rest."""
+    """Return, for a half-year that ranks nobody, the bloc's sum for each target that several of its units share."""
     if not year.is_review:
         return []
     overview = Overview(year.standings, year.language, year.previous)
@@ -60,6 +63,7 @@ def _progress(year: Year) -> list[str]:
 
 
 def _ballots(year: Year) -> Iterator[str]:
+    """Yield a line for each ballot that was held: "TITLE: 9 present; …; An Bình: 8 of 9 votes (88.9 %)"."""
     policy = year.standings.bloc.awards
     if policy is None:
         return
@@ -68,22 +72,23 @@ def _ballots(year: Year) -> Iterator[str]:
         count = policy.year.ballots.get(ballot.id)
         if count is None:
             continue
-        whole = ballot.whole(count)
+        base = ballot.whole(count)  # the number that votes are counted out of
+        # A candidate may be stated as passed, without a number of votes.
         results = [year.say("passed", year.names[who]) for who in count.stated if who in year.names]
         for who, votes in _most_votes_first(count, year):
-            share = format_share(Fraction(votes), Fraction(whole), year.language) if whole else "—"
-            results.append(year.say("voted", year.names[who], votes, whole, share))
+            share = format_share(Fraction(votes), Fraction(base), year.language) if base else "—"
+            results.append(year.say("voted", year.names[who], votes, base, share))
         if year.bloc and not results:
             continue  # a ballot of another bloc
         papers = {"written": count.written, "spoilt": count.spoilt}
-        counts = [year.say(key, number) for key, number in papers.items() if number]
-        if count.votes:
-            counts.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), whole))
+        details = [year.say(key, number) for key, number in papers.items() if number]
+        if count.votes:  # "shares are out of those present (9)"
+            details.append(year.say("ballot_base", word(f"terms.whole_{ballot.denominator}"), base))
         # Beside a result without counts, the source only cites where it was read.
         if count.votes and count.source.strip():
             results.append(year.say("count_note", count.source.strip().rstrip(".")))
         present = "……" if count.present is None else count.present
-        yield "; ".join([year.say("ballot", policy.title(ballot.id), present), *counts, *results])
+        yield "; ".join([year.say("ballot", policy.title(ballot.id), present), *details, *results])
 
 
 def _most_votes_first(count: Count, year: Year) -> list[tuple[str, int]]:

@@ -1,4 +1,9 @@
-"""The proposal (tờ trình) for awards, with the achievements of each unit that is proposed."""
+"""The proposal (tờ trình) for awards, with the achievements of each unit that is proposed.
+
+A `Year` is one bloc or movement as papers see it. The *issuer* is the one that signs: the bloc itself,
+or the council above several. A *movement* is a themed covenant beside the year's own. A *province* ranks
+the units of several blocs again, by results that it takes from them. A *nominee* is a unit or person that is proposed.
+"""
 
 from __future__ import annotations
 
@@ -30,45 +35,53 @@ def write_proposal(issuer: Year, blocs: Sequence[Year] = ()) -> bytes:
     for year in blocs:
         if year.is_running:
             issuer.notices.note_running(year.title)
-    blocs = [year for year in blocs if not year.is_running]
+    years = [year for year in blocs if not year.is_running] or [issuer]
+    is_joint = any(year.standings.bloc is not issuer.standings.bloc for year in years)
+    titles = dict.fromkeys(year.standings.covenant.title.in_(year.language) for year in years)
+    return issuer.write(
+        "to-trinh",
+        awards=_awards(issuer, years, is_joint=is_joint),
+        themed=issuer.is_movement and not is_joint,
+        shares=list(share_lines(years)),
+        title="”, “".join(titles),  # the template has the outer quotes
+        **issuer.provenance(years),
+    )
+
+
+def _awards(issuer: Year, years: Sequence[Year], *, is_joint: bool) -> list[dict[str, object]]:
+    """Return the template's fields for each award. Awards of several blocs with the same title are listed as one.
+
+    A proposal that *is_joint* covers several covenants, so the award of a movement also names the movement.
+    """
     nominees: dict[str, list[dict[str, object]]] = {}
     undecided = set()
-    is_joint = any(year.standings.bloc is not issuer.standings.bloc for year in blocs)
-    for year in blocs or [issuer]:
-        described: set[str] = set()
-        for rule, given, is_open in _proposed(year):
+    for year in years:
+        described: set[str] = set()  # a unit's achievements stand under its first award only
+        for rule, winners, is_open in _proposed(year):
             title = year.say("blank_award") if rule is None else year.decision_title(rule)
             if year.is_movement and is_joint:
                 title = f"{title} – {year.title}"
-            if year.began_earlier:
+            if year.began_earlier:  # a movement of several years says which stage counts
                 title = year.say("by_figures_of", title, year.stage)
             nominees.setdefault(title, [])
-            for who in given:
+            for who in winners:
                 nominees[title].append(
                     _nominee(year, rule, who, issuer, is_first=who not in described)
                 )
                 described.add(who)
             if is_open:
                 undecided.add(title)
-    awards = [
+    return [
         {"title": title, "nominees": listed, "open": title in undecided}
         for title, listed in nominees.items()
     ]
-    titles = dict.fromkeys(
-        year.standings.covenant.title.in_(year.language) for year in blocs or [issuer]
-    )
-    return issuer.write(
-        "to-trinh",
-        awards=awards,
-        themed=issuer.is_movement and not is_joint,
-        shares=list(share_lines(blocs or [issuer])),
-        title="”, “".join(titles),
-        **issuer.provenance(blocs or [issuer]),
-    )
 
 
 def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
-    """Yield each award with those who get it, and whether it is open for somebody."""
+    """Yield each award with those who get it, and whether it is open for somebody. Elections are left out.
+
+    A year without a policy proposes its first units, unless they are vetoed or too many, for the unnamed award None.
+    """
     policy = year.standings.bloc.awards
     if policy is None:
         leaders = [
@@ -78,13 +91,13 @@ def _proposed(year: Year) -> Iterator[tuple[AwardRule | None, list[str], bool]]:
             yield None, leaders, False
         return
     for rule in policy.awards:
-        given, undecided = year.receivers(rule)
-        if not rule.elected and (given or undecided):
-            yield rule, given, bool(undecided)
+        winners, undecided = year.receivers(rule)
+        if not rule.elected and (winners or undecided):
+            yield rule, winners, bool(undecided)
 
 
 def _result(year: Year, unit: str) -> str:
-    """Return the total and the rank of a unit."""
+    """Return the total and the rank of a unit: "91.5 points, rank 2 of 3"."""
     result = year.standings[unit]
     text = year.say("reached", total_text(result.card, result.card.filled.rounding, year.language))
     if result.rank is not None:
@@ -97,7 +110,10 @@ def _result(year: Year, unit: str) -> str:
 
 
 def _scored_in(year: Year, unit: str) -> list[Standings]:
-    """Return where a unit was scored; in a province, first its own bloc."""
+    """Return the standings that have a unit; in a province, first those of its own bloc.
+
+    Ids hold only within a bloc, so the name must agree too.
+    """
     if year.is_movement:
         return [year.standings]
     links = year.standings.bloc.links
@@ -110,7 +126,7 @@ def _scored_in(year: Year, unit: str) -> list[Standings]:
 
 
 def _content_points(year: Year, unit: str) -> Iterator[str]:
-    """Yield the points of each content, which are all that a table without targets says of a unit."""
+    """Yield "TITLE: 28/30 points" for each of several contents, and what caps or rounding add to their sum."""
     card = year.standings[unit].card
     if len(card.contents) == 1:
         return
@@ -130,44 +146,39 @@ def _content_points(year: Year, unit: str) -> Iterator[str]:
 def _grounds(year: Year, rule: AwardRule, who: str) -> Iterator[str]:
     """Yield the facts behind an award, without those that the proposal has just stated."""
     assert year.conclusions is not None
+    # A province has stated the rank in the unit's own bloc, so its own rank is news.
+    is_province = bool(year.standings.bloc.links.member_blocs)
     for fact, text in year.grounds.of(year.conclusions.verdict(rule.id, who)).items():
-        is_rank = (
-            fact.what == "rank" and fact.who == who and not year.standings.bloc.links.member_blocs
-        )
-        if fact.what == "proposed" or (is_rank and fact.value.exact == year.standings[who].rank):
-            continue
-        yield lower_first(text.in_(year.language))
+        is_own_rank = fact.what == "rank" and fact.who == who and not is_province
+        is_stated_rank = is_own_rank and fact.value.exact == year.standings[who].rank
+        if fact.what != "proposed" and not is_stated_rank:
+            yield lower_first(text.in_(year.language))
 
 
 def _nominee(
     year: Year, rule: AwardRule | None, who: str, issuer: Year, *, is_first: bool
 ) -> dict[str, object]:
-    language = year.language
+    """Return the template's fields for a nominee. A unit's points and achievements stand only where it *is_first*."""
     achievements: list[str] = []
     contents = []
     if rule is not None and rule.to_people:
         assert year.conclusions is not None
-        person = next(
-            person for person in year.conclusions.policy.year.people if person.person == who
-        )
-        result = year.say("works_at", year.names[person.unit])
+        people = year.conclusions.policy.year.people
+        workplace = next(person.unit for person in people if person.person == who)
+        result = year.say("works_at", year.names[workplace])
     else:
-        # The total that a province gives a unit compares different covenants; that of its own bloc is named.
-        own = _scored_in(year, who)[0]
-        home = (
-            year
-            if own is year.standings
-            else evolve(year, standings=own, bloc=own[who].card.bloc or "")
-        )
+        home = _home_bloc(year, who)
+        own = home.standings[who]
         result = _result(home, who)
+        # The bloc is named unless it issues the paper itself, or is just the whole of a movement.
         if home is not issuer and (home.bloc or not home.is_movement):
             result += year.say("in_bloc", home.bloc_name)
-        if own[who].position.tied:
+        if own.position.tied:
             result += year.say("shared")
-        if own[who].card.is_classified and is_first:
+        if own.card.is_classified and is_first:
             contents = list(_content_points(home, who))
             for standings in _scored_in(year, who):
-                achievements += Overview(standings, language).achievements(standings[who].card)
+                achievements += Overview(standings, year.language).achievements(standings[who].card)
     return {
         "name": year.names[who],
         "result": result,
@@ -175,3 +186,11 @@ def _nominee(
         "contents": contents,
         "achievements": achievements,
     }
+
+
+def _home_bloc(year: Year, unit: str) -> Year:
+    """Return the bloc whose total is named for a unit: its own, since a province's compares different covenants."""
+    standings = _scored_in(year, unit)[0]
+    if standings is year.standings:
+        return year
+    return evolve(year, standings=standings, bloc=standings[unit].card.bloc or "")

@@ -1,10 +1,14 @@
-"""The ranking on paper: tables that fit the page, their notes, and a chart."""
+"""The ranking on paper: tables that fit the page, their notes, and a chart.
+
+A *series* is a column of points: a content, the total, or a *step* between them, such as a cap or rounding.
+Widths are in millimetres, and a column of width 0 takes what is left.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from fractions import Fraction
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from covenant_rules.account.sums import ROUNDING, RowKind
 from covenant_rules.compiled.printed_numbers import format_points
@@ -16,12 +20,13 @@ from covenant_rules.output.wording.standings import MAX_NOTED, standings_notes, 
 from covenant_rules.output.wording.tables import (
     INCLUDED,
     PointsTable,
+    Series,
     content_table,
     ranking_table,
     standings_by_bloc,
 )
 from covenant_rules.scoring.standing import Standings
-from covenant_rules.text.language import say
+from covenant_rules.text.language import Language, say
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -32,6 +37,14 @@ MIN_NAME_WIDTH = 34
 NAME_WIDTH = 76
 MAX_BARS = 20
 MAX_RANGE = 8  # characters of a range on one line
+
+
+class _Column(NamedTuple):
+    """A series as text, with the least width that it needs."""
+
+    width: int
+    head: str
+    cells: list[str]
 
 
 def ranking_values(year: Year) -> dict[str, object]:
@@ -67,7 +80,7 @@ def _column_notes(year: Year, points: PointsTable) -> Iterator[str]:
 
 
 def _rescaled_contents(year: Year) -> Iterator[str]:
-    """Yield the points of scaling that are inside a content, and so in no column."""
+    """Yield a note for each unit whose points in a content were scaled up for an exemption; no column shows that."""
     standings = year.standings
     if len(standings) > MAX_NOTED:
         return
@@ -92,39 +105,44 @@ def chart(year: Year) -> str:
 
 
 def _tables(year: Year, standings: Standings) -> Iterator[Markup]:
-    """Yield the ranking; columns that do not fit go on in another table."""
+    """Yield the ranking; columns that do not fit go on in another table, again after the rank and the name."""
     language = year.language
     points = ranking_table(standings)
-    groups: list[list[tuple[int, str, list[str]]]] = [[]]
+    room = TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
+    groups: list[list[_Column]] = [[]]
     for series in points.series:
-        cells = [
-            text if len(text) <= MAX_RANGE else text.replace("–", "–\n")
-            for text in points.texts(series, language)
-        ]
-        head = (series.head if series.kind == RowKind.CONTENT else series.title).in_(language)
-        if series.standard is not None:
-            head += f" ({format_points(series.standard, language)})"
-        digits = max((len(piece) for text in cells for piece in text.split()), default=0)
-        letters = max(map(len, head.split()))  # bold, so wider
-        width = min(max(2 * digits, 7 * letters // 3) + 3, 60)
-        if (
-            sum(column[0] for column in groups[-1]) + width
-            > TEXT_WIDTH - RANK_WIDTH - MIN_NAME_WIDTH
-        ):
+        column = _column(points, series, language)
+        if sum(earlier.width for earlier in groups[-1]) + column.width > room:
             groups.append([])
-        groups[-1].append((width, head, cells))
-    who = year.say("staff_name" if year.body is Body.STAFF else "unit")
+        groups[-1].append(column)
+    name_head = year.say("staff_name" if year.body is Body.STAFF else "unit")
     for group in groups:
         widths, heads, columns = zip(*group, strict=True)
+        # What the names do not need is shared among the columns of points.
         spare = max(0, TEXT_WIDTH - RANK_WIDTH - NAME_WIDTH - sum(widths)) // len(widths)
-        widths = tuple(width + spare for width in widths)
         rows = [
             Row([result.position.shown, year.names[result.unit], *cells])
             for result, *cells in zip(standings, *columns, strict=True)
         ]
         yield table(
-            [say("standings.rank", language), who, *heads],
+            [say("standings.rank", language), name_head, *heads],
             rows,
-            [RANK_WIDTH, 0, *widths],
-            "cl" + "r" * len(group),
+            widths=[RANK_WIDTH, 0, *(width + spare for width in widths)],
+            alignments="cl" + "r" * len(group),
         )
+
+
+def _column(points: PointsTable, series: Series, language: Language) -> _Column:
+    """Return a series as a column in which no number and no word is broken; a long range takes two lines."""
+    cells = [
+        text if len(text) <= MAX_RANGE else text.replace("–", "–\n")
+        for text in points.texts(series, language)
+    ]
+    head = (series.head if series.kind == RowKind.CONTENT else series.title).in_(language)
+    if series.standard is not None:
+        head += f" ({format_points(series.standard, language)})"
+    digits = max((len(piece) for text in cells for piece in text.split()), default=0)
+    letters = max(map(len, head.split()))
+    # A digit takes 2 mm, a bold letter of the head 7/3 mm, and the margins 3 mm.
+    width = min(max(2 * digits, 7 * letters // 3) + 3, 60)
+    return _Column(width, head, cells)

@@ -1,13 +1,19 @@
-"""The mid-year and the year-end report of a bloc."""
+"""The mid-year and the year-end report (báo cáo) of a bloc: the fields of its Word template.
+
+The text goes through the contents, criterion by criterion. But slots, which each unit fills with its own
+indicators, are told unit by unit. The figures of all units stand in the tables of an *annex*.
+An office may have a template of its own, which can be older than some fields.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
-from covenant_rules.compiled.covenant import Content, Heading
+from covenant_rules.compiled.covenant import Content, Criterion, Heading
 from covenant_rules.compiled.printed_numbers import format_points, printed_points
 from covenant_rules.compiled.titles import content_number, numbered_title, printed_number
 from covenant_rules.office.docx.ranking import chart, ranking_values
@@ -15,7 +21,7 @@ from covenant_rules.office.docx.report_annex import criterion_table, unit_table
 from covenant_rules.office.docx.tables import Row, table
 from covenant_rules.office.docx.year import Year
 from covenant_rules.output.wording.highlights import Highlights
-from covenant_rules.output.wording.overview import MAX_LISTED, Overview
+from covenant_rules.output.wording.overview import MAX_LISTED, CriterionTexts, Overview
 from covenant_rules.output.wording.predecessors import former_ids
 from covenant_rules.output.wording.standings import total_text
 from covenant_rules.scoring.standing import Standings
@@ -26,18 +32,19 @@ if TYPE_CHECKING:
 
 
 def write_report(year: Year) -> bytes:
-    """Return the report; judgements, lessons and next tasks are blanks."""
+    """Return the report as a Word file; judgements, lessons and next tasks are blanks."""
     overview = Overview(year.standings, year.language, year.previous)
     covenant = year.standings.covenant
-    # An office's own template would lose the results of a slot that moved to a list which it lacks.
-    keeps_slots = not year.prints("bao-cao", "common_criteria") and year.prints(
-        "bao-cao", "targets"
-    )
+    # A slot that all units fill alike moves from the field `targets` to `common_criteria`.
+    # A template that prints only the former would lose its results.
+    prints = partial(year.prints, "bao-cao")
+    keeps_slots = not prints("common_criteria") and prints("targets")
     contents = [
         _content(year, overview, content, keeps_slots=keeps_slots) for content in covenant.contents
     ]
-    # A body with its own indicators has a paragraph that counts them.
-    has_bodies = any(content["targets"] for content in contents)
+    annex = [figures for content in contents for figures in content.pop("tables")]
+    # Where units are told one by one, each paragraph counts the unit's met targets already.
+    has_unit_paragraphs = any(content["targets"] for content in contents)
     return year.write(
         "bao-cao",
         members="; ".join(year.names[registration.unit] for registration in year.registrations),
@@ -45,12 +52,12 @@ def write_report(year: Year) -> bytes:
         contents=contents,
         # A section of bonuses or deductions is not counted among the contents.
         content_count=sum(1 for content in covenant.contents if content.points) or len(contents),
-        annex=[figures for content in contents for figures in content.pop("tables")],
+        annex=annex,
         unclassified="; ".join(
             year.names[result.unit] for result in year.standings if not result.card.is_classified
         ),
         registered=list(_registered(year)),
-        targets_met="" if has_bodies else Highlights(overview).targets_met(),
+        targets_met="" if has_unit_paragraphs else Highlights(overview).targets_met(),
         chart=chart(year),
         comparison="" if year.previous is None else _comparison(year, year.previous),
         decisions=[] if year.is_interim else list(_decisions(year)),
@@ -66,6 +73,7 @@ def _decisions(year: Year) -> Iterator[str]:
 
 
 def _registered(year: Year) -> Iterator[str]:
+    """Yield "2/3 units registered for “Flag”: A; B." for each award to units."""
     units = {year.names[result.unit] for result in year.standings}
     for award, names in year.registered_awards():
         if units.issuperset(names):  # else it is an award for people
@@ -75,31 +83,27 @@ def _registered(year: Year) -> Iterator[str]:
 def _content(
     year: Year, overview: Overview, content: Content, *, keeps_slots: bool
 ) -> dict[str, Any]:
+    """Return the template's fields for a content, and under `tables` its tables for the annex.
+
+    Unless it *keeps_slots*, a slot that all units fill with the same indicator is told like any criterion.
+    """
     language = year.language
     highlights = Highlights(overview)
     outline = list(content.outline())
     if not keeps_slots:
         outline = [
-            (headings, overview.as_common_criterion(content, one)) for headings, one in outline
+            (headings, overview.as_common_criterion(content, criterion))
+            for headings, criterion in outline
         ]
-    # The units of a large bloc are not listed, and a criterion under a heading keeps its place.
-    slots = [one for _, one in outline if one.slot is not None and not one.headings]
-    if len(year.standings) > MAX_LISTED:
-        slots = []
+    slots = _slots_told_by_unit(year, [criterion for _, criterion in outline])
     slot_ids = {slot.id for slot in slots}
-    targets = []
-    tables = []
-    for unit, results in overview.of_targets(content, slots).items():
-        card = year.standings[unit].card
-        summary = highlights.of_unit(card, slots)
-        targets.append({"name": year.names[unit], "summary": summary, "results": results})
-        tables.append(unit_table(overview, card, slots))
-    # Bodies that are listed one by one may still share an indicator, even in different slots.
+    unit_paragraphs, tables = _unit_paragraphs(year, overview, content, slots)
+    # Units that are told one by one may still share an indicator, even in different slots.
     totals = overview.sums(slots)
     year.notices.note_means(totals)
     sums = [overview.sum_words(total).of_units() for total in totals]
-    blank = {criterion.id for criterion in overview.without_figures(content)}
-    criteria: list[dict[str, Any]] = []
+
+    criteria = []
     for headings, criterion in outline:
         texts = overview.of_criterion(content, criterion)
         year.notices.note_means(texts.totals)
@@ -110,26 +114,8 @@ def _content(
             tables.append(
                 criterion_table(overview, criterion, cards, has_figures=texts.has_figures)
             )
-        criteria.append(
-            {
-                "headings": _titles(headings, language),
-                "id": criterion.id,
-                "number": printed_number(criterion.id),
-                "title": criterion.title.in_(language).rstrip(".:"),
-                "summary": f"{texts.summary} {leaders}".strip(),
-                "sums": texts.sums,
-                # Templates of earlier releases print these lines in place of the annex.
-                "results": [*texts.sums, *texts.results],
-            }
-        )
-    # The criteria without figures are named in the summary. A heading goes to the first one left under it.
-    left = evolve(content, criteria=tuple(one for one in content.criteria if one.id not in blank))
-    opening = {criterion.id: _titles(headings, language) for headings, criterion in left.outline()}
-    common = [
-        one | {"headings": opening[one["id"]]}
-        for one in criteria
-        if one["id"] not in slot_ids | blank
-    ]
+        criteria.append(_criterion_fields(criterion, headings, texts, leaders, language))
+
     bonus = content.limits.bonus
     return {
         "id": content_number(year.standings.covenant, content.id),
@@ -138,10 +124,75 @@ def _content(
         "bonus": format_points(bonus, language) if bonus else "",
         "summary": " ".join([overview.of_content(content), *sums]).strip(),
         "criteria": criteria,
-        "common_criteria": common,
-        "targets": targets,
+        "common_criteria": _common_criteria(overview, content, criteria, slot_ids),
+        "targets": unit_paragraphs,
         "tables": tables,
     }
+
+
+def _slots_told_by_unit(year: Year, criteria: Sequence[Criterion]) -> list[Criterion]:
+    """Return the slots among *criteria*; but a large bloc lists no units, and a slot under a heading stays there."""
+    if len(year.standings) > MAX_LISTED:
+        return []
+    return [
+        criterion for criterion in criteria if criterion.slot is not None and not criterion.headings
+    ]
+
+
+def _unit_paragraphs(
+    year: Year, overview: Overview, content: Content, slots: Sequence[Criterion]
+) -> tuple[list[dict[str, object]], list[str]]:
+    """Return the fields of each unit's paragraph on its *slots*, and each unit's table for the annex."""
+    highlights = Highlights(overview)
+    paragraphs: list[dict[str, object]] = []
+    tables = []
+    for unit, results in overview.of_targets(content, slots).items():
+        card = year.standings[unit].card
+        summary = highlights.of_unit(card, slots)
+        paragraphs.append({"name": year.names[unit], "summary": summary, "results": results})
+        tables.append(unit_table(overview, card, slots))
+    return paragraphs, tables
+
+
+def _criterion_fields(
+    criterion: Criterion,
+    headings: Sequence[Heading],
+    texts: CriterionTexts,
+    leaders: str,
+    language: Language,
+) -> dict[str, Any]:
+    """Return the template's fields for a criterion; *leaders* is the sentence that names its best units."""
+    return {
+        "headings": _titles(headings, language),
+        "id": criterion.id,
+        "number": printed_number(criterion.id),
+        "title": criterion.title.in_(language).rstrip(".:"),
+        "summary": f"{texts.summary} {leaders}".strip(),
+        "sums": texts.sums,
+        # Templates of earlier releases print these lines in place of the annex.
+        "results": [*texts.sums, *texts.results],
+    }
+
+
+def _common_criteria(
+    overview: Overview, content: Content, criteria: Sequence[dict[str, Any]], slot_ids: set[str]
+) -> list[dict[str, Any]]:
+    """Return the fields of those *criteria* that get a paragraph of their own.
+
+    The slots that are told by unit get none, nor do the criteria without figures, which the summary names.
+    """
+    blank = {criterion.id for criterion in overview.without_figures(content)}
+    # A heading moves to the first criterion that remains under it.
+    remaining = tuple(criterion for criterion in content.criteria if criterion.id not in blank)
+    headings_of = {
+        criterion.id: _titles(headings, overview.language)
+        for headings, criterion in evolve(content, criteria=remaining).outline()
+    }
+    return [
+        fields | {"headings": headings_of[fields["id"]]}
+        for fields in criteria
+        if fields["id"] not in slot_ids | blank
+    ]
 
 
 def _titles(headings: Sequence[Heading], language: Language) -> list[str]:
@@ -149,28 +200,30 @@ def _titles(headings: Sequence[Heading], language: Language) -> list[str]:
 
 
 def _comparison(year: Year, previous: Standings) -> Markup:
-    """Return ranks and totals of both years; totals on different scales are not subtracted."""
+    """Return a table of each unit's rank and total in both years; totals on different scales are not subtracted."""
     language = year.language
     covenant = year.standings.covenant
     scales = {
         compared.scale or sum(content.points for content in compared.contents)
         for compared in (covenant, previous.covenant)
     }
-    former = former_ids(year.standings, previous)
+    is_same_scale = len(scales) == 1
+    id_before = former_ids(year.standings, previous)
     rows = []
     for result in year.standings:
         now = [result.position.shown, total_text(result.card, covenant.rounding, language)]
         before = ["—", "—"]
         change = "—"
-        earlier = previous[former[result.unit]] if result.unit in former else None
-        if earlier is not None:
-            rounding = previous.covenant.rounding
-            before = [earlier.position.shown, total_text(earlier.card, rounding, language)]
-            if len(scales) == 1 and None not in (result.total, earlier.total):
-                gain = printed_points(result.card.total, covenant.rounding) - printed_points(
-                    earlier.card.total, rounding
-                )
+        if result.unit in id_before:
+            earlier = previous[id_before[result.unit]]
+            rounding_before = previous.covenant.rounding
+            before = [earlier.position.shown, total_text(earlier.card, rounding_before, language)]
+            if is_same_scale and None not in (result.total, earlier.total):
+                # The printed totals are subtracted, so that a reader gets the same.
+                total_now = printed_points(result.card.total, covenant.rounding)
+                gain = total_now - printed_points(earlier.card.total, rounding_before)
                 change = format_points(gain, language, covenant.rounding.decimals, signed=True)
         rows.append(Row([year.names[result.unit], *before, *now, change]))
-    heads = ("unit", "rank_before", "total_before", "rank_now", "total_now", "change")
-    return table([year.say(key) for key in heads], rows, [0, 18, 22, 18, 22, 22], "lcrcrr")
+    keys = ("unit", "rank_before", "total_before", "rank_now", "total_now", "change")
+    heads = [year.say(key) for key in keys]
+    return table(heads, rows, widths=[0, 18, 22, 18, 22, 22], alignments="lcrcrr")

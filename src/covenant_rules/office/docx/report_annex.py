@@ -1,4 +1,8 @@
-"""The annex of a report: the figures of every unit, in a table for each criterion or body."""
+"""The annex of a report: the figures of all units, in a table for each criterion and for each unit's own targets.
+
+An *outcome* is what one line of a criterion measures for one unit: a `result`, the `figures` that it is made of,
+and perhaps a `reference` such as a target. Widths are in millimetres, and a column of width 0 takes what is left.
+"""
 
 from __future__ import annotations
 
@@ -27,39 +31,43 @@ Column = tuple[Node, str]  # a figure and its title, which another figure may sh
 def criterion_table(
     overview: Overview, criterion: Criterion, cards: Sequence[Scorecard], *, has_figures: bool
 ) -> str:
-    """Return a row for each of *cards*, which are best first, and a column for each figure."""
+    """Return a criterion's table: a row for each of *cards*, which are best first, with its figures and points.
+
+    The first unit with figures sets the columns. A unit with other figures gets a sentence across them,
+    and so do all units if those columns do not fit the page.
+    """
     language = overview.language
     title = numbered_title(criterion.id, criterion.title).in_(language)
     if len(cards) > MAX_ACCOUNTS:
         cards = cards[:HIGHEST_LISTED]
         title += "\n" + say("overview.highest_follow", language, HIGHEST_LISTED)
-    unit = say("standings.unit", language)
-    points = say("papers.points", language)
-    if not has_figures:
+    unit_head = say("standings.unit", language)
+    points_head = say("papers.points", language)
+    if not has_figures:  # only points, as for a mark by judgement
         marks = [
             Row([card.title.in_(language), overview.points_text(card, criterion)]) for card in cards
         ]
-        return table([unit, points], marks, [0, NAME_WIDTH], "lr", caption=title)
-    figures = [_figures(overview, card, criterion) for card in cards]
-    columns = next(filter(None, figures), {})
-    alike = [list(cells.values()) for cells in figures if list(cells) == list(columns)]
-    widths = _widths(list(zip(*alike, strict=True)))
+        return table([unit_head, points_head], marks, [0, NAME_WIDTH], "lr", caption=title)
+
+    cells_of_units = [_figure_cells(overview, card, criterion) for card in cards]
+    columns = list(next(filter(None, cells_of_units), {}))
+    fitting = [list(cells.values()) for cells in cells_of_units if list(cells) == columns]
+    widths = _widths(list(zip(*fitting, strict=True)))
     heads = [upper_first(head) for _, head in columns]
-    if not widths:
-        columns = {}
+    if not widths:  # one column "Result" holds a sentence for each unit
+        columns = []
         heads = [upper_first(say("sentences.result", language))]
         widths = [FIGURES_WIDTH]
     rows = []
-    for card, cells in zip(cards, figures, strict=True):
-        texts = list(cells.values())
-        if not columns or list(cells) != list(columns):
-            texts = [_sentence(overview, card, criterion)]
+    for card, cells in zip(cards, cells_of_units, strict=True):
+        fits_columns = columns and list(cells) == columns
+        texts = list(cells.values()) if fits_columns else [_sentence(overview, card, criterion)]
         rows.append(Row([card.title.in_(language), *texts, overview.points_text(card, criterion)]))
     return table(
-        [unit, *heads, points],
+        [unit_head, *heads, points_head],
         rows,
-        [0, *widths, POINTS_WIDTH],
-        "l" * (len(heads) + 1) + "r",
+        widths=[0, *widths, POINTS_WIDTH],
+        alignments="l" * (len(heads) + 1) + "r",
         caption=title,
     )
 
@@ -86,8 +94,11 @@ def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
     return upper_first(result)
 
 
-def _figures(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[Column, str]:
-    """Return the cells of a unit, each a figure with its comparisons; none where it needs a sentence."""
+def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[Column, str]:
+    """Return a unit's cells: each figure, and each result with how it compares with its target and last year.
+
+    There are none where a sentence is needed: with periods, in a slot, or if a figure is missing or would mislead.
+    """
     if card.filled.periods or criterion.slot is not None:
         return {}
     language = overview.language
@@ -95,10 +106,10 @@ def _figures(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[
     outcomes = overview.outcomes(card, criterion)
     cells: dict[Column, list[str]] = {}
     for outcome in outcomes:
-        if outcome.result is None or not outcome.has_cases:
+        if outcome.result is None or not outcome.has_cases:  # unknown, or a rate of nothing
             return {}
         if outcome.indicator.is_index or phrases.completion(outcome):
-            return {}  # a bare 121 % would be read as the rate itself
+            return {}  # a bare 121 % of the plan would be read as the rate itself
         for figure, value in outcome.figures.items():
             if value is None:
                 return {}
@@ -108,17 +119,18 @@ def _figures(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[
         result = printed_result(outcome)
         column = (indicator.result, phrases.title_of(outcome))
         cells.setdefault(column, [format_figure(result, indicator.quantity, language)])
-        if indicator.basis is not Basis.BEFORE or outcome.reference is None:
+        is_change = indicator.basis is Basis.BEFORE and outcome.reference is not None
+        if not is_change:  # comparisons with an earlier figure follow below
             cells[column].append(phrases.comparison(outcome, result))
-    baselines = set()  # a change names the earlier figure, which then needs no column
+    earlier_figures = set()  # a change names the earlier figure, which then needs no column
     for change in overview.last_year.changes(card.unit, outcomes):
         column = (change.indicator.result, phrases.title_of(change))
         cells[column].append(overview.last_year.change_text(change, language))
-        baselines.add(change.indicator.reference)
+        earlier_figures.add(change.indicator.reference)
     return {
-        column: ", ".join(filter(None, parts))
-        for column, parts in cells.items()
-        if column[0] not in baselines
+        (node, head): ", ".join(filter(None, parts))
+        for (node, head), parts in cells.items()
+        if node not in earlier_figures
     }
 
 
@@ -127,10 +139,11 @@ def _widths(columns: Sequence[Sequence[str]]) -> list[int]:
     least = []
     for cells in columns:
         longest = max(len(part) for cell in cells for part in cell.split(" "))
-        least.append(max(2 * longest + 3, MIN_FIGURE_WIDTH))
+        least.append(max(2 * longest + 3, MIN_FIGURE_WIDTH))  # 2 mm a letter, and the margins
     spare = FIGURES_WIDTH - sum(least)
     if spare < 0:
         return []
+    # The spare room is shared by the length of each column's longest cell.
     lengths = [max(map(len, cells)) + 1 for cells in columns]
     return [
         width + spare * length // sum(lengths) for width, length in zip(least, lengths, strict=True)

@@ -23,19 +23,25 @@ def shared_rules(wordings: Mapping[str, Sequence[str]]) -> dict[str, SharedRule]
     """Return the rule of each criterion that shares one, in the wording that most rows have in common.
 
     *wordings* has the ways to word the rule of each criterion, the plainest first.
+    A short rule is not shared, but simply repeated.
     """
-    rows: dict[str, list[str]] = defaultdict(list)
+    criteria_by_text: dict[str, list[str]] = defaultdict(list)
     for criterion, texts in wordings.items():
         for text in dict.fromkeys(texts):
             if len(text) > MAX_REPEATED:
-                rows[text].append(criterion)
+                criteria_by_text[text].append(criterion)
+    commonest_first = sorted(
+        criteria_by_text, key=lambda text: len(criteria_by_text[text]), reverse=True
+    )
     shared: dict[str, SharedRule] = {}
-    for text in sorted(rows, key=lambda text: len(rows[text]), reverse=True):
-        sharing: list[str] = []
-        for criterion in rows[text]:
-            # Only a row whose id is printed can be referred to.
-            if criterion not in shared and (sharing or printed_number(criterion) == criterion):
-                sharing.append(criterion)
-        if len(sharing) > 1:
-            shared |= dict.fromkeys(sharing, SharedRule(text, sharing[0]))
+    for text in commonest_first:
+        group: list[str] = []
+        for criterion in criteria_by_text[text]:
+            if criterion in shared:
+                continue
+            # The others refer to the first by its id, so only a row whose id is printed can be first.
+            if group or printed_number(criterion) == criterion:
+                group.append(criterion)
+        if len(group) > 1:
+            shared |= dict.fromkeys(group, SharedRule(text, first=group[0]))
     return shared

@@ -1,4 +1,8 @@
-"""The share of non-leaders among the proposed people of one or several blocs, against its goal."""
+"""The share of non-leaders among the people who are proposed for awards, in one or several blocs.
+
+A policy may set a *goal*: that enough of these people hold no leading post. A share's `part` counts those,
+and its `whole` all who are proposed. A *movement* is a themed covenant beside the year's own.
+"""
 
 from __future__ import annotations
 
@@ -16,30 +20,32 @@ from covenant_rules.text.language import key_for_count, say, word
 
 
 def share_lines(blocs: Sequence[Year]) -> Iterator[str]:
-    """Yield each share, added over the blocs that set the same goal for the same awards; a movement's stands alone."""
-    goals = defaultdict[tuple[Year | None, object], dict[Year, ShareFound]](dict)
+    """Yield a line for each goal, added over the blocs that set it for the same awards; a movement's stands alone."""
+    by_goal = defaultdict[tuple[Year | None, object], dict[Year, ShareFound]](dict)
     for bloc in blocs:
         if not bloc.conclusions:
             continue
+        # The blocs of one covenant have one share between them, which counts once.
+        year = bloc.whole or bloc
+        movement = year if bloc.is_movement else None
         for share in bloc.conclusions.shares:
-            # The blocs of one covenant have one share between them.
-            whole = bloc.whole or bloc
-            movement = whole if bloc.is_movement else None
-            goals[movement, (share.rule.non_leaders, frozenset(share.rule.of))][whole] = share
-    for (movement, _), shares in goals.items():
+            goal = (share.rule.non_leaders, frozenset(share.rule.of))
+            by_goal[movement, goal][year] = share
+    for (movement, _), shares in by_goal.items():
         if not any(share.whole for share in shares.values()):
-            continue
-        text = _added(blocs[0], list(shares.values()))
-        count = sum(len(standings_by_bloc(year.standings)) for year in shares)
+            continue  # nobody is proposed
+        text = _sum_text(blocs[0], list(shares.values()))
+        bloc_count = sum(len(standings_by_bloc(year.standings)) for year in shares)
         if movement is not None and len(blocs) > 1:
             text = f"{movement.title}. {text}"
-        elif count > 1 or len(blocs) > 1:
-            key = key_for_count("minutes.over_blocs", Fraction(count))
-            text = say(key, blocs[0].language, text, count)
+        elif bloc_count > 1 or len(blocs) > 1:  # it adds "(over 3 blocs)"
+            key = key_for_count("minutes.over_blocs", Fraction(bloc_count))
+            text = say(key, blocs[0].language, text, bloc_count)
         yield text
 
 
-def _added(year: Year, shares: Sequence[ShareFound]) -> str:
+def _sum_text(year: Year, shares: Sequence[ShareFound]) -> str:
+    """Return *shares* of one goal, added up: "TITLE: 6 of 10 people, or 60 %; needed …: met"."""
     rule = shares[0].rule
     part = sum(share.part for share in shares)
     whole = sum(share.whole for share in shares)

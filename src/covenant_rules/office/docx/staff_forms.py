@@ -1,4 +1,9 @@
-"""Forms 01 and 02 of Decree 335/2025, Appendix II: a civil servant's months, and their year."""
+"""Forms 01 and 02 of Decree 335/2025, Appendix II: a civil servant's months, and their year.
+
+Here a *unit* is one civil servant. The covenant's first content holds the decree's *common* criteria,
+and the others hold the *results* of the person's tasks. A tab in a field prints a dotted line to fill in by hand.
+The tables of points are made for this one person, so each *series*, or column, has a single cell.
+"""
 
 from __future__ import annotations
 
@@ -28,16 +33,16 @@ if TYPE_CHECKING:
 
 
 def write_form_01(year: Year, unit: str) -> bytes:
-    """Return a form for each period worked, or one for the part of the year that is scored."""
+    """Return form 01 for each period that a person worked, or a single one if only part of the year is scored."""
     bloc = year.standings.bloc
     language = year.language
-    counting = evidence_of(bloc, year.standings.stage).of(unit).participation.counting
-    periods = [period for period in bloc.covenant.periods if period.id in counting]
+    worked = evidence_of(bloc, year.standings.stage).of(unit).participation.counting
+    periods = [period for period in bloc.covenant.periods if period.id in worked]
     if year.is_partial or not periods:
+        # It is titled by the first and the last of the periods that are scored.
         titles = [period.title.in_(language) for period in bloc.covenant.periods if period.weight]
-        forms = [
-            _period_form(year, bloc, unit, " – ".join(dict.fromkeys(titles[:1] + titles[-1:])))
-        ]
+        span = " – ".join(dict.fromkeys(titles[:1] + titles[-1:]))
+        forms = [_period_form(year, bloc, unit, span)]
     else:
         forms = [
             _period_form(year, _in_period(bloc, period.id), unit, period.title.in_(language))
@@ -47,50 +52,56 @@ def write_form_01(year: Year, unit: str) -> bytes:
 
 
 def write_form_02(year: Year, unit: str) -> bytes:
-    """Return the points of each month, their mean, and the class."""
+    """Return form 02: the points of each month, their mean, and the classes, with the person's own marked."""
+    rows = _month_rows(year, unit)
+    heads = [year.say(key) for key in ("month", "month_total", "note")]
+    policy = year.standings.bloc.awards
+    classes = [
+        {"title": rule.title.in_(year.language), "given": rule.id == year.classes[unit]}
+        for rule in (policy.classes if policy else ())
+    ]
+    if not classes:  # the decree's own classes are printed, to be marked by hand
+        titles = year.say("decree_classes").split("; ")
+        classes = [{"title": title, "given": False} for title in titles]
+    return year.write(
+        "mau-02",
+        months=table(heads, rows, widths=[58, 42, 0], alignments="ccl"),
+        classes=classes,
+        reasons=year.own_reasons(unit, is_personal=True),
+        **_person(year, unit),
+    )
+
+
+def _month_rows(year: Year, unit: str) -> list[Row]:
+    """Return a row with the points and a note for each month, and one for the year's mean."""
     language = year.language
     card = year.standings[unit].card
     periods = card.filled.periods
     report = evidence_of(year.standings.bloc, card.stage).of(unit).report
     is_weighted = len({period.weight for period in periods}) > 1
     rows = []
-    weighted = []
+    weighted_points = []
     weights = Fraction(0)
     for period in periods:
         points = card.periods.get(period.id)
-        if points is None:
+        if points is None:  # the month does not count, and the report may say why
             note = report.not_applicable.get(period.mark, year.say("not_counted"))
         elif points.exact is None:
             note = say("standings.status_pending", language)
         else:
             note = year.say("weight", format_points(period.weight, language)) if is_weighted else ""
-            weighted.append(
-                printed_points(points, card.filled.rounding) * Interval.point(period.weight)
-            )
+            printed = printed_points(points, card.filled.rounding)
+            weighted_points.append(printed * Interval.point(period.weight))
             weights += period.weight
-        rows.append(Row([period.title.in_(language), _known(year, points), note]))
-    total = _known(year, card.total if card.is_classified else None)
+        rows.append(Row([period.title.in_(language), _points_text(year, points), note]))
+    total = _points_text(year, card.total if card.is_classified else None)
     note = ""
     if weights and card.is_classified and total:
-        note = year.say("mean_of", len(weighted))
-        if total != _known(year, Interval.point((exact_sum(weighted) or 0) / weights)):
+        note = year.say("mean_of", len(weighted_points))
+        mean_of_printed = Interval.point((exact_sum(weighted_points) or 0) / weights)
+        if total != _points_text(year, mean_of_printed):  # a reader's calculator would disagree
             note += year.say("before_rounding")
-    rows.append(Row([year.say("year_mean"), total, note], bold=True))
-    policy = year.standings.bloc.awards
-    classes = [
-        {"title": rule.title.in_(language), "given": rule.id == year.classes[unit]}
-        for rule in (policy.classes if policy else ())
-    ]
-    return year.write(
-        "mau-02",
-        months=table(
-            [year.say(key) for key in ("month", "month_total", "note")], rows, [58, 42, 0], "ccl"
-        ),
-        classes=classes
-        or [{"title": title, "given": False} for title in year.say("decree_classes").split("; ")],
-        reasons=year.own_reasons(unit, is_personal=True),
-        **_person(year, unit),
-    )
+    return [*rows, Row([year.say("year_mean"), total, note], bold=True)]
 
 
 @once_per_value
@@ -107,7 +118,7 @@ def _person(year: Year, unit: str) -> dict[str, str]:
     }
 
 
-def _known(year: Year, points: Interval | None) -> str:
+def _points_text(year: Year, points: Interval | None) -> str:
     """Return points, or nothing while they are open: a form is then filled in with a pen."""
     rounding = year.standings.covenant.rounding
     if points is None:
@@ -118,50 +129,58 @@ def _known(year: Year, points: Interval | None) -> str:
 
 
 def _alone(year: Year, bloc: Bloc, unit: str, stage: str) -> Standings:
+    """Return standings that hold only one person, unranked, so that tables of points can be made for them."""
     result = Result(scorecard_of(bloc, unit, stage), Position(unit, None), bloc)
     return evolve(year.standings, bloc=bloc, stage=stage, results=(result,))
 
 
 def _period_form(year: Year, bloc: Bloc, unit: str, title: str) -> dict[str, object]:
-    """Return one form 01: the first content holds the common criteria, the others the results."""
+    """Return the template's fields for one form 01. Its table shows the person's own scores, if there are any."""
     scored = _alone(year, bloc, unit, year.standings.stage)
     has_self_score = unit in evidence_of(bloc, SELF).reports
-    series = ranking_table(scored).series
-    common, *results = (
-        part.cells[0].points or Interval.of(0, 0) for part in series if part.kind == RowKind.CONTENT
-    )
-    total = next(part.cells[0].points for part in series if part.kind == RowKind.TOTAL)
-    steps = [
-        f"{part.title.in_(year.language)}: {_known(year, part.cells[0].points)}"
-        for part in series
-        if part.kind == RowKind.STEP
-    ]
+    zero = Interval.of(0, 0)
+    contents = []
+    steps = []  # what caps or rounding add to the sum of the contents
+    total = None
+    for series in ranking_table(scored).series:
+        points = series.cells[0].points
+        if series.kind == RowKind.CONTENT:
+            contents.append(points or zero)
+        elif series.kind == RowKind.STEP:
+            steps.append(f"{series.title.in_(year.language)}: {_points_text(year, points)}")
+        elif series.kind == RowKind.TOTAL:
+            total = points
+    common, *results = contents
+    in_table = _alone(year, bloc, unit, SELF) if has_self_score else scored
     return {
         "period": title,
-        "criteria": _criteria(year, _alone(year, bloc, unit, SELF) if has_self_score else scored),
+        "criteria": _common_criteria_table(year, in_table),
         "self_scored": has_self_score,
-        "common": _known(year, common if total else None) or "\t",
-        "results": _known(year, sum(results, Interval.of(0, 0)) if total else None) or "\t",
-        "total": _known(year, total) or "\t",
+        "common": _points_text(year, common if total else None) or "\t",
+        "results": _points_text(year, sum(results, zero) if total else None) or "\t",
+        "total": _points_text(year, total) or "\t",
         "steps": "; ".join(steps),
     }
 
 
-def _criteria(year: Year, standings: Standings) -> Markup:
+def _common_criteria_table(year: Year, standings: Standings) -> Markup:
+    """Return the table of the first content. Criteria are numbered from 1 under each heading; other rows are bold."""
     language = year.language
-    rows = []
+    rows = [Row(["(1)", "(2)", "(3)", "(4)"], centred=True)]  # the form numbers its columns
     number = 0
     for series in content_table(standings, standings.covenant.contents[0]).series:
-        number = number + 1 if series.kind == RowKind.CRITERION else 0
-        label = series.id if series.kind == RowKind.SUBTOTAL else str(number or "")
+        is_criterion = series.kind == RowKind.CRITERION
+        if is_criterion:
+            number += 1
+            label = str(number)
+        else:
+            number = 0
+            label = series.id if series.kind == RowKind.SUBTOTAL else ""
         title = (
             year.say("grand_total") if series.kind == RowKind.TOTAL else series.title.in_(language)
         )
         standard = "" if series.standard is None else format_points(series.standard, language)
-        rows.append(
-            Row([label, title, standard, _known(year, series.cells[0].points)], bold=not number)
-        )
+        points = _points_text(year, series.cells[0].points)
+        rows.append(Row([label, title, standard, points], bold=not is_criterion))
     heads = [year.say(key) for key in ("no", "form_criterion", "form_maximum", "form_self")]
-    return table(
-        heads, [Row(["(1)", "(2)", "(3)", "(4)"], centred=True), *rows], [10, 0, 16, 26], "clcc"
-    )
+    return table(heads, rows, widths=[10, 0, 16, 26], alignments="clcc")

@@ -1,4 +1,9 @@
-"""The province's summary: the results, leaders and awards of several blocs, whose totals are never compared."""
+"""The province's summary (tổng hợp): the results, leaders and awards of several blocs, whose totals are not compared.
+
+Each bloc is a `Year`, and so is the *council* that issues the paper. A *movement* is a themed covenant beside
+the year's own, and gets a section of its own. A bloc is a *review* if its half-year ranks nobody.
+The text is kept to about `MAX_WORDS`, and the results that do not fit go to the tables of an annex.
+"""
 
 from __future__ import annotations
 
@@ -36,28 +41,21 @@ def write_summary(
     movements: Sequence[Year],
     caveats: Sequence[str],
 ) -> bytes:
-    """Return the summary of *blocs* and *movements* that *council* issues.
+    """Return the summary of *blocs* and *movements* that *council* issues, as a Word file.
 
     *provinces* have awards of their own, and *caveats* say which results are missing or out of date.
     """
-    if movements and not council.prints(TEMPLATE, "movements"):
-        _, file = council.templates[TEMPLATE]
-        council.notices.note_lost_movements(
-            file, (one.standings.covenant.title for one in movements)
-        )
-        sections = {}
-    else:
-        sections = {movement: _movement(movement) for movement in movements}
+    sections = _movement_sections(council, movements)
     seats = seats_of(blocs)
     results = results_of(council, seats)
-    notes = [*results.notes, *caveats]
     of_movements = {movement: results_of(council, seats_of([movement])) for movement in sections}
     for movement, section in sections.items():
         section["sum_notes"] = list(of_movements[movement].notes)
-    details = [_details(bloc) for bloc in blocs]
+    bloc_sections = [_bloc_section(bloc) for bloc in blocs]
     awards = [line for province in provinces for line in _own_awards(province)]
     is_ranked = not all(bloc.is_review for bloc in blocs)
-    has_awards = bool(awards) or any(bloc["awards"] for bloc in details)
+    has_awards = bool(awards) or any(section["awards"] for section in bloc_sections)
+    unit_count = len({seat.key for seat in seats})  # a unit may sit in several blocs
     values = {
         "ranked": is_ranked,
         "half_year": bool(blocs) and all(is_half_year_of_bloc(bloc.standings) for bloc in blocs),
@@ -70,29 +68,52 @@ def write_summary(
             assessment=True,
             tasks=True,
         ),
-        "leaders": _leaders(council, blocs, len({seat.key for seat in seats})),
-        "blocs": details,
+        "leaders": _leaders_table(council, blocs, unit_count),
+        "blocs": bloc_sections,
         "movements": list(sections.values()),
         "awards": awards,
         "interim": all(bloc.is_interim for bloc in blocs or movements),
-        "sum_notes": notes,
+        "sum_notes": [*results.notes, *caveats],
         **council.provenance([*blocs, *movements]),
         **_award_counts(council, blocs),
     }
-    room = math.inf  # a template without that annex gets all results in its text
-    if council.prints(TEMPLATE, "more_results"):
-        taken = TEMPLATE_WORDS + SECTION_WORDS * (len(blocs) + len(sections)) + _words(values)
-        room = max(MAX_WORDS - taken, MIN_RESULT_WORDS)
+    # The results come last, since they get the words that all else leaves. Movements take their share first.
+    room = _words_for_results(council, values, section_count=len(blocs) + len(sections))
     for_movements = room * MOVEMENTS_SHARE if blocs else room
     for movement, section in sections.items():
         section.update(of_movements[movement].values(for_movements / len(sections), movement.title))
-        room -= _words(section["sums"])
+        room -= _word_count(section["sums"])
     values.update(results.values(room))
-    # The annex has one heading for each kind of table, and those of movements have captions.
-    for kind in ("more_results", "single_results"):
-        tables = [values[kind], *(section.pop(kind) for section in sections.values())]
-        values[kind] = Markup("<w:p/>").join(one for one in tables if isinstance(one, Markup))
+    _move_tables_to_annex(values, list(sections.values()))
     return council.write(TEMPLATE, **values)
+
+
+def _movement_sections(council: Year, movements: Sequence[Year]) -> dict[Year, dict[str, object]]:
+    """Return the section of each movement; none, with a warning, if the office's template has no place for them."""
+    if movements and not council.prints(TEMPLATE, "movements"):
+        _, file = council.templates[TEMPLATE]
+        titles = (movement.standings.covenant.title for movement in movements)
+        council.notices.note_lost_movements(file, titles)
+        return {}
+    return {movement: _movement_section(movement) for movement in movements}
+
+
+def _words_for_results(council: Year, values: dict[str, object], section_count: int) -> float:
+    """Return how many words the results may take in the text, beside the template's other *values*."""
+    if not council.prints(TEMPLATE, "more_results"):
+        return math.inf  # a template without that annex gets all results in its text
+    taken = TEMPLATE_WORDS + SECTION_WORDS * section_count + _word_count(values)
+    return max(MAX_WORDS - taken, MIN_RESULT_WORDS)
+
+
+def _move_tables_to_annex(values: dict[str, object], sections: Sequence[dict[str, object]]) -> None:
+    """Move the tables of the movements' *sections* behind the year's own in *values*.
+
+    The annex has one heading for each kind of table. A kind of which there is no table has "" instead.
+    """
+    for kind in ("more_results", "single_results"):
+        tables = [values[kind], *(section.pop(kind) for section in sections)]
+        values[kind] = Markup("<w:p/>").join(xml for xml in tables if isinstance(xml, Markup))
 
 
 def _part_numbers(**is_printed: bool) -> dict[str, str]:
@@ -101,12 +122,12 @@ def _part_numbers(**is_printed: bool) -> dict[str, str]:
     return {part: next(numerals) if printed else "" for part, printed in is_printed.items()}
 
 
-def _words(value: object) -> int:
-    """Return the number of words in the values of a template, without those in tables."""
+def _word_count(value: object) -> int:
+    """Return the number of words in the values of a template, without those in tables, which are `Markup`."""
     if isinstance(value, dict):
-        return sum(map(_words, value.values()))
+        return sum(map(_word_count, value.values()))
     if isinstance(value, list):
-        return sum(map(_words, value)) + len(value)  # a line begins with a dash
+        return sum(map(_word_count, value)) + len(value)  # a line begins with a dash
     if isinstance(value, str) and not isinstance(value, Markup):
         return len(value.split())
     return 0
@@ -130,53 +151,54 @@ def _proposed_by(movement: Year) -> tuple[set[str], set[str]]:
     return collectives, people
 
 
-def _movement(movement: Year) -> dict[str, object]:
-    """Return the section of a movement, without its results."""
+def _movement_section(movement: Year) -> dict[str, object]:
+    """Return the template's fields for a movement, without its results."""
     collectives, people = _proposed_by(movement)
-    counts = []
-    for kind, names in (("minutes.collective_count", collectives), ("minutes.people", people)):
-        if names:
-            counts.append(
-                say(key_for_count(kind, Fraction(len(names))), movement.language, len(names))
-            )
-    key = "movement_expects" if movement.is_interim else "movement_proposes"
+    counts = []  # such as "2 collectives" and "1 person"
+    for key, nominees in (("minutes.collective_count", collectives), ("minutes.people", people)):
+        if nominees:
+            count = len(nominees)
+            counts.append(say(key_for_count(key, Fraction(count)), movement.language, count))
+    proposes = "movement_expects" if movement.is_interim else "movement_proposes"
     name = movement.standings.covenant.title.in_(movement.language)
     notice = movement.interim_notice
-    if movement.began_earlier or movement.is_running:
+    if movement.began_earlier or movement.is_running:  # it spans more than the summary's year
         notice = f"{movement.say('latest_figures', movement.stage)} {notice}".strip()
     return {
         "name": f"{name} ({movement.label})" if movement.label else name,
         "dates": movement.dates,
         "unit_count": len(movement.standings),
         "mid_year": notice,
-        "proposed": movement.say(key, ", ".join(counts)).strip(),
+        "proposed": movement.say(proposes, ", ".join(counts)).strip(),
         "awards": _own_awards(movement),
     }
 
 
-def _leaders(council: Year, blocs: Sequence[Year], units: int) -> Markup:
-    leaders = []
+def _leaders_table(council: Year, blocs: Sequence[Year], unit_count: int) -> Markup:
+    """Return a row for each bloc, with its number of units, who ranks first, and that total, such as "99.5/100"."""
+    rows = []
     for number, bloc in enumerate(blocs, 1):
         covenant = bloc.standings.covenant
-        name = bloc.bloc_name
         first = [result for result in bloc.standings if result.rank == 1]
         nobody = bloc.say("not_ranked" if bloc.is_review else "undecided")
         names = "; ".join(bloc.names[result.unit] for result in first) or nobody
         total = total_text(first[0].card, covenant.rounding, bloc.language) if first else "—"
+        # The scale is known if the covenant states it, or if its contents add up to it.
         if first and (covenant.scale or covenant.combine is Combine.SUM):
             scale = covenant.scale or sum(
                 (content.points for content in covenant.contents), Fraction(0)
             )
             total += f"/{format_points(scale, bloc.language)}"
-        leaders.append(Row([str(number), name, str(len(bloc.standings)), names, total]))
-    leaders.append(Row(["", council.say("sum"), str(units), "", ""], bold=True))
+        rows.append(Row([str(number), bloc.bloc_name, str(len(bloc.standings)), names, total]))
+    rows.append(Row(["", council.say("sum"), str(unit_count), "", ""], bold=True))
     heads = [council.say(key) for key in ("no", "blocs", "unit_count", "leader", "leader_total")]
-    return table(heads, leaders, [10, 0, 16, 50, 28], "clclr")
+    return table(heads, rows, widths=[10, 0, 16, 50, 28], alignments="clclr")
 
 
-def _details(bloc: Year) -> dict[str, object]:
+def _bloc_section(bloc: Year) -> dict[str, object]:
+    """Return the template's fields for a bloc: its ranking and its awards."""
     awards = list(bloc.awards_in_brief())
-    if not bloc.bloc:  # else the share is not of this bloc alone
+    if not bloc.bloc:  # if a covenant has several blocs, its share of non-leaders is of them all
         awards += bloc.missed_shares()
     return {
         "name": bloc.bloc_name,
@@ -192,34 +214,41 @@ def _own_awards(province: Year) -> list[str]:
 
 
 def _award_counts(council: Year, blocs: Sequence[Year]) -> dict[str, object]:
+    """Return the table of how many units and people all blocs propose for each award, and the remarks under it.
+
+    The remarks say that some awards are undecided, and how many of the people hold no leading post.
+    """
     units = Counter[str]()
     people = Counter[str]()
     non_leaders = 0
-    is_open = False
-    lacks_goal = False
+    is_any_open = False
+    lacks_goal = False  # whether people get an award for which no share of non-leaders is required
     for bloc in blocs:
         policy = bloc.standings.bloc.awards
         if policy is None:
             continue
-        staff = {person.person for person in policy.year.people if not person.leader}
-        for rule in (rule for rule in policy.awards if not rule.elected and bloc.has_line(rule)):
-            given, undecided = bloc.receivers(rule)
+        without_post = {person.person for person in policy.year.people if not person.leader}
+        for rule in policy.awards:
+            if rule.elected or not bloc.has_line(rule):
+                continue
+            winners, undecided = bloc.receivers(rule)
             counts = people if rule.to_people else units
-            counts[rule.title.in_(council.language)] += len(given)
-            non_leaders += len(staff.intersection(given))
-            is_open = is_open or bool(undecided)
-            if rule.to_people and given and not any(rule.id in goal.of for goal in policy.shares):
+            counts[rule.title.in_(council.language)] += len(winners)
+            non_leaders += len(without_post.intersection(winners))
+            is_any_open = is_any_open or bool(undecided)
+            has_goal = any(rule.id in goal.of for goal in policy.shares)
+            if rule.to_people and winners and not has_goal:
                 lacks_goal = True
     rows = [Row([title, str(units[title]), str(people[title])]) for title in {**units, **people}]
     rows.append(Row([council.say("sum"), str(units.total()), str(people.total())], bold=True))
-    remarks = [council.say("some_open")] if is_open else []
+    remarks = [council.say("some_open")] if is_any_open else []
     remarks += [f"{line}." for line in share_lines(blocs)]
-    if lacks_goal:
+    if lacks_goal:  # those lines leave some people out, so the share of all is added
         share = format_share(Fraction(non_leaders), Fraction(people.total()), council.language)
         remarks.append(council.say("non_leaders", non_leaders, people.total(), share))
     heads = [council.say(key) for key in ("award", "collectives", "individuals")]
     return {
-        "award_counts": table(heads, rows, [0, 25, 25], "lrr"),
+        "award_counts": table(heads, rows, widths=[0, 25, 25], alignments="lrr"),
         "has_awards": bool(units or people),
         "remarks": remarks,
     }

@@ -1,4 +1,8 @@
-"""The results of a province: those of all units of its blocs, in the text or in the annex."""
+"""The results in a province's summary: those of all units of its blocs, in the text or in the annex.
+
+A *result* is one target or one sum, worded both as a sentence and as a row of a table.
+A *seat* is a unit in one bloc, since a unit may sit in several. The *council* is the body that issues the paper.
+"""
 
 from __future__ import annotations
 
@@ -59,17 +63,17 @@ class Results:
     notes: Sequence[str]
 
     def values(self, max_words: float, caption: str = "") -> dict[str, object]:
-        """Return `sums` of at most *max_words*, and the tables `more_results` and `single_results`."""
+        """Return the template's fields: `sums` for the text, and `more_results` and `single_results` for the annex.
+
+        The text takes at most *max_words*. The common results that do not fit go to `more_results`.
+        """
         council = self.council
-        in_text = set()
-        words = 0
-        for result in sorted(self.in_common, key=lambda one: (not one.has_target, -len(one.units))):
-            words += len(result.sentence.split()) + 1  # and its dash
-            if words <= max_words:
-                in_text.add(result)
+        in_text = self._fitting(max_words)
         sums = [result.sentence for result in self.in_common if result in in_text]
-        more = [Row([one.title, one.cell]) for one in self.in_common if one not in in_text]
-        if more or self.single:
+        more = [
+            Row([result.title, result.cell]) for result in self.in_common if result not in in_text
+        ]
+        if more or self.single:  # "The annex has the other results."
             sums.append(council.say("more_in_annex" if sums else "all_in_annex"))
         heads = [council.say("head_result"), upper_first(say("sentences.result", council.language))]
         values: dict[str, object] = {"sums": sums, "more_results": "", "single_results": ""}
@@ -84,41 +88,64 @@ class Results:
             )
         return values
 
+    def _fitting(self, max_words: float) -> set[JointResult]:
+        """Return the common results that fit the text: first those with a target, and those of the most units."""
+        by_priority = sorted(
+            self.in_common, key=lambda result: (not result.has_target, -len(result.units))
+        )
+        fitting = set()
+        words = 0
+        for result in by_priority:
+            words += len(result.sentence.split()) + 1  # and its dash
+            if words <= max_words:
+                fitting.add(result)
+        return fitting
+
 
 def results_of(council: Year, seats: Sequence[Seat]) -> Results:
-    """Return every result of the units in *seats*."""
+    """Return every result of the units in *seats*, with the notes on them. Civil servants' ratings are left out."""
     language = council.language
     seats = [seat for seat in seats if seat.bloc.body is not Body.STAFF]
-    # Half a year is not added to a whole one.
-    times = defaultdict[str, list[Seat]](list)
-    for seat in seats:
-        stage = HALF_YEAR if is_half_year(seat.bloc.standings.stage) else FINAL
-        times[f"{stage_name(stage).in_(language)} {seat.bloc.years}".strip()].append(seat)
-    results = []
-    for time, of_time in times.items():
-        for result in joint_results(_keyed_blocs(of_time)):
-            if len(times) == 1:
-                results.append(result)
-            else:
-                sentence = council.say("at_time", time, result.sentence)
-                results.append(evolve(result, sentence=sentence, title=f"{result.title}, {time}"))
-    names = {seat.key: seat.bloc.names[seat.unit] for seat in seats}
-    blank = dict.fromkeys(f"“{result.title}”" for result in results if result.is_blank)
+    results = list(_joint_results(council, seats))
+    # A target for which no unit has a figure yet is only named in a note.
+    blank_titles = dict.fromkeys(f"“{result.title}”" for result in results if result.is_blank)
     results = [result for result in results if not result.is_blank]
-    single: dict[str, list[Row]] = {key: [] for key in names}
-    for result in results:
-        if len(result.units) == 1:
-            (key,) = result.units
-            single[key].append(Row([names[key], result.title, result.cell]))
     totals = [result.total for result in results if result.total is not None]
     council.notices.note_means(totals)
     notes = [council.say("about_means")] if any(total.is_mean for total in totals) else []
-    if blank:
-        notes.append(say("overview.without_figures", language, "; ".join(blank)))
+    if blank_titles:
+        notes.append(say("overview.without_figures", language, "; ".join(blank_titles)))
     notes += _gaps(seats, language)
     notes += _namesakes(council, seats)
     in_common = [result for result in results if len(result.units) > 1]
-    return Results(council, in_common, [row for rows in single.values() for row in rows], notes)
+    return Results(council, in_common, _single_rows(results, seats), notes)
+
+
+def _joint_results(council: Year, seats: Sequence[Seat]) -> Iterator[JointResult]:
+    """Yield the results of *seats*. Half a year is not added to a whole one, nor one year to another."""
+    by_time = defaultdict[str, list[Seat]](list)
+    for seat in seats:
+        stage = HALF_YEAR if is_half_year(seat.bloc.standings.stage) else FINAL
+        time = f"{stage_name(stage).in_(council.language)} {seat.bloc.years}".strip()
+        by_time[time].append(seat)
+    for time, of_time in by_time.items():
+        for result in joint_results(_keyed_blocs(of_time)):
+            if len(by_time) == 1:
+                yield result
+            else:  # each says which time it is of, such as "half-year 2026"
+                sentence = council.say("at_time", time, result.sentence)
+                yield evolve(result, sentence=sentence, title=f"{result.title}, {time}")
+
+
+def _single_rows(results: Sequence[JointResult], seats: Sequence[Seat]) -> list[Row]:
+    """Return a row for each result that only one unit has, unit by unit in the order of *seats*."""
+    names = {seat.key: seat.bloc.names[seat.unit] for seat in seats}
+    by_unit: dict[str, list[Row]] = {key: [] for key in names}
+    for result in results:
+        if len(result.units) == 1:
+            (key,) = result.units
+            by_unit[key].append(Row([names[key], result.title, result.cell]))
+    return [row for rows in by_unit.values() for row in rows]
 
 
 def _gaps(seats: Sequence[Seat], language: Language) -> Iterator[str]:
@@ -132,6 +159,10 @@ def _gaps(seats: Sequence[Seat], language: Language) -> Iterator[str]:
 
 
 def _keyed_blocs(seats: Sequence[Seat]) -> list[KeyedBloc]:
+    """Return the overview of each bloc among *seats*, with the key of each of its units.
+
+    Last year's units are sought in all blocs together, since a unit may have moved from one to another.
+    """
     keys = defaultdict[Year, dict[str, str]](dict)
     for seat in seats:
         keys[seat.bloc][seat.unit] = seat.key
@@ -152,6 +183,10 @@ def _figures(seat: Seat) -> Mapping[str, Fraction]:
 
 
 def _report_alike(seat: Seat, other: Seat) -> bool:
+    """Say whether two seats with the same name are one unit.
+
+    Under one covenant, the id decides. Otherwise they must have figures in common, and agree in all of these.
+    """
     if seat.bloc.standings.bloc is other.bloc.standings.bloc:
         return seat.unit == other.unit
     figures = _figures(seat)
@@ -161,7 +196,7 @@ def _report_alike(seat: Seat, other: Seat) -> bool:
 
 
 def _namesakes(council: Year, seats: Sequence[Seat]) -> Iterator[str]:
-    """Yield how each name that stands in several blocs was counted."""
+    """Yield, for each name that stands under several covenants, whether it was counted as one unit or as several."""
     by_name = defaultdict[str, list[Seat]](list)
     for seat in seats:
         by_name[seat.bloc.names[seat.unit]].append(seat)

@@ -1,4 +1,8 @@
-"""Tables and the bar chart as Word XML; their looks come from the styles of the template."""
+"""Tables, the bar chart and the room for signatures, as Word XML; their looks come from the template's styles.
+
+Widths are in millimetres, and become *twips*, Word's twentieths of a point. An alignment is `l`, `c` or `r`.
+To *keep* a paragraph or a row is to hold it on one page with the next.
+"""
 
 from __future__ import annotations
 
@@ -46,42 +50,51 @@ def table(
     signed: bool = False,
     caption: str = "",
 ) -> Markup:
-    """Return a ruled table whose head is repeated on each page; the width 0 takes what is left.
+    """Return a ruled table whose head is repeated on each page.
 
+    *widths* and *alignments* have one item for each column, and the width 0 takes what is left.
     A short table stays *together*, and a long one never leaves its last row alone. The end of one that
-    is *signed* stays with what follows it. In a row with fewer cells than heads, the second spans the rest.
+    is *signed* stays with what follows it.
     """
     widths = [width or TEXT_WIDTH - sum(widths) for width in widths]
-    head = [_paragraph(text, "c", bold=True, keep=True) for text in heads]
-    parts = [_row(head, widths, "<w:cantSplit/><w:tblHeader/>")]
+    repeated = "<w:cantSplit/><w:tblHeader/>"
+    parts = []
     if caption:
         title = [_paragraph(caption, "l", bold=True, italic=True, keep=True)]
-        parts.insert(
-            0, _row(title, [sum(widths)], "<w:cantSplit/><w:tblHeader/>", spans=[len(widths)])
-        )
+        parts.append(_row(title, [sum(widths)], repeated, spans=[len(widths)]))
+    head = [_paragraph(text, "c", bold=True, keep=True) for text in heads]
+    parts.append(_row(head, widths, repeated))
     is_short = together and len(rows) <= MAX_KEPT_TOGETHER
     for number, row in enumerate(rows, 1):
-        keep = number < len(rows) and (is_short or row.heading or number == len(rows) - 1)
-        keep = keep or (signed and number == len(rows))
-        spans = [1] * len(row.cells)
-        spans[1] += len(heads) - len(row.cells)
-        after = 1 + spans[1]
-        row_widths = [widths[0], sum(widths[1:after]), *widths[after:]]
-        cells = [
-            _paragraph(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
-            for text, side in zip(row.cells, alignments[:2] + alignments[after:], strict=True)
-        ]
-        lines = list(map(_count_lines, row.cells, row_widths))
-        if row.remark:
-            cells[1] += _paragraph(row.remark, "l", italic=True, keep=keep)
-            lines[1] += _count_lines(row.remark, widths[1])
-        fits_page = max(lines) <= MAX_UNBROKEN
-        parts.append(_row(cells, row_widths, "<w:cantSplit/>" if fits_page else "", spans=spans))
+        is_last = number == len(rows)
+        is_last_but_one = number == len(rows) - 1
+        keep = signed if is_last else (is_short or row.heading or is_last_but_one)
+        parts.append(_body_row(row, widths, alignments, keep=keep))
     return _table(parts, widths, f"<w:tblBorders>{_BORDERS}</w:tblBorders>")
+
+
+def _body_row(row: Row, widths: Sequence[int], alignments: str, *, keep: bool) -> str:
+    """Return the XML of a row. If it has fewer cells than there are columns, its second cell spans the spare ones."""
+    spans = [1] * len(row.cells)
+    spans[1] += len(widths) - len(row.cells)
+    third_cell = 1 + spans[1]  # the column in which it begins
+    cell_widths = [widths[0], sum(widths[1:third_cell]), *widths[third_cell:]]
+    cell_alignments = alignments[:2] + alignments[third_cell:]
+    cells = [
+        _paragraph(text, "c" if row.centred else side, bold=row.bold or row.heading, keep=keep)
+        for text, side in zip(row.cells, cell_alignments, strict=True)
+    ]
+    line_counts = list(map(_count_lines, row.cells, cell_widths))
+    if row.remark:  # in italics, under the text of the second cell
+        cells[1] += _paragraph(row.remark, "l", italic=True, keep=keep)
+        line_counts[1] += _count_lines(row.remark, widths[1])
+    fits_page = max(line_counts) <= MAX_UNBROKEN
+    return _row(cells, cell_widths, "<w:cantSplit/>" if fits_page else "", spans=spans)
 
 
 def _count_lines(text: str, width: int) -> int:
     """Return how many lines *text* takes at most in a column of *width* millimetres."""
+    # The margins take 2 mm, a capital 2.8 mm, and a letter of ordinary text 1.9 mm.
     letters = max(1, (width - 2) * 10 // (28 if text.isupper() else 19))
     return sum(1 if len(line) <= letters else len(wrap(line, letters)) for line in text.split("\n"))
 
@@ -103,6 +116,7 @@ def bar_chart(bars: Sequence[tuple[str, Fraction, str]]) -> Markup:
         keep = number < len(bars)
         bar = ""
         if value:
+            # The paragraph's room runs from `low` to `high`. Indents cut it to the part between 0 and the value.
             left = round(room * (min(value, Fraction(0)) - low) / (high - low))
             right = round(room * (high - max(value, Fraction(0))) / (high - low))
             bar = f'<w:shd w:val="clear" w:color="auto" w:fill="1F5F8B"/><w:ind w:left="{left}" w:right="{right}"/>'
@@ -125,7 +139,8 @@ def signature_grid(signers: Sequence[tuple[str, str]]) -> Markup:
         + _paragraph(name, "c", bold=True, keep=True, more=room)
         for title, name in signers
     ]
-    cells += [_paragraph("", "c", keep=True)] * (-len(cells) % len(widths))
+    while len(cells) % len(widths):  # empty cells fill the last row
+        cells.append(_paragraph("", "c", keep=True))
     starts = range(0, len(cells), len(widths))
     return _table(
         [
@@ -149,6 +164,7 @@ def _paragraph(
     keep: bool = False,
     more: str = "",
 ) -> str:
+    """Return the XML of a paragraph in a cell; *more* is XML for further properties. Bold goes before italic."""
     keep_next = "<w:keepNext/>" if keep else ""
     properties = (
         f'<w:pStyle w:val="TableText"/>{keep_next}{more}<w:jc w:val="{_ALIGNMENTS[side]}"/>'
@@ -166,6 +182,7 @@ def _row(
     vertical: str = "center",
     spans: Sequence[int] = (),
 ) -> str:
+    """Return the XML of a row from that of its *cells*; *spans* says how many columns each of them covers."""
     merges = [f'<w:gridSpan w:val="{span}"/>' if span > 1 else "" for span in spans]
     parts = (
         f'<w:tc><w:tcPr><w:tcW w:w="{_twips(width)}" w:type="dxa"/>{merge}'

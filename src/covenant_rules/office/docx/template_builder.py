@@ -1,7 +1,7 @@
 """Builds the Word templates from their sources in `templates/`, in the layout of Decree 30/2020.
 
-A line of a source is one paragraph: `Style| text`, or running text. `@letterhead` draws the heading;
-`@left`, `@right` and `@end` enclose two columns that stay on one page.
+A line of a source is one paragraph: `Style| text`, or running text. `@letterhead` draws the heading, and `@rule`
+a short line. `@left`, `@right` and `@end` enclose two columns that stay on one page.
 """
 
 from __future__ import annotations
@@ -38,6 +38,8 @@ TEMPLATES = (
 
 @frozen
 class _Style:
+    """The looks of a paragraph; the size and the space *before* and *after* it are in points."""
+
     size: int = 13
     align: str = "LEFT"
     bold: bool = False
@@ -86,7 +88,7 @@ def default_template(name: str, language: Language) -> bytes:
     source = (
         files(__package__).joinpath(f"templates/{name}.{language}.txt").read_text(encoding="utf-8")
     )
-    container: Any = document
+    container: Any = document  # where the next paragraph goes: the page, or one of two columns
     for line in filter(None, source.splitlines()):
         directive, _, argument = line.partition(" ")
         if directive == "@letterhead":
@@ -109,23 +111,34 @@ def default_template(name: str, language: Language) -> bytes:
 
 @cache
 def _blank_document(language: Language) -> bytes:
+    """Return the empty Word file on which all templates are built: its styles, its page and its language."""
     document = docx.Document()
     document.core_properties.author = ""
     document.core_properties.comments = ""
     document.core_properties.modified = DAY_ZERO
-    # The library's own styles are 800 kB that would be parsed again for each paper.
-    for element in list(document.styles.element):
-        if element.tag != qn("w:docDefaults") and element.get(qn("w:default")) != "1":
-            document.styles.element.remove(element)
-    for relationships in (document.part.rels, document.part.package.rels):
-        for key, relationship in list(relationships.items()):
-            if relationship.reltype.endswith(
-                ("stylesWithEffects", "numbering", "thumbnail", "customXml")
-            ):
-                del relationships[key]
+    _remove_unused_parts(document)
     for element in document.styles.element.iter(qn("w:lang")):
         element.set(qn("w:val"), "vi-VN" if language == "vi" else "en-GB")
     _add_styles(document)
+    _set_up_page(document)
+    return _saved(document)
+
+
+def _remove_unused_parts(document: Document) -> None:
+    """Remove all but the default styles, and the other parts of python-docx's own template that no paper needs."""
+    # Those styles are 800 kB that would be parsed again for each paper.
+    for element in list(document.styles.element):
+        if element.tag != qn("w:docDefaults") and element.get(qn("w:default")) != "1":
+            document.styles.element.remove(element)
+    unused = ("stylesWithEffects", "numbering", "thumbnail", "customXml")
+    for relationships in (document.part.rels, document.part.package.rels):
+        for key, relationship in list(relationships.items()):
+            if relationship.reltype.endswith(unused):
+                del relationships[key]
+
+
+def _set_up_page(document: Document) -> None:
+    """Set an A4 page, with its number in the header and the field `receipt` in the footer."""
     section = document.sections[0]
     section.page_width = Mm(210)
     section.page_height = Mm(297)
@@ -142,7 +155,6 @@ def _blank_document(language: Language) -> bytes:
     for footer in (section.footer, section.first_page_footer):
         footer.paragraphs[0].text = "{{ receipt }}"
         footer.paragraphs[0].style = "Small"
-    return _saved(document)
 
 
 def _add_styles(document: Document) -> None:
@@ -167,7 +179,7 @@ def _add_styles(document: Document) -> None:
         layout.keep_with_next = looks.keep
         layout.keep_together = looks.keep
         layout.page_break_before = name in ("Form", "Appendix")
-        if name in ("Blank", "Field"):
+        if name in ("Blank", "Field"):  # a tab draws dots up to the right margin, to write on
             layout.tab_stops.add_tab_stop(
                 Mm(TEXT_WIDTH), WD_TAB_ALIGNMENT.RIGHT, WD_TAB_LEADER.DOTS
             )
@@ -180,6 +192,7 @@ def _add(container: Any, style: str, text: str) -> Any:
 
 
 def _add_columns(document: Document, left_width: int) -> tuple[Any, Any]:
+    """Add a table of one row that stays on one page, and return its two cells, emptied of their paragraphs."""
     table = document.add_table(rows=1, cols=2)
     table.autofit = False
     row = table.rows[0]
@@ -194,6 +207,7 @@ def _add_columns(document: Document, left_width: int) -> tuple[Any, Any]:
 
 
 def _add_rule(container: Any, indent: int) -> None:
+    """Add a horizontal line that ends *indent* millimetres from each side: the border of an empty paragraph."""
     paragraph = _add(container, "End", "")
     borders = OxmlElement("w:pBdr")
     borders.append(
@@ -206,7 +220,10 @@ def _add_rule(container: Any, indent: int) -> None:
 
 
 def _add_letterhead(document: Document, abbreviation: str, language: Language) -> None:
-    """Add office and state; a paper whose kind has an *abbreviation* also has a number and a date."""
+    """Add the office on the left, and the state and its motto on the right.
+
+    A paper whose kind has an *abbreviation*, such as "BC" for a report, also gets a number and a date.
+    """
     left, right = _add_columns(document, 70)
     _add(left, "Parent", "{{ office.parent | upper }}")
     _add(left, "Issuer", "{{ office.name | upper }}")

@@ -1,4 +1,8 @@
-"""Fills a Word template. It may show values, loop and choose; it can call and compute nothing."""
+"""Fills a Word template through docxtpl and Jinja.
+
+An office may bring its own templates, so they run in a sandbox. A template may show values, loop and choose;
+it can call and compute nothing.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +27,7 @@ from covenant_rules.text.language import word
 
 BAD_TEMPLATE = "E563"
 MAX_LOOP_DEPTH = 3
+# A cell, text box, header or footer that ends without a paragraph: what comes last in it, and its closing tag.
 _UNCLOSED = re.compile(
     r"(</w:tcPr>|<w:tcPr/>|</w:tbl>|<w:(?:tc|txbxContent|hdr|ftr)(?: [^<>]*[^<>/])?>)"
     r"((?:\s|<w:bookmark(?:Start|End)[^<>]*/>)*+</w:(?:tc|txbxContent|hdr|ftr)>)"
@@ -45,14 +50,11 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
     try:
         document.render(values, _Sandbox())
     except (TemplateError, TypeError, SyntaxError, RecursionError) as error:
-        reason: object = error
-        if isinstance(error, SyntaxError):  # of the XML
-            reason = word("minutes.misplaced_field")
-        elif isinstance(error, TemplateSyntaxError) and error.source:
-            paragraph = re.sub("<[^>]*>", "", error.source.split("\n")[error.lineno - 1])
-            reason = f"“{unescape(paragraph)[:120]}”: {error.message}"
         problem = diagnostic(
-            BAD_TEMPLATE, Span(name, 1, 1), reason=reason, fields=", ".join(sorted(values))
+            BAD_TEMPLATE,
+            Span(name, 1, 1),
+            reason=_reason_of(error),
+            fields=", ".join(sorted(values)),
         )
         raise ReportError(problem) from error
     document.docx.core_properties.modified = DAY_ZERO  # tells it from a paper that was edited
@@ -61,11 +63,23 @@ def fill_template(template: bytes, name: str, values: Mapping[str, object]) -> b
     return reproducible_zip(stream.getvalue())
 
 
+def _reason_of(error: Exception) -> object:
+    """Return what is wrong with a template, in terms of its text rather than of its XML."""
+    if isinstance(error, SyntaxError):  # a tag in the wrong place has broken the XML
+        return word("minutes.misplaced_field")
+    if isinstance(error, TemplateSyntaxError) and error.source:
+        line = error.source.split("\n")[error.lineno - 1]
+        paragraph = unescape(re.sub("<[^>]*>", "", line))
+        return f"“{paragraph[:120]}”: {error.message}"
+    return error
+
+
 def uses_field(template: bytes, name: str, field: str) -> bool:
     """Say whether the body of *template*, which readers know as *name*, mentions *field* in a tag."""
     document = _Document(BytesIO(template))
     read_package(template, name, lambda _: document.init_docx())
-    return re.search(rf"\{{[{{%][^{{}}]*\b{field}\b", _patched(document.get_xml())) is not None
+    in_tag = rf"\{{[{{%][^{{}}]*\b{field}\b"  # after "{{" or "{%", and before the next brace
+    return re.search(in_tag, _patched(document.get_xml())) is not None
 
 
 class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl has no types
@@ -74,7 +88,7 @@ class _Document(DocxTemplate):  # type: ignore[misc]  # docxtpl has no types
 
     def fix_tables(self, xml: str) -> Any:
         # docxtpl repairs broken XML silently, and loses text by it.
-        if parse_xml(xml).xpath("//w:t/*"):
+        if parse_xml(xml).xpath("//w:t/*"):  # an element inside text, such as a table
             raise SyntaxError
         return super().fix_tables(xml)
 
@@ -111,14 +125,16 @@ def _compiled(source: str) -> Template:
     return ImmutableSandboxedEnvironment.from_string(sandbox, parsed)
 
 
-def _check(node: nodes.Node, source: str, depth: int) -> None:
-    depth += isinstance(node, nodes.For)
-    if not isinstance(node, _ALLOWED) or depth > MAX_LOOP_DEPTH:
+def _check(node: nodes.Node, source: str, loop_depth: int) -> None:
+    """Raise a syntax error if a parsed template has anything but the allowed nodes, or nests its loops too deeply."""
+    if isinstance(node, nodes.For):
+        loop_depth += 1
+    if not isinstance(node, _ALLOWED) or loop_depth > MAX_LOOP_DEPTH:
         error = TemplateSyntaxError(f"{type(node).__name__} is not allowed here", node.lineno or 1)
         error.source = source
         raise error
     for child in node.iter_child_nodes():
-        _check(child, source, depth)
+        _check(child, source, loop_depth)
 
 
 def _as_text(value: object) -> Markup:

@@ -1,4 +1,7 @@
-"""The terms of the covenant to sign on vetoes, classes, awards and ballots."""
+"""The terms of the covenant to sign on vetoes, classes, awards and ballots.
+
+These come from the year's *policy*, which is `awards.yaml`. `PolicyTerms` words each of its parts.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +36,7 @@ def agreed_terms(year: Year) -> Iterator[str]:
         paragraphs = (". ".join(sentences) for sentences in _policy_terms(year, policy))
         yield from filter(None, paragraphs)
     elif Effect.VETO in year.effects:
+        # Without a policy, only the veto lines need a term: a vetoed unit gets no award.
         yield upper_first(
             say("terms.vetoed", year.language, who=word(f"terms.subject_{_subject(year)}"))
         )
@@ -53,11 +57,10 @@ def _subject(year: Year) -> str:
 def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
     """Yield the sentences of each paragraph; classes and awards stand in the order in which they are decided."""
     covenant = year.standings.covenant
+    titles = veto_line_titles(covenant) | group_names(year.standings.bloc)
     terms = PolicyTerms(
         policy,
-        TitledWording(
-            covenant, {}, veto_line_titles(covenant) | group_names(year.standings.bloc), {}
-        ),
+        TitledWording(covenant, {}, titles, {}),
         year.language,
         subject=_subject(year),
         bloc_noun=year.kind if year.bloc else "",
@@ -70,13 +73,7 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
     yield from map(terms.unclassified, policy.unclassified)
     yield from map(terms.decision, rules_in_decision_order(policy))
     yield from map(terms.share, policy.shares)
-    for key, below in (
-        ("withdrawal", policy.withdrawal),
-        ("disqualification", policy.disqualification),
-    ):
-        if below is not None:
-            effect = f"{key}_move_up" if below is Below.MOVE_UP else "nobody_moves_up"
-            yield [terms.sentence(key), terms.sentence(effect)]
+    yield from _departures(terms)
     yield from map(terms.definition, policy.conditions)
     yield from map(terms.ballot, policy.ballots)
     for report in policy.due:
@@ -85,6 +82,18 @@ def _policy_terms(year: Year, policy: Policy) -> Iterator[Iterable[str]]:
         names = [year.names[who] for who in members if who in year.names]
         if names:
             yield [terms.sentence("group", group, "; ".join(names))]
+
+
+def _departures(terms: PolicyTerms) -> Iterator[list[str]]:
+    """Yield what a withdrawal and a disqualification mean, and whether the units below move up in rank."""
+    policy = terms.policy
+    for key, those_below in (
+        ("withdrawal", policy.withdrawal),
+        ("disqualification", policy.disqualification),
+    ):
+        if those_below is not None:
+            effect = f"{key}_move_up" if those_below is Below.MOVE_UP else "nobody_moves_up"
+            yield [terms.sentence(key), terms.sentence(effect)]
 
 
 def _procedure(year: Year, terms: PolicyTerms) -> Iterator[str]:
@@ -96,17 +105,24 @@ def _procedure(year: Year, terms: PolicyTerms) -> Iterator[str]:
         yield terms.sentence("compared", total)
     pairs = combinations(policy.classes, 2)
     if any(_overlap(higher.points, lower.points) for higher, lower in pairs):
-        yield terms.sentence("first_class")
+        yield terms.sentence("first_class")  # a total that fits two classes is tried for the first
     if len(policy.awards) > 1:
         yield terms.sentence("order_of_awards")
-    numbers = (asked for asked in conditions_of(policy) if isinstance(asked, Measured))
-    if any(asked.what == "rank" and asked.band.high is not None for asked in numbers):
+    names_last_rank = any(
+        isinstance(condition, Measured)
+        and condition.what == "rank"
+        and condition.band.high is not None
+        for condition in conditions_of(policy)
+    )
+    if names_last_rank:
+        # Ranks are not counted again when a better unit fails to qualify, but for the stated exceptions.
         yield terms.sentence("ranks_stay")
         if Below.MOVE_UP in (policy.withdrawal, policy.disqualification):
             yield terms.sentence("ranks_move")
 
 
 def _effects_of_vetoes(terms: PolicyTerms) -> Iterator[str]:
+    """Yield that a veto bars a unit from awards, which class the unit then gets, and that its people are not barred."""
     policy = terms.policy
     yield terms.sentence("vetoed")
     if policy.vetoed is not None:

@@ -1,4 +1,9 @@
-"""One bloc's year as its papers see it, and the values that all templates share."""
+"""One bloc's year as its Word papers see it, and the values that all their templates share.
+
+A *decision* is a class, an award or an election. A *movement* is a themed covenant beside the year's own.
+A *review* is a half-year with too few figures to rank the units, whose papers only tell their progress.
+Those who could expect an award but do not get it are *passed over*.
+"""
 
 from __future__ import annotations
 
@@ -101,7 +106,7 @@ class Year:
 
     @property
     def body(self) -> Body:
-        """Who meets."""
+        """The kind of body that meets: a bloc, a cluster, a council, or an agency that rates its staff."""
         return body_of(self.office, self.standings.covenant, self.bloc)
 
     @property
@@ -127,13 +132,16 @@ class Year:
 
     @property
     def years(self) -> str:
-        """The calendar years of the covenant, or "" where it names none."""
+        """The calendar years of the covenant, such as "2026" or "2025–2026"; "" where it names none.
+
+        They come from its dates, or else from its edition or its title.
+        """
         covenant = self.standings.covenant
         dated = [str(day.year) for day in (covenant.year.first, covenant.year.last) if day]
         named = _YEARS.findall(covenant.edition) or _YEARS.findall(covenant.title.vi)
         years = "–".join(dict.fromkeys(dated or named))
         if self.language == "vi" and "–" in years and "năm học" in covenant.title.vi.lower():
-            return f"học {years}"  # templates put "năm" before it
+            return f"học {years}"  # "năm học" is a school year, and templates have the "năm"
         return years
 
     @cached_property
@@ -143,10 +151,12 @@ class Year:
 
     @cached_property
     def methods(self) -> list[Method]:
-        """Each criterion that the covenant prints; one that all units share comes once."""
-        methods: dict[int, Method] = {}
+        """How each criterion is scored, in the covenant and in each unit's slots; one that units share comes once."""
         covenants = (self.standings.covenant, *self.signed.values())
-        for signed in {id(covenant): covenant for covenant in covenants}.values():
+        # What units share is the same object, so `id` finds it without comparing whole trees.
+        distinct = {id(covenant): covenant for covenant in covenants}
+        methods: dict[int, Method] = {}
+        for signed in distinct.values():
             for criterion in signed.criteria:
                 methods.setdefault(id(criterion), Method(criterion, signed, self.language))
         return list(methods.values())
@@ -163,15 +173,20 @@ class Year:
 
     @cached_property
     def bonus_gate(self) -> str:
-        """The condition that decides several bonuses and that none lacks, so that it is printed once."""
+        """The words for "only at full points", if all bonuses have that same condition, so that it is printed once.
+
+        It is "" otherwise, and also if the condition makes a difference to fewer than two bonuses.
+        """
         gates = set()
-        deciding = 0
+        affected = 0
         for method in self.methods:
             for line in method.criterion.lines:
-                if line.effect is Effect.BONUS:
-                    gates.add(method.gate(line) if line.only_if == "full" else "")
-                    deciding += not method.has_redundant_gate
-        return gates.pop() if len(gates) == 1 and deciding > 1 else ""
+                if line.effect is not Effect.BONUS:
+                    continue
+                gates.add(method.gate(line) if line.only_if == "full" else "")
+                if not method.has_redundant_gate:
+                    affected += 1
+        return gates.pop() if len(gates) == 1 and affected > 1 else ""
 
     @cached_property
     def usual_if_zero(self) -> Fraction | None:
@@ -247,17 +262,20 @@ class Year:
         """Return who of this bloc gets a class or an award, and of whom it is not decided."""
         assert self.conclusions is not None
         reviewed = self.names if self.is_review else {}
-        given, undecided = printed_receivers(self.conclusions, rule, reviewed)
-        return [who for who in given if who in self.names], [
-            who for who in undecided if who in self.names
-        ]
+        winners, undecided = printed_receivers(self.conclusions, rule, reviewed)
+        own_winners = [who for who in winners if who in self.names]
+        own_undecided = [who for who in undecided if who in self.names]
+        return own_winners, own_undecided
 
     def has_line(self, rule: ClassRule | AwardRule) -> bool:
         """Say whether the papers mention a decision; those of a half-year leave some to the year's end."""
         return not is_left_to_year_end(self.standings, rule, *self.receivers(rule))
 
     def decision_title(self, rule: ClassRule | AwardRule) -> str:
-        """Return the title of a decision. At mid-year it is marked, so an office's own template says so too."""
+        """Return the title of a decision, such as "Class “Good”".
+
+        Before the year's end, that of a class or an award says "provisional", so an office's own template does too.
+        """
         title = rule.title
         if isinstance(rule, ClassRule):
             title = word("minutes.class").filled(title)
@@ -281,7 +299,7 @@ class Year:
         return lines
 
     def awards_in_brief(self) -> Iterator[str]:
-        """Yield a line for each award, which counts people; the proposal has their names and grounds."""
+        """Yield the lines of each award for a report. Units are named, but people are only counted."""
         if not self.conclusions:
             return
         passed_over = self._sentences_of(PassedOver(self.grounds, is_brief=True))
@@ -291,9 +309,9 @@ class Year:
             if not rule.to_people:
                 yield from self._decision(rule, passed_over)
                 continue
-            given, undecided = self.receivers(rule)
-            text = self._people(len(given))
-            if undecided:
+            winners, undecided = self.receivers(rule)
+            text = self._people(len(winners))
+            if undecided:  # "3 people; not decided (2 people)"
                 text += f"; {self.say('open', self._people(len(undecided)))}"
             yield f"{self.decision_title(rule)}: {text}"
 
@@ -303,38 +321,47 @@ class Year:
     def _decision(
         self, rule: ClassRule | AwardRule, passed_over: Mapping[str, list[Text]]
     ) -> Iterator[str]:
-        given, undecided = ([self.names[who] for who in units] for units in self.receivers(rule))
+        """Yield "TITLE: A; B; not decided (C)". An award adds who settled a tie, its grounds, and who is passed over.
+
+        A class that nobody has gets no line, but such an award says "nobody".
+        """
+        winners, undecided = self.receivers(rule)
+        names = [self.names[who] for who in winners]
         is_award = isinstance(rule, AwardRule)
-        is_for_units = not (isinstance(rule, AwardRule) and rule.to_people)
-        if is_for_units and len(undecided) == len(self.standings):
-            given.append(say("awards.open", self.language))
+        is_for_people = isinstance(rule, AwardRule) and rule.to_people
+        if not is_for_people and len(undecided) == len(self.standings):
+            names.append(say("awards.open", self.language))  # for all units, so none is named
         elif undecided:
-            given.append(self.say("open", "; ".join(undecided)))
-        if given or is_award:
-            yield f"{self.decision_title(rule)}: {'; '.join(given) or self.say('nobody')}"
-        if is_award:
-            yield from self._choices(rule)
-        if is_award and len(self.standings) <= MAX_ACCOUNTS:
+            names.append(self.say("open", "; ".join(self.names[who] for who in undecided)))
+        if names or is_award:
+            yield f"{self.decision_title(rule)}: {'; '.join(names) or self.say('nobody')}"
+        if not is_award:
+            return
+        yield from self._choices(rule)
+        if len(self.standings) <= MAX_ACCOUNTS:
             yield from self._grounds_of_people(rule)
-        if is_award and not self.is_review:  # in a review, nobody is passed over yet
+        if not self.is_review:  # in a review, nobody is passed over yet
             yield from (text.in_(self.language) for text in passed_over[rule.id])
 
     def _choices(self, rule: ClassRule | AwardRule) -> Iterator[str]:
-        """Yield who settled a tie for an award, and for whom."""
+        """Yield, for each winner of an award whom a meeting or an authority chose, who decided and why."""
         conclusions = self.grounds.conclusions
         for decided in conclusions.policy.year.decided:
-            if decided.award == rule.id and decided.unit in self.receivers(rule)[0]:
+            if decided.award != rule.id:
+                continue
+            winners, _ = self.receivers(rule)
+            if decided.unit in winners:
                 for text in self.grounds.decisions(conclusions.verdict(rule.id, decided.unit)):
                     yield f"{self.names[decided.unit]}: {text.in_(self.language)}"
 
     def _grounds_of_people(self, rule: ClassRule | AwardRule) -> Iterator[str]:
         """Yield why each person gets an award; no table of the paper shows it."""
         conclusions = self.grounds.conclusions
-        given, _ = self.receivers(rule)
-        if len(given) > MAX_ACCOUNTS:
+        winners, _ = self.receivers(rule)
+        if len(winners) > MAX_ACCOUNTS:
             return
         for person in conclusions.policy.year.people:
-            if person.person in given:
+            if person.person in winners:
                 facts = self.grounds.of(conclusions.verdict(rule.id, person.person))
                 grounds = Text.joined("; ", facts.values())
                 unit = self.names[person.unit]
@@ -357,21 +384,27 @@ class Year:
         return self.explanations.sentences_for_paper(unit, self.language, is_personal=is_personal)
 
     def _class_remarks(self) -> Iterator[str]:
-        """Yield the reasons of unexpected classes, each once after all units that it is about."""
+        """Yield "A; B: REASON" for each reason why units do not have the class that their totals suggest.
+
+        A large bloc explains only the units without a class, and those about which somebody decided.
+        """
         if self.conclusions is None or self.is_review:
             return
         decided = {entry.unit for entry in self.conclusions.policy.year.decided}
-        sharing = defaultdict[str, list[str]](list)
-        for unit, name in self.classes.items():
-            is_unusual = name is None or unit in decided
+        names_by_reason = defaultdict[str, list[str]](list)
+        for unit, class_id in self.classes.items():
+            is_unusual = class_id is None or unit in decided
             if unit in self.standings and (is_unusual or len(self.standings) <= MAX_ACCOUNTS):
                 for reason in self._refusals.class_reasons(unit, is_shared=True):
-                    sharing[reason.in_(self.language)].append(self.names[unit])
-        for text, names in sharing.items():
+                    names_by_reason[reason.in_(self.language)].append(self.names[unit])
+        for text, names in names_by_reason.items():
             yield f"{'; '.join(names)}: {text}"
 
     def missed_shares(self) -> Iterator[str]:
-        """Yield the shares that the awards do not meet; a share is about all blocs of a covenant."""
+        """Yield a line for each required share of people without a leading post that the proposals do not reach.
+
+        A share is of all blocs of a covenant together, and says so in the paper of one of them.
+        """
         if not self.conclusions or self.is_review:
             return
         for share in self.conclusions.shares:
@@ -438,10 +471,10 @@ class Year:
 
     def write(self, template: str, **values: object) -> bytes:
         """Return a paper: its template filled with *values* and those that all papers have."""
-        data, name = self.templates.get(template) or (
-            default_template(template, self.language),
-            template,
-        )
+        if template in self.templates:  # the office's own
+            data, name = self.templates[template]
+        else:
+            data, name = default_template(template, self.language), template
         values = self._common_values | values
         if "name" in values:  # the page that is signed says whose it is
             values["receipt"] = f"{values['name']}. {values['receipt']}"
@@ -449,6 +482,7 @@ class Year:
 
     @cached_property
     def _common_values(self) -> dict[str, object]:
+        """The fields that every template may use."""
         standings = self.standings
         covenant = standings.covenant
         units = [

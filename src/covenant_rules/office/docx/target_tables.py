@@ -1,0 +1,195 @@
+"""The tables of registered targets in the appendix of the covenant to sign.
+
+A criterion is *common* if each unit registers only one number for it. These criteria share tables with a column
+for each unit. Each unit also has a table of its own for its other targets and its slots, with their rules.
+A criterion's *method* puts its rules into words, and its *subject* is the title of the figure that it measures.
+Widths are in millimetres, a letter takes about two, and a column of width 0 takes what is left.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Mapping, Sequence
+from math import ceil
+
+from covenant_rules.compiled.bloc import Registration
+from covenant_rules.compiled.covenant import Criterion
+from covenant_rules.compiled.switches import Role
+from covenant_rules.compiled.titles import bracketed_addition, printed_number, upper_first
+from covenant_rules.office.docx.general_terms import lacks_target
+from covenant_rules.office.docx.scoring_texts import (
+    is_in_dong,
+    is_registered,
+    method_of,
+    rule_text,
+    terms_text,
+)
+from covenant_rules.office.docx.shared_rules import shared_rules
+from covenant_rules.office.docx.tables import Row, number_width, table
+from covenant_rules.office.docx.year import Year
+from covenant_rules.text.language import say
+from covenant_rules.wording.line_clauses import NO_TARGETS
+from covenant_rules.wording.methods import target_texts
+from covenant_rules.wording.slot_rules import indicator_text
+
+UNITS_WIDTH = 108  # millimetres for the columns of units beside the criteria
+MIN_UNIT_WIDTH = 18
+_BLANK = "………"  # for a target that is not registered yet
+
+
+def has_common_rule(year: Year, criterion: Criterion) -> bool:
+    """Say whether each unit registers one number for a criterion, so that its rule can speak of "the target".
+
+    Several lines may have a target, if it is the same setting and each unit gives them all the same number.
+    """
+    keys = {key for line in criterion.lines for role, key in line.roles if role is Role.TARGET}
+    settings = {setting for _line, setting in keys}
+    if criterion.slot is not None or len(settings) != 1:
+        return False
+    return all(
+        len({registration.targets.get((line, setting)) for line, setting in keys}) == 1
+        for registration in year.registrations
+    )
+
+
+def target_tables(year: Year, common: Mapping[str, Criterion]) -> Iterator[dict[str, str]]:
+    """Yield the `name` and the `table` of the targets of the *common* criteria, and then of each unit's others."""
+    yield from _common_tables(year, list(common.values()))
+    heads = [
+        say(f"papers.head_{key}", year.language) for key in ("number", "criteria", "target", "how")
+    ]
+    for registration in year.registrations:
+        rows = list(_own_rows(year, registration, common))
+        if rows:
+            widths = [number_width(rows), 42, _target_width(rows), 0]
+            yield {
+                "name": year.names[registration.unit],
+                "table": table(heads, rows, widths, "clcl", together=False),
+            }
+
+
+def _common_tables(year: Year, criteria: Sequence[Criterion]) -> Iterator[dict[str, str]]:
+    """Yield the targets of *criteria* with a column for each unit, spread evenly over as few tables as fit the page."""
+    if not criteria or not year.registrations:
+        return
+    units = year.registrations
+    cells = {
+        criterion.id: [_registered_text(year, criterion, unit) for unit in units]
+        for criterion in criteria
+    }
+    longest_word = max(
+        len(part) for texts in cells.values() for text in texts for part in text.split()
+    )
+    width = min(max(2 * longest_word + 3, MIN_UNIT_WIDTH), UNITS_WIDTH)
+    table_count = ceil(len(units) / (UNITS_WIDTH // width))
+    units_per_table = ceil(len(units) / table_count)
+    heads = [say(f"papers.head_{key}", year.language) for key in ("number", "criteria")]
+    for start in range(0, len(units), units_per_table):
+        columns = slice(start, start + units_per_table)
+        names = [year.names[registration.unit] for registration in units[columns]]
+        rows = []
+        for criterion in criteria:
+            title = _target_title(year, criterion)
+            rows.append(Row([printed_number(criterion.id), title, *cells[criterion.id][columns]]))
+        widths = [number_width(rows), 0, *[width] * len(names)]
+        yield {
+            "name": year.say("common_targets"),
+            "table": table([*heads, *names], rows, widths, "cl" + "r" * len(names), together=False),
+        }
+
+
+def _target_title(year: Year, criterion: Criterion) -> str:
+    """Return the title of a criterion, with that of its figure if only this one says "in millions"."""
+    title = criterion.title.in_(year.language)
+    subject, _ = method_of(year, criterion, year.standings.covenant, NO_TARGETS).without_subject()
+    figures = {name for line in criterion.lines for name in line.measures}
+    if len(figures) == 1 and bracketed_addition(subject, title):
+        return subject  # the same title, with the unit in brackets
+    if len(figures) == 1 and subject.endswith(")"):
+        return f"{title}\n{subject}"
+    return title
+
+
+def _registered_text(year: Year, criterion: Criterion, registration: Registration) -> str:
+    """Return the number that a unit registered, without those that the rule itself fixes."""
+    texts = target_texts(
+        criterion.lines,
+        registration.targets,
+        year.language,
+        is_in_dong=is_in_dong(criterion, year.standings.covenant),
+        with_fixed=False,
+    )
+    return "\n".join(texts) or _BLANK
+
+
+def _own_rows(year: Year, registration: Registration, common: Container[str]) -> Iterator[Row]:
+    """Yield the number, the title, the target and the rule of each criterion that a unit registered for itself."""
+    signed = year.signed[registration.unit]
+    criteria = [
+        criterion
+        for criterion in signed.criteria
+        if is_registered(criterion) and criterion.id not in common
+    ]
+    rules = _own_rules(year, registration, criteria)
+    for criterion in criteria:
+        targets = target_texts(
+            criterion.lines,
+            registration.targets,
+            year.language,
+            is_in_dong=is_in_dong(criterion, signed),
+        )
+        is_empty_slot = not criterion.items
+        if lacks_target(criterion.lines, registration) or is_empty_slot:
+            targets.append(_BLANK)
+        yield Row(
+            [
+                printed_number(criterion.id),
+                criterion.title.in_(year.language),
+                "\n".join(targets) or year.say("see_method"),
+                upper_first(rules[criterion.id]),
+            ]
+        )
+
+
+def _own_rules(
+    year: Year, registration: Registration, criteria: Sequence[Criterion]
+) -> dict[str, str]:
+    """Return the cell "How it is scored" for each of a unit's own *criteria*.
+
+    Where the covenant has the rule of a slot, the cell only adds what the unit's indicator is.
+    Otherwise it has the whole rule, or refers to an earlier row with the same one.
+    """
+    signed = year.signed[registration.unit]
+    methods = {
+        criterion.id: method_of(year, criterion, signed, registration.targets)
+        for criterion in criteria
+    }
+    indicators = {criterion.id: indicator_text(methods[criterion.id]) for criterion in criteria}
+    wordings = {}
+    for criterion in criteria:
+        if not indicators[criterion.id]:
+            _, bare = methods[criterion.id].without_subject()
+            wordings[criterion.id] = [f"{rule_text(bare)}\n{terms_text(year, criterion)}"]
+    shared = shared_rules(wordings)
+    texts = {}
+    for criterion in criteria:
+        method = methods[criterion.id]
+        rule = shared.get(criterion.id)
+        if rule and rule.first != criterion.id:
+            subject, _ = method.without_subject()
+            reference = say("terms.like_item", year.language, rule.first)
+            texts[criterion.id] = ": ".join(filter(None, (subject, reference)))
+        elif indicators[criterion.id]:
+            texts[criterion.id] = indicators[criterion.id]
+        else:
+            terms = terms_text(year, criterion)
+            if terms == terms_text(year, year.standings.covenant.nodes[criterion.id]):
+                terms = ""  # the table of criteria has them
+            whole_rule = rule_text(method) or say("papers.unfilled", year.language)
+            texts[criterion.id] = f"{whole_rule}\n{terms}".strip()
+    return texts
+
+
+def _target_width(rows: list[Row]) -> int:
+    """Return a width for the targets, in the third column, in which a sum of money stays on one line."""
+    longest_word = max(len(part) for row in rows for part in row.cells[2].split())
+    return min(max(2 * longest_word + 4, 20), 46)
