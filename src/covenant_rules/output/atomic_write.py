@@ -16,9 +16,11 @@ from covenant_rules.files.disk import mode_of, set_mode, temporary_name
 from covenant_rules.text.diagnostics import CovenantError, diagnostic, system_reason
 from covenant_rules.text.language import word
 
-DAY_ZERO = datetime(1980, 1, 1, tzinfo=UTC)  # where a format wants a day: the same result, one file
-FILES = (S_IFREG, S_IFLNK, S_IFDIR)  # what may be replaced; of a folder the system complains
-MOST_NEW = 20  # folders in each other that are made for one name; nobody means more
+# The date for formats that need one, so that the same result always gives the same bytes.
+DAY_ZERO = datetime(1980, 1, 1, tzinfo=UTC)
+# The kinds of file that are no device. The system itself refuses to replace a folder.
+FILES = (S_IFREG, S_IFLNK, S_IFDIR)
+MOST_NEW = 20  # nested folders that are made for one path; more are surely a mistake
 _NEW_FILE = os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0)
 
 
@@ -27,7 +29,7 @@ class WriteError(CovenantError, OSError):
 
     @classmethod
     def of(cls, path: object, error: OSError) -> WriteError:
-        """Return what is said where the system refuses to write *path*."""
+        """Return the error for a *path* that the system refused to write, with the system's reason."""
         return cls(diagnostic("E560", file=path, reason=system_reason(error)))
 
 
@@ -39,7 +41,7 @@ def write_atomically(path: Path, data: bytes | Iterable[bytes], *, mode: int | N
     Raises:
         WriteError: the folder is missing, read-only or full.
     """
-    with _complete(path, data, mode) as temporary:
+    with _temporary_file(path, data, mode) as temporary:
         temporary.replace(path)
 
 
@@ -51,7 +53,7 @@ def check_writable(path: Path) -> None:
     """
     if path.is_dir():
         raise WriteError.of(path, IsADirectoryError(EISDIR, ""))
-    with _complete(path, b""):
+    with _temporary_file(path, b""):
         pass
 
 
@@ -65,7 +67,7 @@ def create_atomically(path: Path, data: bytes) -> bool:
         WriteError: the folder is missing, read-only or full, or knows no hard links (FAT).
     """
     place = os.rename if os.name == "nt" else os.link  # each refuses a name that is taken
-    with _complete(path, data) as temporary:
+    with _temporary_file(path, data) as temporary:
         try:
             place(temporary, path)
         except FileExistsError:
@@ -74,8 +76,14 @@ def create_atomically(path: Path, data: bytes) -> bool:
 
 
 @contextmanager
-def _complete(path: Path, data: bytes | Iterable[bytes], mode: int | None = None) -> Iterator[Path]:
-    """Yield a complete file beside *path* that holds *data*; afterwards nothing of it is left but its name."""
+def _temporary_file(
+    path: Path, data: bytes | Iterable[bytes], mode: int | None = None
+) -> Iterator[Path]:
+    """Write *data* to disk beside *path*, and yield that temporary file for the caller to rename or link.
+
+    It gets the permissions *mode*, or else those of the file at *path*. Its temporary name is removed afterwards.
+    Any `OSError`, also the caller's, becomes a `WriteError`.
+    """
     temporary: Path | None = None
     try:
         if os.path.lexists(path) and S_IFMT(path.lstat().st_mode) not in FILES:
@@ -85,7 +93,7 @@ def _complete(path: Path, data: bytes | Iterable[bytes], mode: int | None = None
             mode = mode_of(path)
         name = temporary_name(path)
         handle = os.open(name, _NEW_FILE, 0o666 if mode is None else mode)
-        temporary = name
+        temporary = name  # only now is it ours to remove
         with os.fdopen(handle, "wb") as stream:
             stream.writelines([data] if isinstance(data, bytes | bytearray | memoryview) else data)
             stream.flush()
@@ -102,7 +110,7 @@ def _complete(path: Path, data: bytes | Iterable[bytes], mode: int | None = None
 
 
 def reproducible_zip(data: bytes) -> bytes:
-    """Return a zip file, such as a docx, whose entries all bear `DAY_ZERO`: one content, one file."""
+    """Return a zip file, such as a docx, with all entries dated `DAY_ZERO`, so that equal content gives equal bytes."""
     stream = BytesIO()
     with ZipFile(BytesIO(data)) as old, ZipFile(stream, "w") as new:
         for name in old.namelist():
@@ -113,13 +121,13 @@ def reproducible_zip(data: bytes) -> bytes:
 
 
 def make_folder(path: Path) -> None:
-    """Make the folder *path*, and at most `MOST_NEW` around it, where it is not there yet.
+    """Make the folder *path* and its missing parents, unless they are more than `MOST_NEW` in all.
 
     Raises:
         WriteError: it cannot be made; then none was.
     """
     try:
-        missing = [one for one in (path, *path.parents) if not one.exists()]
+        missing = [folder for folder in (path, *path.parents) if not folder.exists()]
         if len(missing) > MOST_NEW:
             raise OSError(ENAMETOOLONG, os.strerror(ENAMETOOLONG))  # noqa: TRY301
         path.mkdir(parents=True, exist_ok=True)

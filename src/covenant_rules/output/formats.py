@@ -97,40 +97,43 @@ def format_of(name: str) -> Format | None:
     """
     if name in FORMATS:
         return FORMATS[name]
-    claims = [claim for claim in find_entry_points(GROUP)[0] if claim.name == name]
-    if not claims:
+    entry_points, _ = find_entry_points(GROUP)
+    suppliers = [entry_point for entry_point in entry_points if entry_point.name == name]
+    if not suppliers:
         return None
-    allowed = os.environ.get(ALLOWED_PLUGINS_VARIABLE)
+    allowed = os.environ.get(ALLOWED_PLUGINS_VARIABLE)  # if it is not set, all are allowed
     if allowed is not None and name not in map(str.strip, allowed.split(",")):
         raise PluginError(diagnostic("P141", sector=name, variable=ALLOWED_PLUGINS_VARIABLE))
-    origin = claims[0].origin
-    if len(claims) > 1:
-        packages = ", ".join(claim.origin.package for claim in claims)
+    if len(suppliers) > 1:
+        packages = ", ".join(supplier.origin.package for supplier in suppliers)
         raise PluginError(diagnostic("P142", sector=name, packages=packages))
+    (supplier,) = suppliers
+    origin = supplier.origin
     try:
-        found = claims[0].load()
+        loaded = supplier.load()
     except Exception as error:
         raise PluginError(plugin_load_error(origin, error)) from error
-    if not isinstance(found, Format):
-        wrong = TypeError(f"{claims[0].target} is a {type(found).__name__}, no Format")
-        raise PluginError(plugin_load_error(origin, wrong))
-    return found
+    if not isinstance(loaded, Format):
+        wrong_type = TypeError(f"{supplier.target} is a {type(loaded).__name__}, no Format")
+        raise PluginError(plugin_load_error(origin, wrong_type))
+    return loaded
 
 
 def require_file_format(name: str, file: object) -> Format:
     """Return the format called *name*, in which *file* is to be written.
 
     Raises:
-        ReportError: there is none that files have.
+        ReportError: there is no such format, or it is only for the screen.
     """
-    found = format_of(name)
-    if found is None or not found.filed:
+    file_format = format_of(name)
+    if file_format is None or not file_format.filed:
         known = format_names(filed=True)
-        near, kinds = did_you_mean(name, known), ", ".join(f".{one}" for one in known)
+        nearest = did_you_mean(name, known)
+        endings = ", ".join(f".{ending}" for ending in known)
         raise ReportError(
-            diagnostic("E561", file=file, kinds=kinds, suggestion=near and f".{near}")
+            diagnostic("E561", file=file, kinds=endings, suggestion=nearest and f".{nearest}")
         )
-    return found
+    return file_format
 
 
 def render(standings: Standings, kind: str, *, language: Language = "vi") -> bytes:
@@ -158,6 +161,8 @@ def render(standings: Standings, kind: str, *, language: Language = "vi") -> byt
 
 
 def format_names(*, filed: bool) -> list[str]:
-    """Return the names that `--out` knows as endings of files, or else those that `--format` knows."""
-    own = [name for name, one in FORMATS.items() if (one.filed if filed else one.printed)]
-    return [*own, *sorted({claim.name for claim in find_entry_points(GROUP)[0]} - {*FORMATS})]
+    """Return the file endings that `--out` knows if *filed*, or else the names for `--format`; plugins' come last."""
+    built_in = [name for name, kind in FORMATS.items() if (kind.filed if filed else kind.printed)]
+    entry_points, _ = find_entry_points(GROUP)
+    of_plugins = {entry_point.name for entry_point in entry_points} - {*FORMATS}
+    return [*built_in, *sorted(of_plugins)]

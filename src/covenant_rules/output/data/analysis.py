@@ -1,4 +1,7 @@
-"""What was asked about results as plain data for JSON: exact numbers are text, titles are in both languages."""
+"""Analyses of results as plain data for JSON: exact numbers are text, and titles are in both languages.
+
+`to_plain_data(value, "a", b="c")` gives the fields of *value* as a dict, without `a`, and with `b` renamed to `c`.
+"""
 
 from __future__ import annotations
 
@@ -11,32 +14,32 @@ from covenant_rules.text.language import word
 if TYPE_CHECKING:
     from covenant_rules.analysis.gains import Gains
     from covenant_rules.analysis.goals import GoalSearchResult, Way
-    from covenant_rules.analysis.impact import Impact, Move
+    from covenant_rules.analysis.impact import Attribution, AwardsChange, Impact, Move
     from covenant_rules.analysis.reasons import Reasons
-    from covenant_rules.analysis.review import Review, UnitReview
+    from covenant_rules.analysis.review import Inflation, Review, UnitReview
     from covenant_rules.analysis.whatif import Scenarios
-    from covenant_rules.scoring.standing import Standings
+    from covenant_rules.scoring.standing import Result, Standings
 
 
-def gains_data(found: Gains) -> dict[str, Any]:
-    """Return what each measure would bring."""
-    names = {"exact": "gains", "printed": "gains_rounded", "is_smallest": "smallest"}
+def gains_data(analysis: Gains) -> dict[str, Any]:
+    """Return the changes of single figures that would gain points, and the figures that cannot gain enough."""
+    renamed = {"exact": "gains", "printed": "gains_rounded", "is_smallest": "smallest"}
     by = {"by": "exact"}  # gains are held against the total before rounding
     return {
-        "total": to_plain_data(found.printed),
-        "gains": [to_plain_data(gain, "quantity", **names) | by for gain in found.gains],
-        "stopped": [to_plain_data(stopped, "quantity") | by for stopped in found.stopped],
-        "unproved": {measure: str(why) for measure, (_, why) in found.unproved.items()},
+        "total": to_plain_data(analysis.printed),
+        "gains": [to_plain_data(gain, "quantity", **renamed) | by for gain in analysis.gains],
+        "stopped": [to_plain_data(stopped, "quantity") | by for stopped in analysis.stopped],
+        "unproved": {measure: str(why) for measure, (_, why) in analysis.unproved.items()},
     }
 
 
-def goal_data(found: GoalSearchResult) -> dict[str, Any]:
-    """Return how a goal is reached."""
+def goal_data(search: GoalSearchResult) -> dict[str, Any]:
+    """Return a goal, whether a unit has reached it, and the changes of its figures that would."""
     return {
-        **to_plain_data(found.goal, class_id="class"),
-        **to_plain_data(found, "unit", "goal"),
-        "ways": [_way(way) for way in found.ways],
-        "combined": None if found.combined is None else _way(found.combined),
+        **to_plain_data(search.goal, class_id="class"),
+        **to_plain_data(search, "unit", "goal"),
+        "ways": [_way(way) for way in search.ways],
+        "combined": None if search.combined is None else _way(search.combined),
     }
 
 
@@ -47,89 +50,109 @@ def _way(way: Way) -> dict[str, Any]:
     }
 
 
-def reasons_data(found: Reasons) -> dict[str, Any]:
-    """Return the reason codes: every node, and the order of those that cost points."""
+def reasons_data(losses: Reasons) -> dict[str, Any]:
+    """Return what a unit lost in each content and criterion, and the ids of those that cost it points, in order."""
     return {
-        "nodes": to_plain_data(found.all),
-        "against_standard": [reason.node for reason in found.against_standard],
-        "against_best": [reason.node for reason in found.against_best],
+        "nodes": to_plain_data(losses.all),
+        "against_standard": [loss.node for loss in losses.against_standard],
+        "against_best": [loss.node for loss in losses.against_best],
     }
 
 
-def review_data(found: Review, unit: str | None = None) -> dict[str, Any]:
-    """Return the stages side by side; with *unit*, of that unit alone."""
-    inflation = []
-    for one in found.inflation:
-        units = {u: to_plain_data(above) for u, above in one.units.items() if unit in (None, u)}
-        means = {
-            "mean": to_plain_data(one.mean),
-            "largest": to_plain_data(one.largest),
-            "most": list(one.most),
-        }
-        inflation.append(to_plain_data(one, "units") | means | {"units": units})
+def review_data(review: Review, unit: str | None = None) -> dict[str, Any]:
+    """Return the points of the stages side by side; with *unit*, of that unit alone."""
     return {
-        "covenant": found.covenant.id,
-        "edition": found.covenant.edition,
-        "views": [to_plain_data(view, "bloc") for view in found.views],
-        "illustrative": any(view.bloc.illustrative for view in found.views),
-        "units": [_reviewed(one) for one in found.units if unit in (None, one.unit)],
-        "inflation": inflation,
+        "covenant": review.covenant.id,
+        "edition": review.covenant.edition,
+        "views": [to_plain_data(view, "bloc") for view in review.views],
+        "illustrative": any(view.bloc.illustrative for view in review.views),
+        "units": [_unit_review(each) for each in review.units if unit in (None, each.unit)],
+        "inflation": [_inflation(inflation, unit) for inflation in review.inflation],
     }
 
 
-def _reviewed(unit: UnitReview) -> dict[str, Any]:
+def _inflation(inflation: Inflation, only_unit: str | None) -> dict[str, Any]:
+    """Return by how much the units' own scores in one item exceed the last stage's: in summary, and for each."""
+    return {
+        **to_plain_data(inflation, "units"),
+        "mean": to_plain_data(inflation.mean),
+        "largest": to_plain_data(inflation.largest),
+        "most": list(inflation.most),
+        "units": {
+            unit: to_plain_data(points)
+            for unit, points in inflation.units.items()
+            if only_unit in (None, unit)
+        },
+    }
+
+
+def _unit_review(unit: UnitReview) -> dict[str, Any]:
+    """Return a unit's points at each stage, and what changed in its report in each step to the next stage."""
     rows = []
     for row in unit.rows:
-        reasons = [[change.entry for change in step] for step in unit.reasons(row)]
+        reasons = [[change.entry for change in changes] for changes in unit.reasons(row)]
         rows.append(to_plain_data(row) | {"deltas": to_plain_data(row.deltas), "reasons": reasons})
-    changes = [
+    changes_by_step = [
         [
-            to_plain_data(one) | {"kind": one.kind, "moved": to_plain_data(unit.moved(one, step))}
-            for one in found
+            to_plain_data(change)
+            | {"kind": change.kind, "moved": to_plain_data(unit.moved(change, step))}
+            for change in changes
         ]
-        for step, found in enumerate(unit.steps)
+        for step, changes in enumerate(unit.steps)
     ]
-    return {**to_plain_data(unit, "rows", "steps"), "rows": rows, "changes": changes}
+    return {**to_plain_data(unit, "rows", "steps"), "rows": rows, "changes": changes_by_step}
 
 
-def impact_data(found: Impact) -> dict[str, Any]:
-    """Return what changed between two editions, and whom each change moved."""
+def impact_data(impact: Impact) -> dict[str, Any]:
+    """Return what changed between two editions, whom each change moved, and each unit's results under both."""
     from covenant_rules.analysis.impact import award_changes  # noqa: PLC0415  (other answers need no awards)
 
-    editions = {"old": found.old, "new": found.new}
-    ends = {name: {r.card.unit: r for r in end} for name, end in editions.items()}
-
-    def result(edition: str, unit: str) -> dict[str, Any] | None:
-        if unit not in ends[edition]:
-            return None
-        one = ends[edition][unit]
-        total, status = _ends(one.card.total), str(one.card.status)
-        return {"total": total, "rank": one.position.rank, "status": status}
-
+    old_results = {result.card.unit: result for result in impact.old}
+    new_results = {result.card.unit: result for result in impact.new}
     return {
-        **{name: _edition(end) for name, end in editions.items()},
-        "stage": found.new.stage,
-        "changes": [
-            {
-                "details": [to_plain_data(one, "values", about="kind") for one in step.change],
-                "moves": {u: _move(m) for u, m in step.moves.items() if not m.is_nothing},
-            }
-            for step in found.steps
-        ],
+        "old": _edition(impact.old),
+        "new": _edition(impact.new),
+        "stage": impact.new.stage,
+        "changes": [_step(step) for step in impact.steps],
         "units": {
-            unit: {"title": to_plain_data(title), "change": _move(found.moves[unit])}
-            | {edition: result(edition, unit) for edition in editions}
-            for unit, title in found.units.items()
-        },
-        "outcomes": {
             unit: {
-                "class": {"old": to_plain_data(one.old_class), "new": to_plain_data(one.new_class)},
-                "gained": to_plain_data(one.gained),
-                "lost": to_plain_data(one.lost),
+                "title": to_plain_data(title),
+                "change": _move(impact.moves[unit]),
+                "old": _result(old_results.get(unit)),
+                "new": _result(new_results.get(unit)),
             }
-            for unit, one in award_changes(found).items()
+            for unit, title in impact.units.items()
         },
+        "outcomes": {unit: _awards(change) for unit, change in award_changes(impact).items()},
         "order": to_plain_data(word("changes.order")),
+    }
+
+
+def _step(step: Attribution) -> dict[str, Any]:
+    """Return one change between two editions, with the units that it moves."""
+    return {
+        "details": [
+            to_plain_data(difference, "values", about="kind") for difference in step.change
+        ],
+        "moves": {unit: _move(move) for unit, move in step.moves.items() if not move.is_nothing},
+    }
+
+
+def _result(result: Result | None) -> dict[str, Any] | None:
+    if result is None:  # the unit is not in that edition
+        return None
+    return {
+        "total": _ends(result.card.total),
+        "rank": result.position.rank,
+        "status": str(result.card.status),
+    }
+
+
+def _awards(change: AwardsChange) -> dict[str, Any]:
+    return {
+        "class": {"old": to_plain_data(change.old_class), "new": to_plain_data(change.new_class)},
+        "gained": to_plain_data(change.gained),
+        "lost": to_plain_data(change.lost),
     }
 
 
@@ -143,28 +166,32 @@ def _move(move: Move) -> dict[str, Any]:
 
 
 def _ends(interval: Interval) -> Any:
-    """Return the number, or the two ends while it is not known."""
-    found = to_plain_data(interval)
-    return found if isinstance(found, str) else list(found.values())
+    """Return the number as text, or the list of its two ends while it is not known."""
+    plain = to_plain_data(interval)
+    return plain if isinstance(plain, str) else [plain["low"], plain["high"]]
 
 
-def scenarios_data(found: Scenarios) -> dict[str, Any]:
-    """Return how often each unit has each rank and class, and its best and worst place."""
-    policy = found.bloc.awards
+def scenarios_data(scenarios: Scenarios) -> dict[str, Any]:
+    """Return in what share of the scenarios each unit has each rank and class, and its best and worst place."""
+    policy = scenarios.bloc.awards
     units = []
-    for unit in found.units:
-        best, worst = found.extremes(unit)
-        own: dict[str, Any] = {"unit": unit, "best": best, "worst": worst}
-        own["shares"] = {str(rank): str(share) for rank, share in found.shares(unit).items()}
+    for unit in scenarios.units:
+        best, worst = scenarios.extremes(unit)
+        fields: dict[str, Any] = {"unit": unit, "best": best, "worst": worst}
+        fields["shares"] = {str(rank): str(share) for rank, share in scenarios.shares(unit).items()}
         if policy is not None and policy.classes:
-            own["classes"] = {str(one): str(x) for one, x in found.class_shares(unit).items()}
-        units.append(own)
-    scenarios = {
-        "covenant": found.bloc.covenant.id,
-        "stage": found.stage,
-        "count": len(found),
-        "draws": to_plain_data(found.draws),
-        "assume": [{"what": one.title, "range": str(one.range)} for one in found.assumptions],
+            by_class = scenarios.class_shares(unit)
+            fields["classes"] = {str(class_id): str(share) for class_id, share in by_class.items()}
+        units.append(fields)
+    summary = {
+        "covenant": scenarios.bloc.covenant.id,
+        "stage": scenarios.stage,
+        "count": len(scenarios),
+        "draws": to_plain_data(scenarios.draws),
+        "assume": [
+            {"what": assumption.title, "range": str(assumption.range)}
+            for assumption in scenarios.assumptions
+        ],
         "units": units,
     }
-    return {"scenarios": scenarios}
+    return {"scenarios": summary}

@@ -1,4 +1,4 @@
-"""The reports of a bloc as CSV in long form, which a record holds."""
+"""The reports of a bloc as CSV in long form, with one row for each figure. A record holds them so."""
 
 from __future__ import annotations
 
@@ -31,9 +31,13 @@ def reports_csv(bloc: Bloc) -> str:
     has_blocs = any(report.bloc for report in bloc.reports)
     writer.writerow([UNIT, STAGE, MEASURE, VALUE, NOTE, *([BLOC] if has_blocs else [])])
     for report in bloc.reports:
-        said = answers_by_key(report, bloc) or {next(iter(bloc.covenant.measures), ""): (None, "")}
-        for key, (value, note) in said.items():
-            measure = bloc.covenant.measures.get(key.partition("@")[0])
+        answers = answers_by_key(report, bloc)
+        if not answers:  # an empty report still needs a row, so it gets one without a value
+            first_measure = next(iter(bloc.covenant.measures), "")
+            answers = {first_measure: (None, "")}
+        for key, (value, note) in answers.items():
+            measure_id, _, _period = key.partition("@")
+            measure = bloc.covenant.measures.get(measure_id)  # None for a special row
             quantity = None if measure is None else measure.quantity
             text = report_value_text(value, quantity)
             row = [report.unit, report.stage, key, text, note]
@@ -42,7 +46,7 @@ def reports_csv(bloc: Bloc) -> str:
 
 
 def report_value_text(value: Fraction | str | None, quantity: Quantity | None) -> str:
-    """Return a value as a report writes it; points of a node have no quantity."""
+    """Return a value as a report writes it, so that it is read back the same. Stated points have no *quantity*."""
     if not isinstance(value, Fraction):
         return value or ""
     if quantity is None:
@@ -54,6 +58,7 @@ def report_value_text(value: Fraction | str | None, quantity: Quantity | None) -
             return quantity.names[int(value)]
         case Unit.YES_NO:
             return YES if value else NO
-    if quantity.decimals is None or 10**PLAIN_DECIMALS % value.denominator:
+    has_many_decimals = 10**PLAIN_DECIMALS % value.denominator != 0
+    if quantity.decimals is None or has_many_decimals:
         return unambiguous_text(value)
     return exact_text(value)

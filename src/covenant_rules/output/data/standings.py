@@ -35,10 +35,10 @@ def json_document(document: object) -> str:
     return json.dumps(document, ensure_ascii=False, indent=2) + "\n"
 
 
-def to_plain_data(value: object, *without: str, **named: str) -> Any:
-    """Return a frozen value as plain data.
+def to_plain_data(value: object, *without: str, **renamed: str) -> Any:
+    """Return a value as the dicts, lists and strings of JSON; an attrs value becomes a dict of its fields.
 
-    Of its own fields those *without* are left out, and those *named* have another name.
+    Of that outermost dict, the fields named in *without* are left out, and those in *renamed* get another key.
     """
     match value:
         case Fraction():
@@ -46,19 +46,18 @@ def to_plain_data(value: object, *without: str, **named: str) -> Any:
         case Text():
             return {"vi": value.vi, "en": value.en}
         case Interval():
-            ends = {"low": to_plain_data(value.low), "high": to_plain_data(value.high)}
-            return ends if value.exact is None else exact_text(value.exact)
+            return _ends(value) if value.exact is None else exact_text(value.exact)
         case Mapping():
-            return {str(key): to_plain_data(one) for key, one in value.items()}
+            return {str(key): to_plain_data(item) for key, item in value.items()}
         case str():
-            return str(value)
+            return str(value)  # also of a `StrEnum`
         case Sequence():
-            return [to_plain_data(one) for one in value]
-    kind: Any = type(value)
-    if not has(kind):
+            return [to_plain_data(item) for item in value]
+    cls: Any = type(value)
+    if not has(cls):  # no attrs class, so a number, a bool or None
         return value
-    own = (one.name for one in fields(kind) if one.name not in without)
-    return {named.get(name, name): to_plain_data(getattr(value, name)) for name in own}
+    names = (field.name for field in fields(cls) if field.name not in without)
+    return {renamed.get(name, name): to_plain_data(getattr(value, name)) for name in names}
 
 
 def _ends(interval: Interval) -> dict[str, Any]:
@@ -72,9 +71,11 @@ def json_text(standings: Standings, _language: Language = "vi") -> str:
 
 def standings_data(standings: Standings) -> dict[str, Any]:
     """Return the standings as plain data: every unit with its points, its rank, its class and awards."""
-    covenant, found = standings.covenant, conclude(standings)
-    classes, awards = found.classes, defaultdict[str, list[str]](list)
-    for award in found.awards:
+    covenant = standings.covenant
+    conclusions = conclude(standings)
+    classes = conclusions.classes
+    awards = defaultdict[str, list[str]](list)
+    for award in conclusions.awards:
         awards[award.unit].append(award.name)
     return {
         "covenant": covenant.id,
@@ -91,13 +92,13 @@ def standings_data(standings: Standings) -> dict[str, Any]:
 
 
 def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
+    """Return a unit's results. Points that are still open are None, and their range stands beside them."""
+    has_total = card.status in STATUSES_WITH_KNOWN_TOTAL
     return {
         "unit": card.unit,
         "title": to_plain_data(card.title),
         "status": str(card.status),
-        "total": to_plain_data(card.total.exact)
-        if card.status in STATUSES_WITH_KNOWN_TOTAL
-        else None,
+        "total": to_plain_data(card.total.exact) if has_total else None,
         **_ends(card.total),
         "rank": position.rank,
         "rank_best": position.best,
@@ -123,7 +124,7 @@ def _unit(card: Scorecard, position: Position) -> dict[str, Any]:
 
 
 def _tied_with(position: Position) -> tuple[str, ...]:
-    """Return the others of a tie; in a large one only the first names all, and each of them the first."""
+    """Return the other units of a tie. In a large one, only the first lists them all; the others name the first."""
     if len(position.tied) <= MAX_TIE_LISTED or position.unit == position.tied[0]:
         return position.tied_with
     return position.tied[:1]
@@ -157,47 +158,54 @@ def _criterion(score: Earned) -> dict[str, Any]:
     }
 
 
-def diagnostics_json(found: Iterable[Diagnostic]) -> str:
+def diagnostics_json(diagnostics: Iterable[Diagnostic]) -> str:
     """Return diagnostics as JSON text, with their places, in both languages."""
-    return json_document([one.to_dict() for one in found])
+    return json_document([diagnostic.to_dict() for diagnostic in diagnostics])
 
 
-def awards_json(found: Conclusions, chosen: Verdict | None = None) -> str:
-    """Return what was concluded as JSON text, or the one decision that was *chosen*."""
-    return json_document(conclusions_data(found) if chosen is None else _verdict(chosen))
+def awards_json(conclusions: Conclusions, chosen: Verdict | None = None) -> str:
+    """Return all conclusions as JSON text, or only the *chosen* verdict."""
+    return json_document(conclusions_data(conclusions) if chosen is None else _verdict(chosen))
 
 
-def conclusions_data(found: Conclusions) -> dict[str, Any]:
-    """Return every decision that is not refused, and what was asked of it."""
-    standings, policy = found.standings, found.policy
+def conclusions_data(conclusions: Conclusions) -> dict[str, Any]:
+    """Return the classes and awards that are given or open, with their reasons, and the remarks on them."""
+    standings = conclusions.standings
+    policy = conclusions.policy
+    alone = conclusions.alone
     return {
         "covenant": standings.covenant.id,
         "edition": standings.covenant.edition,
         "stage": standings.stage,
         "illustrative": standings.bloc.illustrative or policy.year.illustrative,
-        "decisions": [_verdict(one) for one in found.verdicts if one.state is not State.REFUSED],
-        "classes": dict(found.classes),
-        "conflicts": to_plain_data(found.conflicts),
+        "decisions": [_verdict(verdict) for verdict in _not_refused(conclusions)],
+        "classes": dict(conclusions.classes),
+        "conflicts": to_plain_data(conclusions.conflicts),
         "shares": [
             {
-                "share": one.rule.id,
-                "state": str(one.state),
-                "part": one.part,
-                "whole": one.whole,
-                "needed": exact_text(one.rule.non_leaders.least),
-                "strict": one.rule.non_leaders.strict,
+                "share": share.rule.id,
+                "state": str(share.state),
+                "part": share.part,
+                "whole": share.whole,
+                "needed": exact_text(share.rule.non_leaders.least),
+                "strict": share.rule.non_leaders.strict,
             }
-            for one in found.shares
+            for share in conclusions.shares
         ],
         "policy": policy.digest,
-        "engines": list(found.engines),
-        "alone": None if found.alone is None else to_plain_data(Text.each(found.alone.message)),
+        "engines": list(conclusions.engines),
+        "alone": None if alone is None else to_plain_data(Text.each(alone.message)),
     }
 
 
-def _verdict(one: Verdict) -> dict[str, Any]:
+def _not_refused(conclusions: Conclusions) -> list[Verdict]:
+    return [verdict for verdict in conclusions.verdicts if verdict.state is not State.REFUSED]
+
+
+def _verdict(verdict: Verdict) -> dict[str, Any]:
+    """Return a decision with each reason: what it asks, whether that is met, its facts, and what would change it."""
     return {
-        **to_plain_data(one, "reasons", name="award", who="unit"),
+        **to_plain_data(verdict, "reasons", name="award", who="unit"),
         "reasons": [
             {
                 "asks": to_plain_data(reason.says),
@@ -212,24 +220,32 @@ def _verdict(one: Verdict) -> dict[str, Any]:
                 ],
                 "change": to_plain_data(reason.change),
             }
-            for reason in one.reasons
+            for reason in verdict.reasons
         ],
     }
 
 
-def awards_record_data(found: Conclusions) -> dict[str, Any]:
-    """Return what a decision record holds: who gets what, and what is open.
+def awards_record_data(conclusions: Conclusions) -> dict[str, Any]:
+    """Return what a record holds of the conclusions: who gets what, and what is open.
 
-    Reasons are told anew by whoever recomputes the record, so that it outlives a better explanation.
+    It holds no reasons, so that a record still verifies when a later release explains them better.
     """
     return {
         "decisions": [
-            {"sort": one.sort, "award": one.name, "unit": one.who, "state": str(one.state)}
-            for one in found.verdicts
-            if one.state is not State.REFUSED
+            {
+                "sort": verdict.sort,
+                "award": verdict.name,
+                "unit": verdict.who,
+                "state": str(verdict.state),
+            }
+            for verdict in _not_refused(conclusions)
         ],
         "conflicts": [
-            f"{one.award}: {len(one.registered)} > {one.places}" for one in found.conflicts
+            f"{conflict.award}: {len(conflict.registered)} > {conflict.places}"
+            for conflict in conclusions.conflicts
         ],
-        "shares": [f"{one.rule.id}: {one.part}/{one.whole} {one.state}" for one in found.shares],
+        "shares": [
+            f"{share.rule.id}: {share.part}/{share.whole} {share.state}"
+            for share in conclusions.shares
+        ],
     }

@@ -26,35 +26,27 @@ def escape_for_spreadsheet(text: str) -> str:
 def csv_text(standings: Standings, _language: Language = "vi") -> str:
     """Return the standings as CSV, a row for each unit and a column for each content."""
     contents = [content.id for content in standings.covenant.contents]
+    has_blocs = any(result.card.bloc for result in standings)
     stream = StringIO()
     writer = csv.writer(stream, lineterminator="\n")
     head = ["unit", "title_vi", "status", "rank", "total", "low", "high", "bonus", "penalty"]
-    blocs = [BLOC] if any(result.card.bloc for result in standings) else []
-    writer.writerow([*head, *(f"content_{name}" for name in contents), "stated", "vetoes", *blocs])
+    head += [*(f"content_{name}" for name in contents), "stated", "vetoes"]
+    writer.writerow([*head, BLOC] if has_blocs else head)
     for result in standings:
         card = result.card
-        total = card.total
-        points = [card.bonus, card.penalty, *(card.contents[name].points for name in contents)]
-        numbers = [
-            total.exact if card.status in STATUSES_WITH_KNOWN_TOTAL else None,
-            total.low,
-            total.high,
+        total = card.total.exact if card.status in STATUSES_WITH_KNOWN_TOTAL else None
+        numbers = [total, card.total.low, card.total.high, card.bonus.exact, card.penalty.exact]
+        numbers += [card.contents[name].points.exact for name in contents]
+        row = [
+            escape_for_spreadsheet(card.unit),
+            escape_for_spreadsheet(card.title.vi),
+            card.status,
+            result.position.rank,
+            *(None if number is None else exact_text(number) for number in numbers),
+            escape_for_spreadsheet(" ".join(card.stated)),
+            escape_for_spreadsheet(" ".join(card.vetoes)),
         ]
-        numbers += [interval.exact for interval in points]
-        writer.writerow(  # csv writes None as nothing
-            [
-                *(
-                    escape_for_spreadsheet(card.unit),
-                    escape_for_spreadsheet(card.title.vi),
-                    card.status,
-                    result.position.rank,
-                ),
-                *(None if number is None else exact_text(number) for number in numbers),
-                *(
-                    escape_for_spreadsheet(" ".join(card.stated)),
-                    escape_for_spreadsheet(" ".join(card.vetoes)),
-                ),
-                *([escape_for_spreadsheet(card.bloc or "")] if blocs else []),
-            ]
-        )
+        if has_blocs:
+            row.append(escape_for_spreadsheet(card.bloc or ""))
+        writer.writerow(row)  # csv writes None as an empty cell
     return stream.getvalue()

@@ -1,14 +1,14 @@
-"""What the templates of the page are made of: words in both languages, points, and drawings.
+"""The Jinja environment of the HTML page: words in both languages, points, and small SVG drawings.
 
 No text becomes markup: templates escape what they show, and drawings are shapes without a word. What a
-drawing shows stands as numbers in the same row.
+drawing shows stands as numbers in the same row. A drawing is `WIDE` by `HIGH`, and the page stretches it.
 """
 
 from __future__ import annotations
 
 import re
 from base64 import b64encode
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import cache, lru_cache
 from hashlib import sha256
@@ -68,8 +68,8 @@ def _compiled_templates() -> _CompiledTemplates:
 
 
 def environment(standings: Standings) -> Environment:
-    """Return the templates with the words, numbers and drawings that they use."""
-    found = Environment(
+    """Return the templates of the page, with the functions and filters that they call for *standings*."""
+    jinja = Environment(
         loader=PackageLoader(__package__),
         bytecode_cache=_compiled_templates(),
         autoescape=True,
@@ -79,28 +79,27 @@ def environment(standings: Standings) -> Environment:
     )
     style = files(__package__).joinpath("templates/page.css").read_text(encoding="utf-8")
     rounding = standings.covenant.rounding
-    stacks = {result.card.unit: _stack(result.card) for result in standings}
-    low = min((sum(p for p in parts if p < 0) for parts in stacks.values()), default=0)
-    high = max((sum(p for p in parts if p > 0) for parts in stacks.values()), default=0)
-    scale = (Fraction(low), max(Fraction(high), Fraction(1)))  # all bars have one
+    segments = {result.card.unit: _bar_segments(result.card) for result in standings}
+    scale = _common_scale(segments.values())
 
     def shown(points: Interval | Fraction) -> Markup:
         """Return points at the decimals of the covenant."""
-        range_ = points if isinstance(points, Interval) else Interval.point(points)
-        return both(Text.each(lambda at: format_points(printed_points(range_, rounding), at)))
+        interval = points if isinstance(points, Interval) else Interval.point(points)
+        printed = printed_points(interval, rounding)
+        return both(Text.each(lambda language: format_points(printed, language)))
 
     def say(key: str, *values: object) -> Markup:
         return both(word(f"page.{key}").filled(*values))
 
     def total(card: Scorecard) -> Markup:
-        return both(Text.each(lambda at: total_text(card, rounding, at)))
+        return both(Text.each(lambda language: total_text(card, rounding, language)))
 
-    kept = lru_cache(MOST_KEPT, typed=True)  # units have most words and many numbers in common
-    added = kept(_added)
-    found.globals |= {
+    cached = lru_cache(MOST_KEPT, typed=True)  # units have most words and many numbers in common
+    added = cached(_added)
+    jinja.globals |= {
         "style": Markup(style),  # noqa: S704  (our own style sheet)
         "style_hash": b64encode(sha256(style.encode()).digest()).decode(),
-        "say": kept(say),
+        "say": cached(say),
         "word": lambda key, *values: both(word(key).filled(*values)),
         "number_of": lambda content: content_number(standings.covenant, content),
         "printed_number": printed_number,
@@ -110,19 +109,19 @@ def environment(standings: Standings) -> Environment:
         "stage": stage_name(standings.stage),
         "place": lambda span: f"{PurePath(span.file).name}:{span.line}",  # no folder is told
         "palette": PALETTE,
-        "bar": lambda unit: _drawing(_bar(stacks[unit], scale)),
-        "strokes": lambda *about: _drawing(_strokes(*about)),
-        "line": lambda *about: _drawing(_line(*about)),
+        "bar": lambda unit: _drawing(_bar(segments[unit], scale)),
+        "strokes": lambda *arguments: _drawing(_strokes(*arguments)),
+        "line": lambda *arguments: _drawing(_line(*arguments)),
     }
-    found.filters |= {
+    jinja.filters |= {
         "both": both,
         "coded": coded,
-        "shown": kept(shown),
+        "shown": cached(shown),
         "total": total,
-        "number": kept(lambda value: Text.each(lambda at: points_number(value, at))),
-        "added": lambda entry: added(entry.points, line=entry.kind in EFFECTS),
+        "number": cached(_number),
+        "added": lambda entry: added(entry.points, is_line=entry.kind in EFFECTS),
     }
-    return found
+    return jinja
 
 
 def both(text: Text) -> Markup:
@@ -160,18 +159,22 @@ def coded(text: Markup) -> Markup:
     return Markup(re.sub("`([^`<>]+)`", r"<code>\1</code>", str(text)))  # noqa: S704  (is escaped)
 
 
-def _added(points: Interval, *, line: bool) -> Markup:
-    """Return what an entry adds; of a step that waits for evidence only that it is not decided."""
+def _added(points: Interval, *, is_line: bool) -> Markup:
+    """Return what an entry of an account adds, with its sign.
+
+    While figures are missing, a line shows its range, as "0 to 5". A step such as a cap only says that it is open.
+    """
     if points.exact is not None:
         signed = points.exact != 0
-        return both(Text.each(lambda at: points_text(points, at, signed=signed)))
-    if not line:
+        return both(Text.each(lambda language: points_text(points, language, signed=signed)))
+    if not is_line:
         return both(word("page.undecided"))
-    ends = (
-        Text.same("…") if end is None else Text.each(lambda at, end=end: points_number(end, at))  # type: ignore[misc]
-        for end in printed_ends(points)
-    )
+    ends = (Text.same("…") if end is None else _number(end) for end in printed_ends(points))
     return both(word("page.to").filled(*ends))
+
+
+def _number(value: Fraction) -> Text:
+    return Text.each(lambda language: points_number(value, language))
 
 
 def _drawing(shapes: Iterable[str]) -> Markup:
@@ -180,48 +183,71 @@ def _drawing(shapes: Iterable[str]) -> Markup:
     return Markup(f"{head}{''.join(shapes)}</svg>")  # noqa: S704  (numbers and our own classes)
 
 
-def _at(
-    value: Fraction | int, ends: tuple[Fraction | int, Fraction | int], room: int = WIDE
+def _coordinate(
+    value: Fraction | int, scale: tuple[Fraction | int, Fraction | int], length: int = WIDE
 ) -> int:
-    """Return where *value* stands in *room* on a scale between *ends*."""
-    low, high = ends
-    return round(Fraction(value - low) * room / (high - low))
+    """Return where *value* lies between 0 and *length*, which stand for the two ends of the *scale*."""
+    low, high = scale
+    return round(Fraction(value - low) * length / (high - low))
 
 
-def _stack(card: Scorecard) -> list[Fraction]:
-    """Return what every content has for certain, and last how much more the total may still become."""
+def _bar_segments(card: Scorecard) -> list[Fraction]:
+    """Return the points that a unit is sure of in each content, and last how many more its total may still gain."""
     if not card.is_classified:
         return []
-    parts = [score.points.low or Fraction(0) for score in card.contents.values()]
+    sure = [score.points.low or Fraction(0) for score in card.contents.values()]
     _, high = printed_ends(card.total)
-    more = Fraction(0) if high is None or card.total.exact is not None else high - sum(parts)
-    return [*parts, max(Fraction(0), more)]
+    possible = Fraction(0) if high is None or card.total.exact is not None else high - sum(sure)
+    return [*sure, max(Fraction(0), possible)]
 
 
-def _bar(stack: Sequence[Fraction], ends: tuple[Fraction, Fraction]) -> Iterator[str]:
-    """Yield a bar of stacked points; those below zero grow to the left."""
-    reached = {True: Fraction(0), False: Fraction(0)}
-    for number, points in enumerate(stack):
-        start = reached[points > 0]
-        reached[points > 0] += points
-        left, right = sorted((_at(start, ends), _at(start + points, ends)))
-        kind = "still" if number == len(stack) - 1 else f"c{number % PALETTE}"
+def _common_scale(bars: Collection[Sequence[Fraction]]) -> tuple[Fraction, Fraction]:
+    """Return the ends of a scale that holds all bars, whose negative segments grow to the left of zero."""
+    low = min((sum(points for points in bar if points < 0) for bar in bars), default=0)
+    high = max((sum(points for points in bar if points > 0) for bar in bars), default=0)
+    return Fraction(low), max(Fraction(high), Fraction(1))
+
+
+def _bar(segments: Sequence[Fraction], scale: tuple[Fraction, Fraction]) -> Iterator[str]:
+    """Yield a rectangle for each segment of a unit's bar, in its content's colour; the last is what it may gain."""
+    left_end = right_end = Fraction(0)
+    for number, points in enumerate(segments):
+        if points > 0:
+            start, end = right_end, right_end + points
+            right_end = end
+        else:  # points below zero grow to the left
+            start, end = left_end + points, left_end
+            left_end = start
+        left, right = _coordinate(start, scale), _coordinate(end, scale)
+        css_class = "still" if number == len(segments) - 1 else f"c{number % PALETTE}"
         if left < right:
-            yield f'<rect class="{kind}" x="{left}" width="{right - left}" height="{HIGH}"/>'
+            yield f'<rect class="{css_class}" x="{left}" width="{right - left}" height="{HIGH}"/>'
 
 
 def _strokes(
     points: Sequence[Fraction], standard: Fraction, scale: tuple[int, int]
 ) -> Iterator[str]:
-    """Yield a stroke for each unit on a line from the least to the most, and a thin one for the standard."""
-    places = sorted({_at(100 * one / standard, scale) for one in points})
-    yield f'<path d="M{places[0]} {HIGH // 2}H{places[-1]}M{_at(100, scale)} 0V{HIGH}"/>'
-    yield f'<path class="units" d="{"".join(f"M{place} 0V{HIGH}" for place in places)}"/>'
+    """Yield the spread of the units' points, on a *scale* in per cent of the standard.
+
+    The first path is a level line from the least to the most, with an upright one at the standard.
+    The second has an upright stroke for each unit.
+    """
+    places = sorted({_coordinate(100 * value / standard, scale) for value in points})
+    least_to_most = f"M{places[0]} {HIGH // 2}H{places[-1]}"
+    at_standard = f"M{_coordinate(100, scale)} 0V{HIGH}"
+    yield f'<path d="{least_to_most}{at_standard}"/>'
+    strokes = "".join(f"M{place} 0V{HIGH}" for place in places)
+    yield f'<path class="units" d="{strokes}"/>'
 
 
-def _line(totals: Sequence[Fraction], ends: tuple[Fraction, Fraction]) -> Iterator[str]:
-    """Yield a line through the totals of the stages."""
-    low, high = ends
-    heights = [HIGH - _at(one, (low - (low == high), high), HIGH) for one in totals]
-    steps = [f"{n * WIDE // (len(totals) - 1)} {height}" for n, height in enumerate(heights)]
-    yield f'<path d="M{"L".join(steps)}"/>'
+def _line(totals: Sequence[Fraction], scale: tuple[Fraction, Fraction]) -> Iterator[str]:
+    """Yield a line through a unit's totals at the stages, which are evenly spaced from left to right."""
+    low, high = scale
+    if low == high:
+        low -= 1  # a scale needs some length
+    vertices = []
+    for stage, total in enumerate(totals):
+        x = stage * WIDE // (len(totals) - 1)
+        y = HIGH - _coordinate(total, (low, high), HIGH)  # SVG counts from the top
+        vertices.append(f"{x} {y}")
+    yield f'<path d="M{"L".join(vertices)}"/>'

@@ -1,7 +1,10 @@
-"""The results as one page: it opens offline, runs no script, and no text of a report becomes markup.
+"""The results as one HTML page: it opens offline, runs no script, and no text of a report becomes markup.
 
 Both languages stand in it; a choice that the style sheet reads decides which one is shown. The same
 result gives the same bytes.
+
+A *review of progress* is a half-year with too few figures to rank a bloc. Its units and people are *reviewed*,
+and get no rank or class. A *review of stages* shows the points of several stages side by side.
 """
 
 from __future__ import annotations
@@ -48,6 +51,7 @@ from covenant_rules.output.wording.review import ReviewWording
 from covenant_rules.output.wording.standings import node_names, standings_notes
 from covenant_rules.output.wording.tables import (
     MAX_ACCOUNTS,
+    PointsTable,
     ranking_table,
     sort_best_first,
     standings_by_bloc,
@@ -59,7 +63,7 @@ if TYPE_CHECKING:
     from covenant_rules.analysis.goals import GoalSearchResult
     from covenant_rules.compiled.bloc import Bloc
     from covenant_rules.compiled.covenant import Content, Covenant
-    from covenant_rules.scoring.standing import Result, Standings
+    from covenant_rules.scoring.standing import Standings
 
 ORDER = (State.GIVEN, State.OPEN, State.REFUSED)
 
@@ -86,88 +90,107 @@ def render_page(standings: Standings, language: Language, scope: Scope = WHOLE) 
 
     A large bloc has its standings here, and the account of each unit on a page of its own.
     """
-    bloc, policy = standings.bloc, standings.bloc.awards
-    found = None if policy is None or not policy.decisions else conclude(standings)
-    speaker = (
-        ReviewWording(review_for_stage(bloc, standings.stage)) if len(bloc.stages) > 1 else None
-    )
-    with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
-    reviews = {review.unit: review for review in speaker.found.units} if speaker else {}
+    bloc = standings.bloc
+    conclusions = conclude(standings) if bloc.awards is not None and bloc.awards.decisions else None
+    stages = None
+    if len(bloc.stages) > 1:
+        stages = ReviewWording(review_for_stage(bloc, standings.stage))
     blocs = standings_by_bloc(standings)
     unranked = {name: part for name, part in blocs.items() if is_progress_review(part)}
     reviewed = {who for part in unranked.values() for who in units_and_people(part)}
-    verdicts = _printed_verdicts(found, reviewed) if found else []
-    decided = defaultdict[str, list[Verdict]](list)
-    for one in sorted(verdicts, key=lambda one: ORDER.index(one.state)):
-        decided[one.who].append(one)
-    reports, peers = bloc.at(standings.stage), Peers(result.card for result in standings)
-    accounts = Accounts(bloc, standings.stage)
-    lines_of_unit = sum(1 for _ in standings.covenant.lines) * len(standings.covenant.period_ids)
-    with_gains = scope.unit is not None or len(standings) * lines_of_unit <= MOST_TRIED
+    verdicts = _printed_verdicts(conclusions, reviewed) if conclusions else []
+    with_accounts = scope.unit is not None or len(standings) <= MAX_ACCOUNTS
+    units = _unit_sections(standings, scope, stages, verdicts, reviewed) if with_accounts else ()
 
-    def unit(result: Result) -> dict[str, object]:
-        card, ledger = result.card, accounts.of(result.card)
-        told = advice(bloc if with_gains else None, peers, card)
-        return {
-            "card": card,
-            "position": None if card.unit in reviewed else result.position,
-            "remarks": list(remarks(card, standings.covenant)),
-            "missing": list(missing_items(card, reports)),
-            "advice": [*told, *(goal_section(goal, bloc, card) for goal in scope.sought)],
-            "changes": list(speaker.notes(reviews[card.unit]))
-            if speaker and card.unit in reviews
-            else (),
-            "decided": decided[card.unit],
-            "rows": _account_rows(ledger, scope.node),
-        }
-
-    shown = {} if scope.unit else blocs
+    listed = {} if scope.unit else blocs  # one unit's page has no standings
     tables = [
-        (name, part, ranking_table(part)) for name, part in shown.items() if name not in unranked
+        (name, part, ranking_table(part)) for name, part in listed.items() if name not in unranked
     ]
-    ranked = evolve(standings, results=tuple(one for one in standings if one.unit not in reviewed))
-    legend = dict.fromkeys(note for _, _, table in tables for note in table.legend())
-    warnings = (*bloc.warnings, *(found.warnings if found and not scope.unit else ()))
+    warnings = list(bloc.warnings)
+    if conclusions and not scope.unit:
+        warnings += conclusions.warnings
     notice = mid_year_notice(standings.stage, themed=standings.covenant.themed)
     if unranked and len(unranked) == len(blocs):
         notice = word("standings.progress_review")
+    accounts_apart = word("standings.accounts_apart").filled(MAX_ACCOUNTS)
+
     template = environment(standings).get_template("page.html.jinja")
     parts = template.generate(
         standings=standings,
         covenant=standings.covenant,
         language=language,
         alone=None if scope.unit is None else standings[scope.unit].card,
-        units=(
-            unit(one)
-            for one in sort_best_first(standings)
-            if with_accounts and scope.unit in (None, one.card.unit)
-        ),
-        accounts_apart=None
-        if with_accounts
-        else word("standings.accounts_apart").filled(MAX_ACCOUNTS),
+        units=units,
+        accounts_apart=None if with_accounts else accounts_apart,
         mid_year=notice,
         tables=tables,
-        progress=[bloc_progress(name, part) for name, part in shown.items() if name in unranked],
-        notes=[
-            note
-            for note in (*legend, *standings_notes(ranked, with_advice=True))
-            if note != word("standings.illustrative")
-        ],
+        progress=[bloc_progress(name, part) for name, part in listed.items() if name in unranked],
+        notes=_notes(standings, [table for _, _, table in tables], reviewed),
         # Advice on drafting is for `check`; readers need only know what may have changed a result.
         warnings=[warning for warning in warnings if warning.affects_results],
         spread=None if unranked else spread(standings),
-        stages=speaker,
-        lines=lines(speaker.found) if speaker else {},
-        found=found,
+        stages=stages,
+        lines=_totals_by_stage(stages.found) if stages else {},
+        found=conclusions,
         verdicts=verdicts,
-        award_rows=_award_rows(found, reviewed) if found else [],
-        names={} if found is None else names_of(found),
+        award_rows=_award_rows(conclusions, reviewed) if conclusions else [],
+        names={} if conclusions is None else names_of(conclusions),
         awards=awards,
-        grounds=None if found is None else Grounds(found),
+        grounds=None if conclusions is None else Grounds(conclusions),
     )
-    written = BytesIO()
-    written.writelines(map(str.encode, parts))
-    return written.getvalue()
+    page = BytesIO()
+    page.writelines(map(str.encode, parts))
+    return page.getvalue()
+
+
+def _unit_sections(
+    standings: Standings,
+    scope: Scope,
+    stages: ReviewWording | None,
+    verdicts: Sequence[Verdict],
+    reviewed: Container[str],
+) -> Iterator[dict[str, object]]:
+    """Yield the template's fields for each unit within *scope*, best first: its account, advice and verdicts."""
+    bloc = standings.bloc
+    covenant = standings.covenant
+    reviews = {review.unit: review for review in stages.found.units} if stages else {}
+    verdicts_of = defaultdict[str, list[Verdict]](list)
+    for verdict in sorted(verdicts, key=lambda verdict: ORDER.index(verdict.state)):
+        verdicts_of[verdict.who].append(verdict)
+    reports = bloc.at(standings.stage)
+    peers = Peers(result.card for result in standings)
+    accounts = Accounts(bloc, standings.stage)
+    # The search for gains tries every line, so a page of many units and lines goes without it.
+    lines_of_unit = sum(1 for _ in covenant.lines) * len(covenant.period_ids)
+    with_gains = scope.unit is not None or len(standings) * lines_of_unit <= MOST_TRIED
+    for result in sort_best_first(standings):
+        card = result.card
+        if scope.unit not in (None, card.unit):
+            continue
+        ledger = accounts.of(card)
+        advice = _advice(bloc if with_gains else None, peers, card)
+        review = reviews.get(card.unit)
+        yield {
+            "card": card,
+            "position": None if card.unit in reviewed else result.position,
+            "remarks": list(_remarks(card, covenant)),
+            "missing": list(missing_items(card, reports)),
+            "advice": [*advice, *(goal_section(goal, bloc, card) for goal in scope.sought)],
+            "changes": list(stages.notes(review)) if stages and review else (),
+            "decided": verdicts_of[card.unit],
+            "rows": _account_rows(ledger, scope.node),
+        }
+
+
+def _notes(
+    standings: Standings, tables: Sequence[PointsTable], reviewed: Container[str]
+) -> list[Text]:
+    """Return the notes under the standings: the legends of *tables*, and the notes on the units that are ranked."""
+    ranked = tuple(result for result in standings if result.unit not in reviewed)
+    legend = dict.fromkeys(note for table in tables for note in table.legend())
+    notes = (*legend, *standings_notes(evolve(standings, results=ranked), with_advice=True))
+    # The template itself says that figures are made up.
+    return [note for note in notes if note != word("standings.illustrative")]
 
 
 def _printed_verdicts(conclusions: Conclusions, reviewed: Container[str]) -> list[Verdict]:
@@ -182,16 +205,16 @@ def _printed_verdicts(conclusions: Conclusions, reviewed: Container[str]) -> lis
 def _award_rows(
     conclusions: Conclusions, reviewed: Container[str]
 ) -> list[tuple[ClassRule | AwardRule, list[str], list[str]]]:
-    """Return each decision that has a row, with who gets it and of whom it is not decided."""
+    """Return each class and award that has a row, with who gets it and of whom it is not decided."""
     standings = conclusions.standings
-    has_classes = any(result.unit not in reviewed for result in standings)
+    are_all_reviewed = reviewed and all(result.unit in reviewed for result in standings)
     rows = []
     for rule in conclusions.policy.decisions:
-        if isinstance(rule, ClassRule) and reviewed and not has_classes:
+        if isinstance(rule, ClassRule) and are_all_reviewed:
             continue
-        given, undecided = printed_receivers(conclusions, rule, reviewed)
-        if not is_left_to_year_end(standings, rule, given, undecided):
-            rows.append((rule, given, undecided))
+        winners, undecided = printed_receivers(conclusions, rule, reviewed)
+        if not is_left_to_year_end(standings, rule, winners, undecided):
+            rows.append((rule, winners, undecided))
     return rows
 
 
@@ -223,68 +246,82 @@ class Spread:
 
 
 def spread(standings: Standings) -> Spread | None:
-    """Return how far the ranked units lie apart; None where there are fewer than two."""
-    cards = [r.card for r in standings if r.card.status in (Status.FINAL, Status.PENDING)]
+    """Return how far the ranked units lie apart in each content; None where there are fewer than two."""
+    cards = [
+        result.card for result in standings if result.card.status in (Status.FINAL, Status.PENDING)
+    ]
     if len(cards) < 2:  # noqa: PLR2004  (one unit lies apart from nobody)
         return None
-    rows, skipped, shares = [], [], [Fraction(100)]
+    rounding = standings.covenant.rounding
+    rows = []
+    skipped = []
+    percents: list[Fraction] = []  # of the standard points
     for content in standings.covenant.contents:
         scores = [card.contents[content.id] for card in cards]
         printed = (
-            printed_points(s.points, standings.covenant.rounding).exact for s in scores if s.applies
+            printed_points(score.points, rounding).exact for score in scores if score.applies
         )
         points = tuple(value for value in printed if value is not None)
-        if len(points) < len(cards):
+        if len(points) < len(cards):  # some unit is exempt, or lacks figures
             skipped.append(content.id)
             continue
         if content.points > 0:
-            shares += (100 * one / content.points for one in points)
-        rows.append(SpreadRow(content, points, *_ends(cards, points)))
-    low, high = min(shares), max(shares)
-    scale = (floor(low - (high == low)), ceil(high)) if len(shares) > 1 else None
-    return Spread(tuple(rows), tuple(skipped), scale)
+            percents += (100 * value / content.points for value in points)
+        most = _units_with(max(points), cards, points)
+        least = _units_with(min(points), cards, points)
+        rows.append(SpreadRow(content, points, most, least))
+    return Spread(tuple(rows), tuple(skipped), _scale(percents) if percents else None)
 
 
-def _ends(cards: Sequence[Scorecard], points: Sequence[Fraction]) -> Iterator[Text]:
-    """Yield who has the most points, and who has the least."""
-    for end in (max(points), min(points)):
-        units = [card.title for card, one in zip(cards, points, strict=True) if one == end]
-        if len(units) == len(cards):
-            yield word("page.all_alike")
-        elif len(units) > MOST_NAMED:
-            yield word("page.several").filled(len(units))
-        else:
-            yield Text.joined("; ", units)
+def _scale(percents: Sequence[Fraction]) -> tuple[int, int]:
+    """Return the whole per cents between which all *percents* lie, and the standard of 100 too."""
+    low = min(100, floor(min(percents)))
+    high = max(100, ceil(max(percents)))
+    if low == high:
+        low -= 1  # a scale needs some length
+    return low, high
 
 
-def lines(found: Review) -> Mapping[str, tuple[Fraction, ...]]:
-    """Return the totals of the units whose totals are known at every stage."""
-    totals = {
-        one.unit: [None if p is None else p.exact for p in one.rows[0].points]
-        for one in found.units
-    }
-    known = {unit: tuple(p for p in points if p is not None) for unit, points in totals.items()}
-    return {unit: points for unit, points in known.items() if len(points) == len(found.views)}
+def _units_with(value: Fraction, cards: Sequence[Scorecard], points: Sequence[Fraction]) -> Text:
+    """Return the names of the units whose *points* are *value*, or "5 units", or "all units alike"."""
+    names = [card.title for card, own in zip(cards, points, strict=True) if own == value]
+    if len(names) == len(cards):
+        return word("page.all_alike")
+    if len(names) > MOST_NAMED:
+        return word("page.several").filled(len(names))
+    return Text.joined("; ", names)
 
 
-def advice(bloc: Bloc | None, peers: Peers, card: Scorecard) -> list[Section]:
-    """Return where a unit lost points and what would gain some.
+def _totals_by_stage(review: Review) -> Mapping[str, tuple[Fraction, ...]]:
+    """Return each unit's total at every stage, if all of these are known."""
+    totals = {}
+    for unit in review.units:
+        total_row = unit.rows[0]
+        exact = (points.exact for points in total_row.points if points is not None)
+        known = tuple(total for total in exact if total is not None)
+        if len(known) == len(review.views):
+            totals[unit.unit] = known
+    return totals
 
-    Without *bloc* the page of the unit alone says what gains points.
+
+def _advice(bloc: Bloc | None, peers: Peers, card: Scorecard) -> list[Section]:
+    """Return where a unit lost points, once its total is known, and what would gain some.
+
+    Without *bloc* no gains are sought, and the reader is referred to the unit's own page.
     """
-    told: list[Section] = []
+    sections: list[Section] = []
     if None not in (card.unrounded.exact, card.total.exact):
-        told += reasons_sections(peers.reasons(card.unit), peers.cards)
+        sections += reasons_sections(peers.reasons(card.unit), peers.cards)
     if bloc is None:
-        apart = word("page.gains_apart").filled(card.unit)
-        return [*told, Section(word("advice.gains"), (apart,))]
-    found = compute_gains(bloc, card)
-    if found.gains:
-        told.append(gains_section(found, card))
-    return told
+        see_own_page = word("page.gains_apart").filled(card.unit)
+        return [*sections, Section(word("advice.gains"), (see_own_page,))]
+    analysis = compute_gains(bloc, card)
+    if analysis.gains:
+        sections.append(gains_section(analysis, card))
+    return sections
 
 
-def remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:
+def _remarks(card: Scorecard, covenant: Covenant) -> Iterator[Text]:
     """Yield what has to be known of the result of one unit: its status, vetoes, stated points."""
     reason = card.status_reason
     if reason is not None:

@@ -1,4 +1,7 @@
-"""What the page of a review of progress shows in place of a ranking."""
+"""What the HTML page shows in place of a ranking when a half-year has too few figures to rank its units.
+
+An `Overview` gives the sentences of the bloc's report in one language, and the page needs both.
+"""
 
 from __future__ import annotations
 
@@ -43,15 +46,19 @@ def bloc_progress(name: str, standings: Standings) -> BlocProgress:
     notes = []
     if silent := unreported(standings):
         notes.append(word("overview.unreported").filled(Text.joined("; ", silent)))
-    if blank := [one for content in contents for one in vietnamese.without_figures(content)]:
+    blank = [criterion for content in contents for criterion in vietnamese.without_figures(content)]
+    if blank:
         notes.append(word("overview.without_figures").filled(quoted_titles(blank)))
-    criteria = [one for content in contents for one in _criteria(vietnamese, english, content)]
+    criteria: list[CriterionProgress] = []
+    for content in contents:
+        criteria += _criteria(vietnamese, english, content)
     return BlocProgress(name, notes, criteria)
 
 
 def _criteria(
     vietnamese: Overview, english: Overview, content: Content
 ) -> Iterator[CriterionProgress]:
+    """Yield the progress in each criterion of a content that has figures, in both languages."""
     blank = {criterion.id for criterion in vietnamese.without_figures(content)}
     for declared in content.criteria:
         if declared.id in blank:

@@ -1,4 +1,8 @@
-"""The impact of an edition, as a table within 80 columns."""
+"""The impact of a new edition of a covenant on the results, for a terminal of 80 columns.
+
+The impact has a *step* for each change between the editions. A *move* is what a step, or all steps together,
+do to one unit: the `low` and the `high` end of its total rise or fall, and it gains or loses `places`.
+"""
 
 from __future__ import annotations
 
@@ -24,33 +28,33 @@ def _say(key: str, *values: object) -> Text:
 
 
 def print_impact(console: Console, impact: Impact, language: Language) -> None:
-    """Print the changes, whom each of them moved, and the totals and ranks of all units."""
+    """Print the changes, whom each of them moved, the totals and ranks of all units, and who gains or loses awards."""
     wording = ChangeWording((impact.new.bloc, impact.old.bloc))
-    editions = (_say("edition", one.covenant.edition) for one in (impact.old, impact.new))
-    heading = _say("heading", *editions, stage_name(impact.new.stage))
+    old_edition = _say("edition", impact.old.covenant.edition)
+    new_edition = _say("edition", impact.new.covenant.edition)
+    heading = _say("heading", old_edition, new_edition, stage_name(impact.new.stage))
     print_lines(console, language, heading, style="bold")
     if not impact.steps:
         print_lines(console, language, _say("same"))
     for number, step in enumerate(impact.steps, start=1):
-        head = f"({number}) "
-        for detail in step.change:
-            print_lines(
-                console, language, Text.same(head + "{}").filled(wording.difference(detail))
-            )
-            head = " " * len(head)
+        prefix = f"({number}) "
+        for difference in step.change:
+            line = Text.same(prefix + "{}").filled(wording.difference(difference))
+            print_lines(console, language, line)
+            prefix = " " * len(prefix)  # further differences of the step stand under the first
         for text in _moved(step, impact):
             print_lines(console, language, text, indent=5)
     heads = [_say(name) for name in ("unit", "old", "new", "moved", "ranks")]
     print_table(console, language, heads, _rows(impact), numbers=4)
-    for unit, outcome in award_changes(impact).items():
-        told = Text.joined("; ", _outcome(outcome))
-        print_lines(console, language, Text.same("{}: {}").filled(impact.units[unit], told))
-    if impact.steps:
+    for unit, change in award_changes(impact).items():
+        text = Text.joined("; ", _gained_and_lost(change))
+        print_lines(console, language, Text.same("{}: {}").filled(impact.units[unit], text))
+    if impact.steps:  # a note on the order in which the changes were applied
         print_lines(console, language, _say("order"))
 
 
 def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
-    """Yield whom a change moved, and by how much."""
+    """Yield a line such as "An Bình: +2.00 points, −1 places" for each unit that a step moves, or "moves nobody"."""
     moved = {unit: move for unit, move in step.moves.items() if not move.is_nothing}
     if not moved:
         yield _say("nobody")
@@ -68,32 +72,38 @@ def _rounding(impact: Impact) -> Rounding:
 
 
 def _points(move: Move, impact: Impact) -> Text:
+    """Return by how much a total moved; two numbers if the ends of an open total moved differently."""
     rounding = _rounding(impact)
     ends = (signed_difference_text(end, rounding) for end in dict.fromkeys((move.low, move.high)))
     return Text.joined("–", ends)
 
 
 def _rows(impact: Impact) -> Iterator[list[Text | str]]:
-    """Yield the totals and ranks of every unit in both editions."""
-    ends = [{r.card.unit: r for r in standings} for standings in (impact.old, impact.new)]
+    """Yield each unit's name, old and new total, their difference, and ranks as "2 → 1"; "—" where it has none."""
+    old_results = {result.card.unit: result for result in impact.old}
+    new_results = {result.card.unit: result for result in impact.new}
     moves = impact.moves
     rounding = _rounding(impact)
 
-    def total(found: Result | None) -> Text | str:
-        if found is None:
+    def total(result: Result | None) -> Text | str:
+        if result is None:
             return "—"
-        return Text.each(lambda at: interval_text(found.card.total, rounding, at))
+        return Text.each(lambda language: interval_text(result.card.total, rounding, language))
+
+    def rank(result: Result | None) -> str:
+        if result is None or result.position.rank is None:
+            return "—"
+        return str(result.position.rank)
 
     for unit, title in impact.units.items():
-        found = [end.get(unit) for end in ends]
-        ranks = (None if one is None else one.position.rank for one in found)
-        places = " → ".join("—" if rank is None else str(rank) for rank in ranks)
-        yield [title, *map(total, found), _points(moves[unit], impact), places]
+        old, new = old_results.get(unit), new_results.get(unit)
+        difference = _points(moves[unit], impact)
+        yield [title, total(old), total(new), difference, f"{rank(old)} → {rank(new)}"]
 
 
-def _outcome(found: AwardsChange) -> Iterator[Text]:
+def _gained_and_lost(change: AwardsChange) -> Iterator[Text]:
     """Yield what a unit gains and loses: its class, then awards and offices."""
-    if found.old_class != found.new_class:
-        yield _say("class", found.old_class or "—", found.new_class or "—")
-    for key, titles in (("gained", found.gained), ("lost", found.lost)):
-        yield from (_say(key, title) for title in titles)
+    if change.old_class != change.new_class:
+        yield _say("class", change.old_class or "—", change.new_class or "—")
+    yield from (_say("gained", title) for title in change.gained)
+    yield from (_say("lost", title) for title in change.lost)

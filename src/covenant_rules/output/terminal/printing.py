@@ -20,8 +20,8 @@ def print_lines(
 ) -> None:
     """Print each of *lines*; nothing in them is taken for markup."""
     for line in lines:
-        told = Line(line.in_(language), style=style)
-        console.print(Padding(told, (0, 0, 0, indent)) if indent else told)
+        text = Line(line.in_(language), style=style)
+        console.print(Padding(text, (0, 0, 0, indent)) if indent else text)
 
 
 def print_table(
@@ -33,7 +33,7 @@ def print_table(
     numbers: int = 0,
     title: Text | None = None,
 ) -> None:
-    """Print a table whose first column is followed by so many columns of *numbers*; empty ones are left out."""
+    """Print a table without its empty columns. *numbers* says how many columns after the first hold numbers."""
 
     def in_language(text: Text | str) -> str:
         return text if isinstance(text, str) else text.in_(language)
@@ -46,6 +46,7 @@ def print_table(
         if cells and not any(cells):
             continue
         if 0 < number <= numbers:
+            # A range such as "82–92" takes two lines.
             cells = [cell.replace("–", BROKEN) for cell in cells]
             # Long titles give way, since a number that is broken reads as two.
             width = max(map(len, " ".join([head, *cells]).split()))

@@ -1,4 +1,8 @@
-"""A review for readers: stages side by side within 80 columns, and why they differ."""
+"""A review for the terminal: the points of several stages side by side within 80 columns, and why they differ.
+
+A *view* is one column: a stage, or one of two files of reports. A unit's first row is its total.
+*Inflation* is by how much the units' own scores exceed those of the last stage, in the total and in each criterion.
+"""
 
 from __future__ import annotations
 
@@ -16,53 +20,69 @@ if TYPE_CHECKING:
 MAX_NAMED = 3
 
 
-def print_review(console: Console, found: Review, language: Language, unit: str | None) -> None:
+def print_review(console: Console, review: Review, language: Language, unit: str | None) -> None:
     """Print a review to *console*: the whole bloc with what moved, or one *unit* with every row."""
     from covenant_rules.output.terminal.printing import print_lines, print_table  # noqa: PLC0415  (the page has no terminal)
 
-    speaker = ReviewWording(found)
-    found = speaker.found
-    titles = {reviewed.unit: reviewed.title for reviewed in found.units}
-    heads, views = [review_text("item"), *speaker.names, review_text("owner")], len(found.views)
-    names = Text.joined(" – ", speaker.names)
-    title = Text.same("{} · {}").filled(found.covenant.title, review_text("review", names))
+    wording = ReviewWording(review)
+    review = wording.found  # with its points rounded as printed
+    views = Text.joined(" – ", wording.names)
+    title = Text.same("{} · {}").filled(review.covenant.title, review_text("review", views))
     print_lines(console, language, title)
     if unit is None:
-        above = found.inflation[0].units if found.inflation else None
-        totals = [
-            [one.title, *_cells(speaker, one.rows[0])]
-            + ([] if above is None else [speaker.delta(above.get(one.unit))])
-            for one in found.units
-        ]
-        own = [] if above is None else [review_text("above")]
-        columns = [review_text("unit"), *speaker.names, *own]
-        print_table(console, language, columns, totals, numbers=len(columns) - 1)
-    if unit is None and found.inflation:
-        rows: list[list[Text | str]] = [
-            [
-                numbered_title(one.node, one.title) if one.node else review_text("total"),
-                speaker.delta(one.mean),
-                speaker.delta(one.largest),
-                _most_inflated(one, titles),
-                one.owner or "",
-            ]
-            for one in found.inflation
-            if not one.node or any(map(may_have_changed, one.units.values()))
-        ]
-        columns = [review_text(name) for name in ("item", "mean", "largest", "unit", "owner")]
-        title = review_text("inflation", speaker.names[-1])
-        print_table(console, language, columns, rows, numbers=2, title=title)
-    for one in found.units:
-        if unit == one.unit or (unit is None and views > 1):
-            shown = list(_rows(speaker, one, all_of_it=unit is not None))
-            print_lines(console, language, one.title, style="bold")
-            if shown:
-                print_table(console, language, heads, shown, numbers=views)
-            else:
-                print_lines(console, language, review_text("same"))
-            print_lines(console, language, *map(Text.same("- {}").filled, speaker.notes(one)))
-    if any(view.bloc.illustrative for view in found.views):
+        heads, totals = _totals_table(wording)
+        print_table(console, language, heads, totals, numbers=len(heads) - 1)
+    if unit is None and review.inflation:
+        heads = [review_text(name) for name in ("item", "mean", "largest", "unit", "owner")]
+        title = review_text("inflation", wording.names[-1])
+        print_table(console, language, heads, _inflation_rows(wording), numbers=2, title=title)
+    heads = [review_text("item"), *wording.names, review_text("owner")]
+    is_comparing_all = unit is None and len(review.views) > 1
+    for reviewed in review.units:
+        if reviewed.unit != unit and not is_comparing_all:
+            continue
+        rows = list(_rows(wording, reviewed, in_full=unit is not None))
+        print_lines(console, language, reviewed.title, style="bold")
+        if rows:
+            print_table(console, language, heads, rows, numbers=len(review.views))
+        else:
+            print_lines(console, language, review_text("same"))  # "No points changed."
+        print_lines(console, language, *map(Text.same("- {}").filled, wording.notes(reviewed)))
+    if any(view.bloc.illustrative for view in review.views):
         print_lines(console, language, word("standings.illustrative"))
+
+
+def _totals_table(wording: ReviewWording) -> tuple[list[Text], list[list[Text]]]:
+    """Return the heads and the rows of each unit's total in every view, with its inflation if the review has that."""
+    review = wording.found
+    heads = [review_text("unit"), *wording.names]
+    if review.inflation:
+        heads.append(review_text("above"))
+    rows = []
+    for unit in review.units:
+        row = [unit.title, *_cells(wording, unit.rows[0])]
+        if review.inflation:
+            of_total = review.inflation[0]
+            row.append(wording.delta(of_total.units.get(unit.unit)))
+        rows.append(row)
+    return heads, rows
+
+
+def _inflation_rows(wording: ReviewWording) -> Iterator[list[Text | str]]:
+    """Yield the mean and the largest inflation of the total, and of each criterion in which some unit's score moved."""
+    titles = {unit.unit: unit.title for unit in wording.found.units}
+    for inflation in wording.found.inflation:
+        is_total = not inflation.node
+        if is_total or any(map(may_have_changed, inflation.units.values())):
+            yield [
+                review_text("total")
+                if is_total
+                else numbered_title(inflation.node, inflation.title),
+                wording.delta(inflation.mean),
+                wording.delta(inflation.largest),
+                _most_inflated(inflation, titles),
+                inflation.owner or "",
+            ]
 
 
 def _most_inflated(inflation: Inflation, titles: Mapping[str, Text]) -> Text:
@@ -75,19 +95,20 @@ def _most_inflated(inflation: Inflation, titles: Mapping[str, Text]) -> Text:
 
 
 def _rows(
-    speaker: ReviewWording, unit: UnitReview, *, all_of_it: bool
+    wording: ReviewWording, unit: UnitReview, *, in_full: bool
 ) -> Iterator[Iterable[Text | str]]:
-    """Yield the rows of one unit that moved, or all of them with their lines."""
+    """Yield the rows of one unit that moved, or *in_full* all of them with their lines."""
     total = unit.rows[0]
-    if all_of_it or total.moves:
-        yield [review_text("total"), *_cells(speaker, total), ""]
-    for depth, row in speaker.rows(unit, with_lines=all_of_it):
-        if all_of_it or row.moves:
+    if in_full or total.moves:
+        yield [review_text("total"), *_cells(wording, total), ""]
+    for depth, row in wording.rows(unit, with_lines=in_full):
+        if in_full or row.moves:
             name = Text.same("{}{}").filled("· " * depth, numbered_title(row.node, row.title))
             owner = row.owner if row.kind == CRITERION else None
-            yield [name, *_cells(speaker, row), owner or ""]
+            yield [name, *_cells(wording, row), owner or ""]
 
 
-def _cells(speaker: ReviewWording, row: NodeReview) -> Iterator[Text]:
-    for points, delta in speaker.cells(row):
+def _cells(wording: ReviewWording, row: NodeReview) -> Iterator[Text]:
+    """Yield a row's points in each view, above their change in brackets if there is one."""
+    for points, delta in wording.cells(row):
         yield points if delta is None else Text.same("{}\n({})").filled(points, delta)

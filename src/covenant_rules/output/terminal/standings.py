@@ -1,4 +1,8 @@
-"""Standings as a table in the terminal, as wide as it has room, in the reader's language."""
+"""Standings as a table in the terminal, as wide as it has room, in the reader's language.
+
+Rich lays out a small bloc. That is too slow for a large one, which gets a *plain* table of padded text.
+A *series* is one column of points: a content, a step such as a cap, the total, or the bonus or penalty in it.
+"""
 
 from __future__ import annotations
 
@@ -97,8 +101,13 @@ class StandingsTable:
             yield Segment(fill(line.plain, options.max_width) + "\n") if is_large else line
 
     def tables(self, points: PointsTable, width: int, *, plain: bool) -> Iterator[Table | Segment]:
-        """Yield the tables of one bloc, each at most *width* wide: totals, contents, and periods."""
-        places = Column(self._head("rank"), tuple(r.position.shown for r in self.standings))
+        """Yield the tables of one bloc, each at most *width* wide and beginning with ranks and names.
+
+        Contents and totals share one table if they fit; otherwise the totals come first. Periods follow apart.
+        """
+        ranks = Column(
+            self._head("rank"), tuple(result.position.shown for result in self.standings)
+        )
         contents = [
             self._column(points, series) for series in points.series if series.kind in PARTS
         ]
@@ -116,28 +125,28 @@ class StandingsTable:
             contents = list(map(_unbroken, contents))
             totals = list(map(_unbroken, totals))
             periods = list(map(_unbroken, periods))
-        room = width - places.width - LEAST_NAME - BETWEEN - 2
-        groups = [[*contents, *totals]]
-        if _width(groups[0]) > room:
-            groups = [totals, *_groups(contents, room)]
+        room = width - ranks.width - LEAST_NAME - BETWEEN - 2  # for the columns of points
+        together = [*contents, *totals]
+        groups = [together] if _width(together) <= room else [totals, *_groups(contents, room)]
         for columns in (*groups, *_groups(periods, room)):
-            yield self._plain(places, columns, width) if plain else self._table(places, columns)
+            yield self._plain(ranks, columns, width) if plain else self._table(ranks, columns)
 
-    def _plain(self, places: Column, columns: Sequence[Column], width: int) -> Segment:
+    def _plain(self, ranks: Column, columns: Sequence[Column], width: int) -> Segment:
         """Return a table as padded text; a name that does not fit has a line of its own."""
+        # Each of these three lists begins with the head, and has a cell for each unit.
+        rank_cells = _aligned(ranks)
         names = [Line(result.title.in_(self.language)).plain for result in self.standings]
-        ranks = _aligned(places)
-        numbers = [" ".join(row) for row in zip(*map(_aligned, columns), strict=True)]
         names.insert(0, self._head("unit"))
-        room = max(0, width - len(ranks[0]) - len(numbers[0]) - BETWEEN)
-        room = min(room, max(map(cell_len, names)))
+        number_cells = [" ".join(row) for row in zip(*map(_aligned, columns), strict=True)]
+        other_width = len(rank_cells[0]) + len(number_cells[0]) + BETWEEN
+        name_width = min(max(0, width - other_width), max(map(cell_len, names)))
         lines = []
-        for rank, name, amounts_of_unit in zip(ranks, names, numbers, strict=True):
-            start = f"{rank}  {name}" + " " * (room - cell_len(name))
-            if cell_len(name) > room:
-                start = fill(start, width) + "\n" + " " * (len(rank) + 2 + room)
-            lines.append(f"{start} {amounts_of_unit}")
-        lines.insert(1, "─" * (len(ranks[0]) + room + len(numbers[0]) + BETWEEN))
+        for rank, name, numbers in zip(rank_cells, names, number_cells, strict=True):
+            start = f"{rank}  {name}" + " " * (name_width - cell_len(name))
+            if cell_len(name) > name_width:  # the numbers go to the next line, in their columns
+                start = fill(start, width) + "\n" + " " * (len(rank) + 2 + name_width)
+            lines.append(f"{start} {numbers}")
+        lines.insert(1, "─" * (other_width + name_width))
         return Segment("\n" + "\n".join(lines) + "\n\n")
 
     def _content(self, content: str) -> str:
@@ -146,14 +155,16 @@ class StandingsTable:
     def _head(self, key: str, *values: object) -> str:
         return say(f"standings.{key}", self.language, *values)
 
-    def _table(self, places: Column, columns: Sequence[Column]) -> Table:
+    def _table(self, ranks: Column, columns: Sequence[Column]) -> Table:
         table = Table(box=SIMPLE_HEAD, pad_edge=False)
-        table.add_column(places.head, justify="right", min_width=places.width)
+        table.add_column(ranks.head, justify="right", min_width=ranks.width)
         table.add_column(self._head("unit"), overflow="fold")
-        for one in columns:
-            table.add_column(Line(one.head), justify="right", min_width=one.width, style=one.style)
+        for column in columns:
+            table.add_column(
+                Line(column.head), justify="right", min_width=column.width, style=column.style
+            )
         names = (Line(result.card.title.in_(self.language)) for result in self.standings)
-        for row in zip(places.cells, names, *(one.cells for one in columns), strict=True):
+        for row in zip(ranks.cells, names, *(column.cells for column in columns), strict=True):
             table.add_row(*row)
         return table
 

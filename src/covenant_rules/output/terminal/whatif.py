@@ -1,4 +1,7 @@
-"""Scenarios for readers: how often each unit has each rank, and its extremes."""
+"""What-if scenarios for the terminal: how often each unit has each rank and class, and its best and worst rank.
+
+Each scenario scores the bloc with other values for the *assumptions*. They are all combinations, or random *draws*.
+"""
 
 from __future__ import annotations
 
@@ -23,39 +26,44 @@ def _say(key: str, *values: object) -> Text:
     return word(f"advice.{key}").filled(*values)
 
 
-def print_scenarios(console: Console, found: Scenarios, language: Language) -> None:
-    """Print in what share of the scenarios each unit has each rank, and each class by its points."""
-    drawn = _say("whatif_every") if found.draws is None else _say("whatif_drawn", found.draws.seed)
-    scenarios = Text.same("{}, {}").filled(_say("whatif_scenarios", len(found)), drawn)
-    print_lines(
-        console, language, title_at_stage(found.bloc.covenant.title, found.stage), scenarios
-    )
-    wording = ChangeWording((found.bloc,))
-    for assumption in found.assumptions:
+def print_scenarios(console: Console, scenarios: Scenarios, language: Language) -> None:
+    """Print what was varied, and in what share of the scenarios each unit has each rank, and each class by points."""
+    bloc = scenarios.bloc
+    draws = scenarios.draws
+    method = _say("whatif_every") if draws is None else _say("whatif_drawn", draws.seed)
+    summary = Text.same("{}, {}").filled(_say("whatif_scenarios", len(scenarios)), method)
+    print_lines(console, language, title_at_stage(bloc.covenant.title, scenarios.stage), summary)
+    wording = ChangeWording((bloc,))
+    for assumption in scenarios.assumptions:
         print_lines(console, language, Text.same("- {}").filled(wording.assumption(assumption)))
-    titles = {one.unit: one.title for one in found.bloc.registrations}
-    ranks = []
-    for unit in found.units:
-        places = "–".join(map(str, dict.fromkeys(found.extremes(unit))))
+
+    titles = {registration.unit: registration.title for registration in bloc.registrations}
+    rank_rows = []
+    for unit in scenarios.units:
+        best, worst = scenarios.extremes(unit)
+        places = str(best) if best == worst else f"{best}–{worst}"
         shares = _shares(
             (None if rank is None else str(rank), share)
-            for rank, share in found.shares(unit).items()
+            for rank, share in scenarios.shares(unit).items()
         )
-        ranks.append((titles[unit], places, shares))
-    unit_, *heads = (_say(f"whatif_{name}") for name in ("unit", "places", "shares", "classes"))
-    print_table(console, language, [unit_, *heads[:2]], ranks)
-    policy = found.bloc.awards
+        rank_rows.append((titles[unit], places, shares))
+    heads = [_say("whatif_unit"), _say("whatif_places"), _say("whatif_shares")]
+    print_table(console, language, heads, rank_rows)
+
+    policy = bloc.awards
     if policy is not None and policy.classes:
-        classes = []
-        for unit in found.units:
-            held = found.class_shares(unit).items()
-            named = ((name and policy.title(name), share) for name, share in held)
-            classes.append((titles[unit], _shares(named)))
-        print_table(console, language, [unit_, heads[2]], classes)
+        class_rows = []
+        for unit in scenarios.units:
+            shares = _shares(
+                (class_id and policy.title(class_id), share)
+                for class_id, share in scenarios.class_shares(unit).items()
+            )
+            class_rows.append((titles[unit], shares))
+        print_table(console, language, [_say("whatif_unit"), _say("whatif_classes")], class_rows)
 
 
 def _shares(shares: Iterable[tuple[Text | str | None, Fraction]]) -> Text:
-    """Return how often each thing was, in per cent; what has no name was not decided."""
+    """Return each rank or class with its share, as "1: 75.0 %; 2: 25.0 %". None stands for "not decided"."""
     names, exact = zip(*shares, strict=True)
     texts = []
     for name, percent in zip(names, rounded_percentages(exact), strict=True):
