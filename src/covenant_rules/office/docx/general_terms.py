@@ -299,7 +299,7 @@ class _GeneralTerms:
         places = defaultdict[Unknown, list[str]](list)
         for place, treatment in treatments:
             places[treatment].append(place)
-        counts = Counter({treatment: len(own) for treatment, own in places.items()})
+        counts = Counter({treatment: len(places[treatment]) for treatment in places})
         clauses: list[str] = []
         for treatment, _ in counts.most_common():
             clause = self.say(f"gap_{treatment}")

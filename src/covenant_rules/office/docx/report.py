@@ -131,7 +131,7 @@ def _content(
 
 
 def _slots_told_by_unit(year: Year, criteria: Sequence[Criterion]) -> list[Criterion]:
-    """Return the slots among *criteria*; but a large bloc lists no units, and a slot under a heading stays there."""
+    """Return the slots that are told unit by unit: none in a large bloc, and none that stands under a heading."""
     if len(year.standings) > MAX_LISTED:
         return []
     return [

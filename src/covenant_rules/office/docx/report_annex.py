@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from covenant_rules.account.phrases import figure_title, printed_result
+from covenant_rules.account.outcomes import Outcome
+from covenant_rules.account.phrases import Phrases, figure_title, printed_result
 from covenant_rules.compiled.covenant import Criterion
 from covenant_rules.compiled.printed_numbers import format_figure
 from covenant_rules.compiled.titles import bare_title, numbered_title, upper_first
@@ -97,22 +98,19 @@ def _sentence(overview: Overview, card: Scorecard, criterion: Criterion) -> str:
 def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> dict[Column, str]:
     """Return a unit's cells: each figure, and each result with how it compares with its target and last year.
 
-    There are none where a sentence is needed: with periods, in a slot, or if a figure is missing or would mislead.
+    There are none where a sentence is needed instead, as with periods or in a slot.
     """
     if card.filled.periods or criterion.slot is not None:
         return {}
     language = overview.language
     phrases = overview.phrases(card)
     outcomes = overview.outcomes(card, criterion)
-    cells: dict[Column, list[str]] = {}
+    if any(_needs_sentence(outcome, phrases) for outcome in outcomes):
+        return {}
+    cells: dict[Column, list[str]] = {}  # the number, and then its comparisons
     for outcome in outcomes:
-        if outcome.result is None or not outcome.has_cases:  # unknown, or a rate of nothing
-            return {}
-        if outcome.indicator.is_index or phrases.completion(outcome):
-            return {}  # a bare 121 % of the plan would be read as the rate itself
         for figure, value in outcome.figures.items():
-            if value is None:
-                return {}
+            assert value is not None
             title = figure_title(card.filled, figure.name, language)
             cells.setdefault((figure, title), [format_figure(value, figure.quantity, language)])
         indicator = outcome.indicator
@@ -132,6 +130,15 @@ def _figure_cells(overview: Overview, card: Scorecard, criterion: Criterion) -> 
         for (node, head), parts in cells.items()
         if node not in earlier_figures
     }
+
+
+def _needs_sentence(outcome: Outcome, phrases: Phrases) -> bool:
+    """Say whether bare numbers cannot tell an outcome: one is missing, or would mislead."""
+    if outcome.result is None or not outcome.has_cases:  # unknown, or a rate of nothing
+        return True
+    if outcome.indicator.is_index or phrases.completion(outcome):
+        return True  # a bare 121 % of the plan would be read as the rate itself
+    return any(value is None for value in outcome.figures.values())
 
 
 def _widths(columns: Sequence[Sequence[str]]) -> list[int]:

@@ -36,20 +36,22 @@ class Seat:
 
 
 def seats_of(blocs: Sequence[Year]) -> list[Seat]:
-    """Return the units of all blocs.
+    """Return a seat for each unit of each bloc; the seats of one and the same unit share a key.
 
-    Ids hold only within a bloc, and many blocs have a "Văn phòng". So two are one unit only if they have the same
-    name and report the same figures.
+    Ids hold only within a bloc, and many blocs have a "Văn phòng" (office). So two seats are one unit only if
+    they have the same name and report the same figures.
     """
     seats: list[Seat] = []
-    namesakes = defaultdict[str, list[Seat]](list)
+    by_name = defaultdict[str, list[Seat]](list)
     for bloc in blocs:
         for result in bloc.standings:
             seat = Seat(bloc, result.unit, key=str(len(seats)))
-            others = namesakes[result.title.vi.casefold()]
-            twin = next((other for other in others if _report_alike(seat, other)), seat)
-            seats.append(evolve(seat, key=twin.key))
-            others.append(seats[-1])
+            namesakes = by_name[result.title.vi.casefold()]
+            same_unit = next((other for other in namesakes if _report_alike(seat, other)), None)
+            if same_unit is not None:
+                seat = evolve(seat, key=same_unit.key)
+            seats.append(seat)
+            namesakes.append(seat)
     return seats
 
 
@@ -79,12 +81,17 @@ class Results:
         values: dict[str, object] = {"sums": sums, "more_results": "", "single_results": ""}
         if more:
             values["more_results"] = table(
-                heads, more, [58, 0], "ll", together=False, caption=caption
+                heads, more, widths=[58, 0], alignments="ll", together=False, caption=caption
             )
         if self.single:
             heads = [council.say("unit"), *heads]
             values["single_results"] = table(
-                heads, self.single, [34, 48, 0], "lll", together=False, caption=caption
+                heads,
+                self.single,
+                widths=[34, 48, 0],
+                alignments="lll",
+                together=False,
+                caption=caption,
             )
         return values
 

@@ -190,7 +190,7 @@ class Year:
 
     @cached_property
     def usual_if_zero(self) -> Fraction | None:
-        """What most shares count as where their whole is zero, so that it is printed once."""
+        """What most rates count as where their whole is zero, if enough agree for the general terms to say it once."""
         counts = Counter(value for method in self.methods for value in method.values_at_zero())
         return next((value for value, count in counts.most_common(1) if count >= MIN_REPEATS), None)
 
@@ -442,7 +442,7 @@ class Year:
         return {"signatures": "", "signature_list": table(heads, rows, [12, 0, 50, 40], "cllc")}
 
     def provenance(self, blocs: Sequence[Year]) -> dict[str, str]:
-        """Return the footer of a paper about *blocs*, and the notices of made-up figures and of the half-year."""
+        """Return the template's fields on the figures of *blocs*: whether provisional or made up, and their digests."""
         codes = dict.fromkeys(check_code(bloc.standings) for bloc in blocs)
         is_made_up = any(bloc.is_illustrative for bloc in blocs)
         # A movement that is still running does not make the year's results provisional.

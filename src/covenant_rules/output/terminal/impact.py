@@ -54,7 +54,7 @@ def print_impact(console: Console, impact: Impact, language: Language) -> None:
 
 
 def _moved(step: Attribution, impact: Impact) -> Iterator[Text]:
-    """Yield a line such as "An Bình: +2.00 points, −1 places" for each unit that a step moves, or "moves nobody"."""
+    """Yield a line such as "An Bình: +2.00 points, +2 places" for each unit that a step moves, or "moves nobody"."""
     moved = {unit: move for unit, move in step.moves.items() if not move.is_nothing}
     if not moved:
         yield _say("nobody")

@@ -113,13 +113,13 @@ def printed_receivers(
 def is_left_to_year_end(
     standings: Standings,
     rule: ClassRule | AwardRule,
-    given: Sequence[str],
+    winners: Sequence[str],
     undecided: Sequence[str],
 ) -> bool:
-    """Say whether a half-year's paper leaves out an award or an election that is *given* to nobody.
+    """Say whether a half-year's paper leaves out an award or an election that has no winners.
 
     It leaves out an election that is still undecided, and an award for which nobody is even undecided.
     """
-    if given or isinstance(rule, ClassRule) or not is_half_year_of_bloc(standings):
+    if winners or isinstance(rule, ClassRule) or not is_half_year_of_bloc(standings):
         return False
     return bool(undecided) if rule.elected else not undecided

@@ -59,7 +59,7 @@ def _missing_figure(covenant: Covenant, name: str, rejections: Mapping[str, obje
     """Return a missing figure with the criteria that need it; *rejections* are the appraisal's reasons."""
     if name in rejections:
         why = word("page.rejected").filled(rejections[name])
-    elif name in BUILT_IN_MEASURES:  # computed from the day on which the unit registered
+    elif name in BUILT_IN_MEASURES:  # these come from the registration, not from the report
         why = word("page.undated")
     else:
         why = word("page.absent")

@@ -160,35 +160,49 @@ class Overview:
         # A unit that stated the points of the whole content has none for its criteria.
         cards = [card for card in taking_part if not card.contents[content.id].stated]
         outcomes = {card.unit: self.outcomes(card, criterion) for card in cards}
-
-        # Units are counted by their targets if all have one, and else by their points.
-        sentences = [*self._against_target(cards, list(outcomes.values()))]
-        by_points = not _all_have_goals(list(outcomes.values()))
-        have_all_stated = bool(taking_part) and not cards
-        if by_points and not have_all_stated:
-            sentences += self._at_standard(criterion, cards)
-        if cards:
-            sentences += self._exempt(criterion)
-        if len(cards) < len(taking_part):
-            sentences.append(self._say("stated", len(taking_part) - len(cards)))
+        stated_count = len(taking_part) - len(cards)
+        sentences = list(self._unit_counts(criterion, cards, list(outcomes.values()), stated_count))
 
         has_goals = any(map(goals_of, outcomes.values()))
-        if not has_goals and _reads_as_rules(covenant, criterion):
-            # Such figures have no titles to quote, so only the points are told.
+        if not has_goals and _is_titled_by_rules(covenant, criterion):
+            # Its figures have titles such as "2 points for each initiative", so only the points are told.
             points = list(self._points_of_units(cards, criterion))
-            if not criterion.points:  # only the few that gained or lost are named
+            if not criterion.points:  # a bonus or penalty, which names only those that had one
                 return CriterionTexts(" ".join([*sentences, *points]))
             return CriterionTexts(" ".join(sentences), results=points, has_figures=False)
 
         totals = self.sums([criterion])
         heading = bare_title(criterion.title.in_(self.language))
         sums = [self.sum_words(total).sentence(heading) for total in totals]
-        if not covenant.periods:  # the sums of a single year join the summary
+        if not covenant.periods:  # only the sums of periods are listed apart from the summary
             sentences += sums
             sums = []
-        results = self._result_lines(cards, outcomes, criterion, with_points=by_points)
+        # Beside a target, a result speaks for itself; otherwise its points follow it.
+        with_points = not _all_have_goals(list(outcomes.values()))
+        results = self._result_lines(cards, outcomes, criterion, with_points=with_points)
+        # A mark's figure is just its points, unless there is one for each period.
         has_figures = bool(covenant.periods) or not _is_mark(criterion)
         return CriterionTexts(" ".join(sentences), sums, results, has_figures, totals)
+
+    def _unit_counts(
+        self,
+        criterion: Criterion,
+        cards: Sequence[Scorecard],
+        outcomes: Sequence[Sequence[Outcome]],
+        stated_count: int,
+    ) -> Iterator[str]:
+        """Yield how many units met their targets, or else reached the standard points, and who is not counted.
+
+        *outcomes* has those of each card. *stated_count* further units gave only the points of the whole content.
+        """
+        if _all_have_goals(outcomes):
+            yield from self._against_target(cards, outcomes)
+        elif cards or not stated_count:  # with neither, it says "It applies to no unit."
+            yield from self._at_standard(criterion, cards)
+        if cards:
+            yield from self._exempt(criterion)
+        if stated_count:
+            yield self._say("stated", stated_count)
 
     def _result_lines(
         self,
@@ -496,9 +510,7 @@ class Overview:
     def _against_target(
         self, cards: Sequence[Scorecard], units: Sequence[Sequence[Outcome]]
     ) -> Iterator[str]:
-        """Yield how many met their targets, unless some unit is scored by something else."""
-        if not _all_have_goals(units):
-            return
+        """Yield how many *units*, each given by its outcomes, met their targets, and how many lack the figures."""
         yield from self.how_many_met(units)
         undecided = sum(verdict_of(outcomes) is None for outcomes in units)
         if undecided and not self._are_late(undecided, cards):
@@ -541,24 +553,28 @@ class Overview:
             yield self._say("in_every_period")
 
     def addends(self, criteria: Iterable[Criterion]) -> Iterator[Addend]:
-        """Yield what the ranked units give to the sums of *criteria*, period by period."""
-        covenant = self.standings.covenant
-        wanted = {criterion.id for criterion in criteria}
+        """Yield the figures that the ranked units give to the sums of *criteria*, period by period."""
+        outcomes = self._outcomes_by_period_and_unit({criterion.id for criterion in criteria})
+        for period in self.standings.covenant.period_ids:
+            for result in self.standings:
+                figures = UnitFigures(self.last_year, result.unit, period)
+                yield from figures.addends(outcomes[period, result.unit])
+
+    def _outcomes_by_period_and_unit(
+        self, criterion_ids: set[str]
+    ) -> defaultdict[tuple[str | None, str], list[Outcome]]:
         outcomes = defaultdict[tuple[str | None, str], list[Outcome]](list)
-        for content in covenant.contents:
+        for content in self.standings.covenant.contents:
             for criterion in content.criteria:
-                if criterion.id not in wanted:
+                if criterion.id not in criterion_ids:
                     continue
                 for card in self.scored_in(content, criterion):
-                    if card.status is Status.EXCLUDED:
+                    if card.status is Status.EXCLUDED:  # scored, but not ranked
                         continue
                     evidence = self.evidence(card.unit)
                     for period, signed in self._periods(card, criterion).items():
                         outcomes[period, card.unit] += outcomes_of(signed, evidence, period)
-        for period in covenant.period_ids:
-            for result in self.standings:
-                figures = UnitFigures(self.last_year, result.unit, period)
-                yield from figures.addends(outcomes[period, result.unit])
+        return outcomes
 
     def scored_in(self, content: Content, criterion: Criterion) -> list[Scorecard]:
         """Return the units whose points in a criterion count."""
@@ -631,7 +647,7 @@ def goals_of(outcomes: Sequence[Outcome]) -> list[Outcome]:
 
 
 def is_yearly_ceiling(goal: Outcome) -> bool:
-    """Say whether a goal limits an amount, which grows through the year as a rate does not."""
+    """Say whether a goal limits an amount over the whole year. An amount grows with the months, as a rate does not."""
     indicator = goal.indicator
     _, pace = indicator.reference_and_due_share
     return indicator.less_is_better and indicator.quantity.unit in AMOUNT_UNITS and pace == 1
@@ -654,7 +670,7 @@ def _all_have_goals(units: Sequence[Sequence[Outcome]]) -> bool:
     return any(units) and all(goals_of(outcomes) for outcomes in units if outcomes)
 
 
-def _reads_as_rules(covenant: Covenant, criterion: Criterion) -> bool:
+def _is_titled_by_rules(covenant: Covenant, criterion: Criterion) -> bool:
     """Say whether the figures of a criterion are titled by their scoring rule, as in imported tables.
 
     Such a title states points instead of what is counted. A bonus or a penalty by judgement is treated alike.

@@ -33,7 +33,7 @@ class OwnReasons:
         return sentences
 
     def _awards(self, unit: str) -> Iterator[Text]:
-        """Yield the awards and offices of a unit, and the awards that are still undecided for it."""
+        """Yield "Proposed for: …", "Elected as: …" and "Not decided: …", each if the unit has such an award."""
         conclusions = self.grounds.conclusions
         titles = defaultdict[str, list[Text]](list)
         for rule in conclusions.policy.awards:

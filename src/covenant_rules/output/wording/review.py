@@ -168,7 +168,7 @@ class ReviewWording:
         """Return points, or both ends of an interval, with a true minus sign."""
         if points is None:
             return Text.same("—")
-        return Text.each(lambda at: interval_text(points, self.rounding, at))
+        return Text.each(lambda language: interval_text(points, self.rounding, language))
 
     def cells(self, row: NodeReview) -> Iterator[tuple[Text, Text | None]]:
         """Yield the points of a row in every view, and by how much they moved."""

@@ -42,7 +42,9 @@ def signed_difference_text(value: Fraction | None, rounding: Rounding) -> Text:
     if value is None:
         return Text.same("…")
     printed = printed_points(Interval.point(value), rounding)
-    return Text.each(lambda at: format_points(printed, at, rounding.decimals, signed=True))
+    return Text.each(
+        lambda language: format_points(printed, language, rounding.decimals, signed=True)
+    )
 
 
 def interval_text(interval: Interval, rounding: Rounding, language: Language) -> str:
