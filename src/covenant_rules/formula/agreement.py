@@ -59,6 +59,7 @@ class Trial:
         Raises:
             FormulaError: the function has kept a symbol from its trace.
         """
+        # A table that the covenant has yet to give is only a name. Both sides get the same sample in its place.
         tables = {
             node.data: _sample_table(len(node.args))
             for node in arrange([self.formula])
@@ -75,6 +76,7 @@ class Trial:
             except (ZeroDivisionError, CovenantError):
                 continue  # a fault of the formula itself, which its proofs report
             result = self._result(values, table)
+            # Without a reason for doubt, an exception is forgiven; only another value counts.
             if _differs(result, expected) or (thorough and isinstance(result, BaseException)):
                 return Disagreement(values, result, expected)
         return None
@@ -120,7 +122,10 @@ def _values_around(quantity: Quantity, limits: list[Fraction]) -> Sequence[Fract
 
 
 def _integers_in(constant: object) -> Iterator[int]:
-    """Yield the integers among the constants of a code object, at any depth."""
+    """Yield the integers among the constants of a code object, at any depth.
+
+    They make good samples, since the function may test for one in a way that left no mark in the formula.
+    """
     if isinstance(constant, CodeType):
         constant = constant.co_consts
     if isinstance(constant, tuple | frozenset):

@@ -83,6 +83,7 @@ def compound_amount(text: str) -> tuple[Fraction, str] | None:
     sign = -1 if text.startswith("-") else 1
     text = text.removeprefix("-")
     matches = list(_PART.finditer(text))
+    # It takes at least two parts, with nothing else before, between or after them.
     if len(matches) <= 1 or "".join(match[0] for match in matches) != text:
         return None
     parts = [_Part(*match.groups()) for match in matches]
@@ -95,7 +96,7 @@ def compound_amount(text: str) -> tuple[Fraction, str] | None:
 
 def _total(parts: list[_Part]) -> Fraction | None:
     """Return the sum of *parts* in the unit of the last, or None if they do not clearly form one amount."""
-    # The size of a unit is its seconds, or else its multiplier.
+    # A duration is added up in seconds, and any other amount in ones: "triệu" (million) has the size 1,000,000.
     sizes = [seconds_in(part.unit) for part in parts]
     is_duration = all(sizes)
     if not is_duration:

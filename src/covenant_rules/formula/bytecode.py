@@ -51,7 +51,8 @@ def _loaded(
 ) -> tuple[object, int]:
     """Return the value that the last of *instructions* loads, and how many instructions that takes.
 
-    A constant or a variable takes one, and `math.pi` takes two.
+    A constant or a variable takes one, and `math.pi` takes two. Nothing is run: names are looked up in *global_names*
+    and *variables*, and a value that cannot be found so is `_UNKNOWN`.
     """
     last = instructions[-1]
     if last.opname in ("LOAD_CONST", "LOAD_SMALL_INT"):
@@ -79,10 +80,14 @@ def _loaded(
 
 
 def searched_constants(frame: FrameType | None) -> set[object] | None:
-    """Return the members of the set or the keys of the dict, where *frame* is at `x in CONSTANTS`."""
+    """Return the members of the set or the keys of the dict, where *frame* is at `x in CONSTANTS`.
+
+    A symbol that Python asks for its hash can then try just these members. None means that they are not known.
+    """
     if frame is None:
         return None
     *before, current = [op for op in _instructions(frame.f_code) if op.offset <= frame.f_lasti]
+    # After a jump, the container need not come from the instruction before.
     if current.opname != "CONTAINS_OP" or current.is_jump_target:
         return None
     container, _ = _loaded(before, frame.f_globals, frame.f_locals)
@@ -96,6 +101,7 @@ def searched_constants(frame: FrameType | None) -> set[object] | None:
 def consults(code: CodeType, parameter: str) -> bool:
     """Say whether *code* reads its *parameter*."""
     for instruction in _instructions(code):
+        # Since Python 3.13 one instruction may load two variables.
         names = instruction.argval if type(instruction.argval) is tuple else (instruction.argval,)
         is_variable = instruction.opcode in (*dis.haslocal, *dis.hasfree)
         if is_variable and "LOAD" in instruction.opname and parameter in names:
@@ -148,6 +154,7 @@ class Survey:
                 # This also adds the values that the code names to `waiting`.
                 findings += _scan_code(value.__code__, value.__globals__, _cells(value), waiting)
             waiting += filter(_may_hold_code, _parts(value))
+        # What each container holds now, so that `changed` can tell whether a call has altered it.
         snapshots = ((value, _contents(value)) for value in (*seen.values(), *copies))
         problems = [finding for finding in findings if isinstance(finding, Diagnostic)]
         return cls(
@@ -171,7 +178,11 @@ def _is_authors(function: FunctionType) -> bool:
 
 
 def _contents(value: object) -> Sequence[object] | None:
-    """Return a snapshot of a list, set or dict, or of the attributes of an author's object; else None."""
+    """Return a snapshot of a list, set or dict, or of the attributes of an author's object; else None.
+
+    Comparing snapshots shows whether a rule keeps state between calls. Functions, and objects of libraries, are not
+    watched.
+    """
     if isinstance(value, list | set):
         return list(value)
     if isinstance(value, dict):
@@ -196,7 +207,11 @@ def _may_hold_code(value: object) -> bool:
 
 
 def _parts(value: object) -> Sequence[object]:
-    """Return the values through which *value* may lead to a helper."""
+    """Return the values that *value* holds, among which the search for a rule's helper functions goes on.
+
+    They are a function's defaults and attributes, the function inside a method or a `partial`, the items of a
+    container, or the members of an author's class.
+    """
     if isinstance(value, FunctionType):
         return [*(value.__defaults__ or ()), *vars(value).values()]
     if isinstance(value, MethodType | staticmethod | classmethod):
@@ -234,8 +249,10 @@ def _scan_code(
         )
         if isinstance(value, CodeType):  # an inner function
             yield from _scan_code(value, global_names, cells, to_visit)
+        # Python answers `is` without asking the symbol, so tracing would miss it.
         elif instruction.opname == "IS_OP":
             may_test_figure, other = _operands(instructions[:index], global_names, cells)
+            # After a jump the operands may come from elsewhere, so either may be a figure.
             if instruction.is_jump_target or may_test_figure:
                 place = instruction_place(code, instruction.offset)
                 yield IdentityTest(code, diagnostic(IDENTITY_TEST, place, used="is"), other)
@@ -245,8 +262,10 @@ def _scan_code(
             place = instruction_place(code, instruction.offset)
             used = f"{name}()" if callable(value) else name
             yield diagnostic(hazard_code, place, used=used)
+            # A clock gets a warning too, since no sample would show a change while the day lasts.
             if _is_clock(value, name):
                 yield diagnostic(READS_CLOCK, place, used=used)
+        # Anything else that the code names may be a helper, or hold one.
         elif value is not _UNKNOWN and _may_hold_code(value):
             to_visit.append(value)
 
@@ -267,6 +286,7 @@ def _operands(
     if not isinstance(right, Number | str | Enum):  # such as None, which no figure ever is
         return False, right
     left, _ = _loaded(before[:-length], global_names, cells)
+    # If a jump leads to the constant, the left operand may come from elsewhere, and so be a figure.
     return left is _UNKNOWN or before[-length].is_jump_target, right
 
 
@@ -283,7 +303,11 @@ def _is_clock(value: object, name: object) -> bool:
 
 
 def _hazard_code(value: object, name: object) -> str | None:
-    """Return the diagnostic code for a rule that uses *value* under *name*, or None if that is harmless."""
+    """Return the diagnostic code for a rule that uses *value* under *name*, or None if that is harmless.
+
+    `type`, `id` and `is` answer for the symbol, and not for the number that it stands for. Chance, a clock and an
+    iterator may answer differently at each call.
+    """
     if value is type or value is id:
         return TYPE_TEST
     if value is operator.is_ or value is operator.is_not:

@@ -50,6 +50,7 @@ def as_meant(function: Callable[P, R]) -> Callable[P, R]:
     Fraction(9, 10)
     """
     is_unwrapped_function = hasattr(function, "__code__") and as_declared(function) is function
+    # Only a plain function can be copied, and it needs wrapping once. Our own rules hold no floats.
     if not is_unwrapped_function or is_of_the_library(function):
         return function
     caller = _Caller(function)
@@ -112,6 +113,7 @@ class _Caller:
         if key not in self._readers:
             # The first proof may end the trace of a sound rule before it has met all its levels.
             reader = Reader(self._function, parameters, words, result, second_proof=True)
+            # Only levels have names, so a rule without any need not be traced.
             if any(parameter.quantity.names for parameter in parameters):
                 _learn_spellings(reader, parameters)
             self._readers[key] = reader
@@ -148,12 +150,14 @@ def _learn_spellings(reader: Reader, parameters: tuple[Parameter, ...]) -> None:
 def _argument(value: object, parameter: Parameter | None, reader: Reader) -> object:
     """Return what the rule gets for *value*, which may be a float, a day, an answer or the name of a level."""
     if parameter is None or parameter.kind in (ParameterKind.CHOICE, ParameterKind.TABLE):
+        # It declares no quantity by which to read the value.
         return as_written(value)
     quantity = parameter.quantity
     number = number_of_level(value, quantity.names)
     if number is not None:
         value = number
     elif quantity.names and isinstance(value, str | Enum) and not isinstance(value, int):
+        # A word that names no level. The member of an `IntEnum` passes, since it is a number too.
         raise FormulaError(no_such_level(value, quantity.names, None))
     elif isinstance(value, date) and (quantity.unit is Unit.DATE or parameter.like):
         # A setting that is `like` some evidence has that evidence's unit, which may be a date.
@@ -163,6 +167,8 @@ def _argument(value: object, parameter: Parameter | None, reader: Reader) -> obj
     value = as_written(value)
     if not isinstance(value, int | Fraction):
         return value
+    # The reader hands the number over as this rule uses it: a level by name, for example. All of `*values` share one
+    # name there.
     name = EVERY if parameter.kind is ParameterKind.EVERY_EVIDENCE else parameter.name
     return reader.figure(name, quantity, Fraction(value))
 

@@ -48,13 +48,14 @@ def meant_fraction(number: Fraction, *, is_exact_rate: bool = False) -> Fraction
     """
     scale = 10**TYPED_DECIMALS
     top, bottom = number.as_integer_ratio()
+    # It has so few decimals that a person may have typed it, and is therefore exact.
     if scale % bottom == 0:
         return number
     nearest = _exact_rate(number) if is_exact_rate else _simple_fraction(top, bottom)
     if nearest is None:
         return number
-    # The result stops at the first typed number on the way to `nearest`. Typed numbers are never
-    # moved, so passing one could put a better result behind a worse one.
+    # A number of at most nine decimals is never moved. If one lies between *number* and `nearest`, the result stops
+    # there, since passing it could put a better result behind a worse one. Both are counted in ninth decimals.
     typed_below = top * scale // bottom
     below_nearest = nearest.numerator * scale // nearest.denominator
     if below_nearest < typed_below:
@@ -75,6 +76,7 @@ def _simple_fraction(top: int, bottom: int) -> Fraction | None:
     earlier_remainder = bottom
     remainder = top % bottom  # the distance from the fraction, times both denominators
     while divisor <= MAX_DIVISOR:
+        # This is `distance <= 1 / NOISE_DIVISOR`, with the denominators multiplied out.
         if remainder * NOISE_DIVISOR <= bottom * divisor:
             return Fraction((top * divisor + remainder) // bottom, divisor)
         steps = earlier_remainder // remainder

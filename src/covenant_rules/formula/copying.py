@@ -93,6 +93,7 @@ class Copier:
         names = dict(vars(builtins))
         names |= {name: stand_ins.stand_in(names[name]) for name in _BUILTINS_WITH_STAND_INS}
         names["__import__"] = lambda *args, **kwargs: self.copy(__import__(*args, **kwargs))
+        # Recompiling turns `0.1`, `a / b`, `a is b`, `a in b`, `case True` and their like into uses of these.
         names[HELPERS] = SimpleNamespace(
             decimal=_decimal,
             divisor=stand_ins.divisor,
@@ -127,12 +128,14 @@ class Copier:
             return value
         if issubclass(kind, float | Decimal | Fraction):
             return as_written(value)
+        # A bound method runs the copy of its function on the same object.
         if kind is MethodType:
             return MethodType(self.copy(value.__func__), value.__self__)
         if kind is BuiltinMethodType and not isinstance(value.__self__, ModuleType):
             # The real `dict.get` would need the hash of a figure, which a symbol may not have.
             is_dict_get = type(value.__self__) is dict and value.__name__ == "get"
             return stand_ins.getter(value.__self__) if is_dict_get else value
+        # Anything else is copied once, so that two names for one object still lead to one object.
         if id(value) not in self._copies:
             self._copies[id(value)] = (value, value)  # a container may hold itself
             self._copies[id(value)] = (value, self._new_copy(value))
@@ -159,6 +162,7 @@ class Copier:
         if kind is FunctionType:
             return self._function(value)
         if kind is ModuleType:
+            # A proxy copies each member when it is read, so that `math.isnan` gives its stand-in.
             package = _package_of(vars(value))
             needs_proxy = package in _MODULES_WITH_STAND_INS or self._is_authors(vars(value))
             return _Module(value, self.copy) if needs_proxy else value
@@ -178,7 +182,11 @@ class Copier:
         return value
 
     def _copy_attributes(self, value: object) -> None:
-        """Copy the tables that a class or an object of settings holds; `_member` hands them out."""
+        """Copy the attributes of an author's class or object ahead of time, such as the table in `Config.BANDS`.
+
+        The object itself stays as it is. The copies are only remembered, and `_member` substitutes one when the rule
+        reads that attribute.
+        """
         owner = value if isinstance(value, type) else type(value)
         module = sys.modules.get(owner.__module__)
         is_authors = self._is_authors(vars(module) if module else {"__name__": owner.__module__})
@@ -218,8 +226,10 @@ class Copier:
         package = _package_of(module_names)
         if package == _LIBRARY or not is_authors_module(module_names.get("__name__")):
             return False
+        # The rule's own package, or a sector's plugin, wherever it is installed.
         if package == self._package or package.startswith(f"{_LIBRARY}_"):
             return True
+        # Any other package is a library if it is installed, and else part of the author's program.
         file = str(getattr(sys.modules.get(package), "__file__", ""))
         return "site-packages" not in file and "dist-packages" not in file
 
@@ -228,11 +238,13 @@ class Copier:
         original = as_declared(function)
         if original is not function:  # another declared rule, which this one calls
             return as_called(self.copy(original))
+        # A declared rule keeps the text of its file, which also serves its helpers in that file.
         self._sources |= getattr(function, KEPT_SOURCES, {})
         is_a_copy = function.__globals__.get("__builtins__") is self._builtins
         if is_a_copy or not self._is_authors(function.__globals__):
             return function
         code = recompiled(function, self._sources.get(function.__code__.co_filename))
+        # Without its source, the function keeps its bytecode, and only its constants and names are replaced.
         if code is None:
             self.without_source.append(function.__name__)
         else:
@@ -241,6 +253,7 @@ class Copier:
 
     def _rebuilt_function(self, function: FunctionType, code: CodeType) -> FunctionType:
         """Return a function that runs *code* with copies of the closure, defaults and globals of *function*."""
+        # The copies of one module's functions share their globals, as the originals do.
         module = self._modules.get(id(function.__globals__))
         if module is None:
             module = _Globals(function.__globals__, self._builtins)
@@ -256,6 +269,7 @@ class Copier:
         copy.__defaults__ = self.copy(function.__defaults__)
         copy.__kwdefaults__ = self.copy(function.__kwdefaults__)
         copy.__dict__ = function.__dict__
+        # Only the globals that the function names are copied, not the whole module.
         for inner in inner_codes(copy.__code__):
             module.copy_in(inner.co_names, self.copy)
         return copy

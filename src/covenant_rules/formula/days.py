@@ -56,7 +56,11 @@ def day_attribute(figure: MayBeDays, name: str) -> object | None:
 
 
 def with_days(figure_class: type[F]) -> type[F]:
-    """Extend the operators of *figure_class* to dates and durations."""
+    """Extend the operators of *figure_class* to dates and durations.
+
+    Each operator's method is replaced by a wrapper, which takes a date or a duration as its number of days and notes
+    which of the two the result stands for.
+    """
 
     def extend(name: str, wrap: Callable[..., object], **options: object) -> None:
         setattr(figure_class, name, wrap(getattr(figure_class, name), **options))
@@ -88,10 +92,12 @@ def _binary(
     def extended(figure: MayBeDays, other: object) -> Any:
         result_type = _result_type(compute, type_of(figure), type_of(other))
         if result_type is None:
+            # The plain operator serves a number beside a number or a duration, and pairs that Python refuses.
             return method(figure, other)
         if type_of(figure) is not None:
             other = _in_days(other)
         result = method(figure, other)
+        # The result is itself a date or a duration, unlike that of a comparison.
         if result_type in EXAMPLES and result is not NotImplemented:
             result.stands_for = result_type
         return result

@@ -32,6 +32,7 @@ def decimals_of(root: Node) -> int | None:
 
 
 def _of_operator(node: Apply, arguments: Sequence[int | None]) -> int | None:
+    """Return the most decimals of an operator's result from those of its *arguments*; None stands for no limit."""
     if node.op in _WHOLE:
         return 0
     if node.op in _AS_FINE_AS_ARGUMENTS:
@@ -39,6 +40,7 @@ def _of_operator(node: Apply, arguments: Sequence[int | None]) -> int | None:
     if node.op is Op.WHEN:
         return _finest(arguments[1:])  # the two branches, without the condition
     if node.op is Op.MULTIPLY and None not in arguments:
+        # The decimals of factors add up: 0.1 × 0.01 has three.
         return sum(filter(None, arguments))
     return _of_data(node)
 

@@ -99,6 +99,7 @@ def end_formulas(
     open_nodes: set[Node] = set()
     undecided: list[Node] = []
     for node, limit in limits.items():
+        # Each node gets its two ends, after its arguments. One that has the same value in every report is a constant.
         if limit.exact is not None:
             ends = _point(Constant(limit.exact))
         elif isinstance(node, Symbol) and node.name in open_names:
@@ -135,6 +136,7 @@ def _named_ends(name: str, ends: _Range) -> dict[str, Node]:
 def _apply(node: Apply, args: Sequence[_Range], undecided: list[Node]) -> _Range:
     """Return the range of the operator *node* from those of its arguments; it may append to *undecided*."""
     first = args[0]
+    # Each case applies interval arithmetic, but builds formulas for the two ends instead of computing them.
     match node.op:
         case Op.LABEL:
             return first
@@ -153,12 +155,13 @@ def _apply(node: Apply, args: Sequence[_Range], undecided: list[Node]) -> _Range
             return _ratio(first, args[1], if_zero, grain)
         case Op.STEPS:
             figure, threshold, step = args
-            count = _over_positive(_sum(figure, -threshold), step, None)
+            count = _over_positive(_sum(figure, -threshold), step, grain=None)
             count = _maximum(count, _point(ZERO))
             # The whole steps of 1 above 0 are the count, rounded down.
             return _rising(count, lambda value: tree.apply(Op.STEPS, value, ZERO, ONE))
         case Op.WHEN:
             condition, then, otherwise = args
+            # While the condition may go either way, the range covers both branches.
             unless_sure = _choose(condition.maybe_true(), _hull(then, otherwise), otherwise)
             return _choose(condition.surely_true(), then, unless_sure)
         case Op.ROUND:
@@ -169,6 +172,7 @@ def _apply(node: Apply, args: Sequence[_Range], undecided: list[Node]) -> _Range
             # These, and a table too large to split up, are decided only where each argument is one number.
             undecided.extend(_sum(arg, -arg).maybe_true() for arg in args)
             return _point(evolve(node, args=tuple(arg.low.value for arg in args)))
+    # What remains is a condition, 1 or 0. Its low end is 1 if it surely holds, and its high end if it may.
     surely, maybe = _condition(node.op, args)
     return _Range(_End(surely), _End(maybe))
 
@@ -240,7 +244,11 @@ def _multiply(a: _Range, b: _Range, undecided: list[Node]) -> _Range:
 
 
 def _scale(value: _Range, factor: _Range) -> _Range:
-    """Multiply by a factor that is never negative."""
+    """Return the range of *value* times a *factor* that is never negative.
+
+    A positive low end is multiplied by the smallest factor, and a negative one by the greatest, since that gives the
+    least product. For the high end it is the other way round.
+    """
     for_low = _choose_end(value.surely_above(or_equal=True), factor.low, factor.high)
     for_high = _choose_end(value.maybe_above(or_equal=True), factor.high, factor.low)
     limit = value.limit * factor.limit
@@ -263,6 +271,7 @@ def _ratio(part: _Range, whole: _Range, if_zero: _Range, grain: Fraction | None)
     result = if_zero
     for dividend, divisor in ((part, whole), (-part, -whole)):
         quotient = _over_positive(dividend, divisor, grain)
+        # A divisor with equal ends is known, so its sign is never merely possible.
         if divisor.low != divisor.high:
             result = _choose(divisor.maybe_above(), _hull(result, quotient), result)
         result = _choose(divisor.surely_above(), quotient, result)
@@ -275,7 +284,9 @@ def _over_positive(part: _Range, whole: _Range, grain: Fraction | None) -> _Rang
     It multiplies by the range of 1 / *whole*. Where the whole reaches down to zero, its least positive value is
     *grain*; without a grain, the reciprocal has no upper end.
     """
+    # A known divisor may count as positive, since callers use the quotient only where it is.
     is_positive = ONE if whole.low == whole.high else whole.surely_above()
+    # The ends of 1 / whole: the greatest divisor gives the low end, which is 0 if there is no greatest.
     low = tree.when(whole.high.unbounded, ZERO, _inverse(whole.high.value))
     if grain:
         high = _End(_inverse(tree.when(is_positive, whole.low.value, Constant(grain))))

@@ -119,6 +119,7 @@ def note_none_test(value: object) -> None:
     """
     trace = current_trace()
     frame = None if trace is None else author_frame()
+    # Only a test in the author's own code counts, and only while the rule is traced.
     if trace is None or frame is None or is_tool_asking():
         return
     if isinstance(value, Level):
@@ -184,6 +185,7 @@ class FigureText(str):  # noqa: SLOT000  (it holds its figure)
         """Return the number that the text writes, as in `Decimal(str(x))` or `float(f"{x:.2f}")`."""
         if not self.spec:
             return self.figure
+        # Only a fixed number of decimals, as in `.2f`, can be written as a rounding.
         match = re.fullmatch(r"(%?)\.(\d+)f", self.spec)
         if match is None:
             self._refuse()
@@ -269,6 +271,8 @@ class Expression(MayBeDays):
             other = other.value if isinstance(other.value, bool) else other
         if is_infinite(other) or _is_word(self, other):
             return False
+        # Python is left to ask the other object. Since that may answer without the symbol noticing, the comparison is
+        # noted for a warning.
         if not _is_number(other):
             # An integer of NumPy, or our own stand-in for `case True`, asks the symbol in turn.
             is_ours = type(other).__module__ == f"{__package__}.stand_ins"
@@ -360,6 +364,7 @@ class Expression(MayBeDays):
     def __round__(self, decimals: object = None) -> Expression:
         if decimals is None:
             return self._whole(RoundingMode.HALF_EVEN)
+        # A formula rounds to a fixed number of decimals, so a figure cannot give it.
         if type(decimals) is not int or abs(decimals) > MOST:
             raise refusal(UNSUPPORTED, used="round(x, …)", word="round(x, 2)")
         if decimals < 0:  # `round(x, -2)` rounds to hundreds
@@ -409,6 +414,7 @@ class Expression(MayBeDays):
         trace = required_trace()
         members = searched_constants(author_frame())
         if members is not None:
+            # Sorted, so that the formula is the same in every process. Each comparison forks the trace.
             for member in sorted(members, key=repr):
                 if self == member:
                     return hash(member)
@@ -416,6 +422,7 @@ class Expression(MayBeDays):
         value = self.one_of_few() if self.is_whole else None
         if value is None:
             raise refusal(TOO_MANY_KEYS)
+        # If this is a level and its number finds no key, the rule will be traced again with its name.
         trace.spellings.note_search(self._name(), self.names)
         return hash(value)
 
@@ -426,6 +433,7 @@ class Expression(MayBeDays):
         """
         trace = required_trace()
         limits = trace.facts.range_of(self.node)
+        # The trace could not follow a path for each value of so wide a range.
         if limits.low is None or limits.high is None or limits.high - limits.low > MAX_DECISIONS:
             return None
         low = math.ceil(limits.low)
@@ -465,7 +473,12 @@ class Expression(MayBeDays):
     __invert__ = _refused("~", "not a")
 
     def __format__(self, spec: str) -> str:
+        """Return a placeholder text, since the number is not known; it remembers the figure and the format.
+
+        So a rule may log a figure, or make a number of the text again, as in `float(f"{x:.2f}")`.
+        """
         self.check_not_a_level()
+        # The function itself is running, with the real `float`, which could not read the placeholder.
         if _is_literal():
             raise refusal(USED_AS_TEXT)
         self._note_text()
@@ -489,7 +502,11 @@ class Expression(MayBeDays):
             trace.suspicions.append(diagnostic(USED_AS_TEXT, author_place()))
 
     def __getattr__(self, name: str) -> object:
-        """Give an attribute of the date, duration or `int` that it stands for, or refuse with advice."""
+        """Give an attribute of the date, duration or `int` that it stands for, or refuse with advice.
+
+        Python calls this for each name that the class lacks. One that a real number has is refused as having no
+        formula. Any other raises the `AttributeError` that the real value would.
+        """
         is_public = not name.startswith("_")
         if is_public and self.stands_for and hasattr(self.stands_for, name):
             attribute = day_attribute(self, name)
@@ -540,6 +557,7 @@ class Expression(MayBeDays):
             tested_class is numbers.Rational and not _is_literal()
         )
         if not is_operator and not module.startswith(f"{__package__}."):
+            # Neither an operator nor this package asks, so the rule itself tests the type.
             note_hazard("isinstance()")
             owner, _, method = frame.f_code.co_qualname.rpartition(".")
             if method in ("__eq__", "__contains__") and is_authors(frame):
@@ -564,6 +582,7 @@ def _is_word(figure: Expression, other: object) -> bool:
             figure.check_not_a_level()
         return False
     if isinstance(other, Enum) and _is_literal():
+        # Releases before 0.4.0 took the member of an enum for a word only if it was also a text.
         is_word = isinstance(other, str)
     elif isinstance(other, int | float):
         # The member of an `IntEnum` is a word if it bears the name of a level with another number.
@@ -608,12 +627,14 @@ def _quotient(part: object, whole: object) -> Expression:
     quotient = Apply(Op.DIVIDE, (node_of(part), node_of(whole)), None, author_place())
     divisor = quotient.args[1]
     trace = current_trace()
+    # No path needs to fork outside a trace, or for a divisor that is never zero.
     if trace is None or not range_of(divisor).contains(NOTHING):
         return Expression(quotient)
     is_zero = Apply(Op.EQUAL, (divisor, ZERO))
     may_be_zero_on_this_path = trace.facts.given(is_zero, holds=True) is not None
     if may_be_zero_on_this_path:
-        # A division by the standard points is allowed here, since each line is proved with its own.
+        # The divisor may be zero only because the standard points are not known yet, as in `x / points`. If it is
+        # never zero for sample points, the division is allowed, since each line is proved again with its own.
         sampled = [
             range_of(divisor, {POINTS_SETTING: Interval.point(standard)})
             for standard in SAMPLE_STANDARDS
@@ -622,6 +643,7 @@ def _quotient(part: object, whole: object) -> Expression:
         if not ranges_with_zero:
             return Expression(quotient)
     else:
+        # A condition has ruled zero out, so the decision below is no, and the division becomes a `RATIO`.
         ranges_with_zero = [range_of(divisor)]
     if trace.decide(is_zero):
         raise GuardlessDivisionError(may_be_zero(quotient, divisor, ranges_with_zero[0]))
@@ -629,6 +651,7 @@ def _quotient(part: object, whole: object) -> Expression:
 
 
 def _remainder(part: object, whole: object) -> Expression:
+    """Return `part % whole`, written as `part − floor(part / whole) × whole`, since formulas have no such operator."""
     rest = build_expression(Op.SUBTRACT, part, _quotient(part, whole).__floor__() * whole)
     divisor = node_of(whole)
     if isinstance(divisor, Constant):  # ranges would not see that the rest lies between 0 and it
@@ -662,6 +685,7 @@ def _number_of_float(value: float) -> Fraction:
     """Return the exact number that a float stands for; else note a fault, and go on with a near one."""
     if not math.isfinite(value):
         raise refusal(INFINITE, used=repr(value))
+    # Releases before 0.4.0 refused every float, and a trace of the function itself still does.
     number = None if _is_literal() else number_meant(value)
     if number is not None:
         return number

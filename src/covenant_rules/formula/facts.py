@@ -132,7 +132,11 @@ class Facts:
         return facts
 
     def proves_at_least(self, greater: Node, smaller: Node) -> bool:
-        """Say whether *greater* is surely no less than *smaller*."""
+        """Say whether *greater* is surely no less than *smaller*.
+
+        It is a proof by contradiction: the facts must leave no room for `greater − smaller < 0`. False means only
+        that no proof was found.
+        """
         for node in arrange([greater, smaller]):
             quotient = self._quotient(node)
             if node in self.variables:  # conditions that came later may have narrowed it
@@ -150,6 +154,7 @@ class Facts:
         if node not in self._ranges:
             quotient = self._quotient(node)
             limits = self._own_limits(node)
+            # Interval arithmetic gave the limits above. Without a divisor, the inequalities may narrow them.
             if quotient.bottom == _ONE:
                 limits = _intersection(limits, self._range_of_polynomial(quotient.top))
             self._ranges[node] = limits
@@ -193,6 +198,7 @@ class Facts:
         """Add *inequality* to the facts; return False if it contradicts them."""
         if not self._allows(inequality):
             return False
+        # Of inequalities that differ only in their limit, such as `x >= 1` and `x >= 2`, the strongest is enough.
         self.inequalities.append(self._tightened(inequality))
         self.inequalities = strongest_of(self.inequalities) or self.inequalities
         return self._settle_signs(inequality.variables)
@@ -207,6 +213,7 @@ class Facts:
                 continue
             sign = self._only_sign(polynomial)
             if sign is not None:
+                # `_add` calls this method again, so the loop need not go on over the changed list.
                 self.not_zero.remove(polynomial)
                 return self._add(sign)
         return True
@@ -229,8 +236,12 @@ class Facts:
         return eliminate(self._system([self._tightened(inequality), *derived])) is not None
 
     def _system(self, claims: Sequence[Inequality]) -> list[Inequality]:
-        """Return *claims* with the facts that bear on them, and the limits of each product of variables."""
+        """Return *claims* with the facts that bear on them, and the limits of each product of variables.
+
+        Elimination treats a product such as `a × b` as one more unknown, so it must be told the product's range.
+        """
         variables = {variable for claim in claims for variable in claim.variables}
+        # With many variables, proofs are slow, so they get fewer of the nearest facts.
         most = MAX_FACTS if len(self.limits) <= MANY_VARIABLES else FEW_FACTS
         system = [*claims, *connected(self.inequalities, variables)[:most]]
         products = {term for inequality in system for term in inequality.terms if len(term) > 1}
@@ -293,6 +304,7 @@ class Facts:
 
     def _quotient(self, root: Node) -> Quotient:
         """Return *root* as a quotient of polynomials, converting and caching its arguments first."""
+        # Depth first and without recursion: a node goes back on the stack until its arguments are converted.
         waiting = [root]
         while waiting:
             node = waiting.pop()
@@ -306,6 +318,7 @@ class Facts:
             quotient = self._arithmetic(node)
             # A division is a variable while its divisor's sign is unknown, which a later fact may change.
             awaits_sign = quotient is None and isinstance(node, Apply) and node.op in _DIVISIONS
+            # What is in `lasting` is inherited by longer paths. The other cache is emptied at each new fact.
             lasts = not awaits_sign and all(arg in self.lasting for arg in args)
             cache = self.lasting if lasts else self._quotients
             cache[node] = quotient or self._variable(node)
@@ -333,12 +346,14 @@ class Facts:
                 result = reduce(Quotient.times, args)
             case Op.DIVIDE | Op.RATIO:
                 result = self._divided(args[0], args[1])
+        # Any other operator is no polynomial, and a very long polynomial would make proofs slow.
         if result is None or len(result.top) + len(result.bottom) > MAX_TERMS:
             return None
         return result
 
     def _divided(self, part: Quotient, whole: Quotient) -> Quotient | None:
         """Return *part* / *whole* with a positive bottom, or None if the sign of *whole* is not known."""
+        # The divisor has the sign of its top. It is positive if the facts rule out `top <= 0`.
         is_positive = not self._allows(Inequality.of(negate(whole.top)))
         if is_positive:
             return part.times(Quotient(whole.bottom, whole.top)) if whole.top else None

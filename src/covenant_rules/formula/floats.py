@@ -33,6 +33,8 @@ def number_meant(value: float) -> Fraction | None:
     is_short = binary.denominator == 1 or binary.numerator.bit_length() <= SHORT_BITS
     if is_short and binary.denominator < MAX_BINARY_DENOMINATOR:
         return binary  # a whole number, or a fraction such as 2 ** -20, which a float holds exactly
+    # So many digits were computed, as by `1 / 3`. A nearby fraction counts only if its terms are small, since large
+    # ones come close to any float by chance.
     simple = binary.limit_denominator(10**5)
     if abs(simple.numerator) * simple.denominator > SIMPLE_FRACTION:
         return None

@@ -140,6 +140,7 @@ def eliminate(
                 if monomial != keep:
                     counts = lower if coefficient > 0 else upper
                     counts[monomial] += 1
+        # Every variable but *keep* is gone.
         if not lower and not upper:
             return strongest
         cheapest = min([*lower, *upper], key=lambda monomial: lower[monomial] * upper[monomial])
@@ -168,6 +169,7 @@ def strongest_of(inequalities: Sequence[Inequality]) -> list[Inequality] | None:
     """Return the strongest of each set of parallel inequalities; None where one is plainly false."""
     strongest: dict[object, Inequality] = {}
     for inequality in inequalities:
+        # Without variables it is either false, as `-1 >= 0`, or true and of no use.
         if not inequality.terms:
             if inequality.constant < 0 or (inequality.constant == 0 and inequality.strict):
                 return None

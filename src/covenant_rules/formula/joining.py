@@ -64,6 +64,7 @@ def _as_extreme(condition: Node, then: Node, otherwise: Node) -> Node | None:
         (then, otherwise, greater, smaller, Op.MAXIMUM),
         (then, otherwise, smaller, greater, Op.MINIMUM),
     ):
+        # Only something that varies, and that the general branch uses, can be held to a limit.
         if isinstance(value, Constant) or value not in tree.arrange([general]):
             continue
         if _fold_constants(_replaced(general, value, limit)) == _fold_constants(special):
@@ -76,12 +77,16 @@ def _replaced(root: Node, old: Node, new: Node) -> Node:
 
 
 def _fold_constants(root: Node) -> Node:
-    """Return *root* with arithmetic on plain numbers done, as Python does it before a symbol sees them."""
+    """Return *root* with arithmetic on plain numbers done, as Python does it before a symbol sees them.
+
+    Two formulas can then be compared although only one of them still spells out `2 × 50`.
+    """
 
     def change(node: Node) -> Node:
         if not isinstance(node, Apply) or isinstance(node.data, str):
             return node  # a leaf, or a table or label that is only a name
         if node.op is Op.RATIO and isinstance(node.args[1], Constant) and node.args[1].value:
+            # The divisor is a number other than zero, so the ratio's value for zero plays no part.
             node = Apply(Op.DIVIDE, node.args[:2])
         try:
             return tree.apply(node.op, *node.args, data=node.data)
@@ -141,6 +146,7 @@ def _in_one_argument(condition: Node, then: Node, otherwise: Node) -> Node | Non
         return None
     differing = [index for index, arg in enumerate(then.args) if arg != otherwise.args[index]]
     position, *others = differing
+    # The choice moves inside only if one argument differs, and no proof relies on that argument's form.
     if others or not takes_any_value(then, position):
         return None
     args = list(then.args)

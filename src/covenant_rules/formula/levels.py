@@ -134,7 +134,12 @@ class Spellings:
             self._words[names, word] = author_place()
 
     def learn(self, *, has_failed: bool) -> bool:
-        """Choose another spelling wherever a level was never found; say whether to trace again."""
+        """Choose another spelling wherever a level was never found; say whether to trace again.
+
+        A lookup such as `POINTS[level]` that found no key on any path may have keys of another type: names or members
+        of an enum instead of numbers. *has_failed* says that the last trace ended in an error.
+        """
+        # The trace has already met a level that is used by name.
         if self._has_changed:
             return True
         places = list(self._searches)
@@ -143,6 +148,7 @@ class Spellings:
         for place in places:
             search = self._searches[place]
             levels = {figure: names for figure, names in search.figures.items() if names}
+            # Only levels have other spellings, and a settled place has tried them all.
             if levels and not search.found_key and place not in self._settled:
                 self._try_next_spelling(place, levels, has_failed=has_failed)
         return self._has_changed
@@ -151,6 +157,7 @@ class Spellings:
         self, place: Span | None, levels: dict[str, Sequence[str]], *, has_failed: bool
     ) -> None:
         """Set the next spelling for the search at *place*; *levels* has the level names of each figure sought."""
+        # The keys may be numbers, names, or members of any enum that spells one of these levels; in that order.
         names = [name for scale in levels.values() for name in scale]
         enums = [
             enum
@@ -168,6 +175,7 @@ class Spellings:
             self._settled.add(place)
             spelling = str if has_failed or not self.texts.isdisjoint(names) else int
         self.keys[place] = spelling
+        # Unless the keys are numbers, these levels are given to the rule by name from now on.
         self._by_key[place] = set() if spelling is int else set(levels)
         self._has_changed = True
 
@@ -179,6 +187,7 @@ class Spellings:
         for (names, word), place in self._words.items():
             if number_of_level(word, names) is not None:
                 continue
+            # The word names no level. See which real names the rule compares with levels of the same scale.
             words = [other for scale, other in self._words if scale == names]
             numbers = {number_of_level(other, names) for other in words}
             used_names = [names[number].casefold() for number in numbers if number is not None]
@@ -282,6 +291,8 @@ class Level(str):  # noqa: SLOT000  (a subclass of `str` can have no slots with 
         # The bytecode may show the members. Otherwise the spelling for this place is tried.
         members = searched_constants(author_frame())
         if members is not None:
+            # Take the hash of the member that equals this level, so that Python finds it. None stands for no such
+            # member.
             return hash(next((member for member in members if self == member), None))
         spelling = self.spellings.note_search(self.parameter, self.names)
         if spelling is int:

@@ -144,6 +144,7 @@ class _Lowering:
             )
             for name, value in numbers.items()
         }
+        # A column with only one possible value has become a constant, and is no input.
         varying = {
             name: step for name, step in self.inputs.items() if self.steps.value(step) is None
         }
@@ -183,17 +184,21 @@ class _Lowering:
         return reduce(partial(self.steps.apply, Code.MULTIPLY), steps, self.one.top)
 
     def common_denominator(self, *values: Ratio) -> tuple[list[int], Callable[[int], Ratio]]:
-        """Bring *values* to one factor and the same divisors.
+        """Bring *values* to one factor and the same divisors, so that their tops can be added or compared.
 
-        Return their new `top` steps, and a function that makes a `Ratio` of any step on that scale.
+        Return their new `top` steps, and a function that makes a `Ratio` of any step on that scale. For `x / 2` and
+        `y / 3`, the common factor is 1/6, and the tops are `3 × x` and `2 × y`.
         """
         # A constant zero fits any scale, so it has no say.
         not_zero = [value for value in values if self.steps.value(value.top) != 0] or [self.one]
+        # The greatest factor of which each value's own is a whole multiple.
         numerator = gcd(*[value.factor.numerator for value in not_zero])
         denominator = lcm(*[value.factor.denominator for value in not_zero])
+        # Each divisor, as often as any one value has it.
         divisors: tuple[int, ...] = ()
         for value in not_zero:
             divisors = tuple(sorted(divisors + _without(value.divisors, divisors)))
+        # Multiply each top by what its value lacks of that factor and those divisors.
         tops = []
         for value in values:
             own_numerator, own_denominator = value.factor.as_integer_ratio()
@@ -245,6 +250,7 @@ class _Lowering:
             sign = self.select(is_not_negative, self.one, self.constant(-_ONE))
             top = self.steps.apply(Code.MULTIPLY, sign.top, top)
         divisor = self.steps.apply(Code.MAXIMUM, divisor, self.one.top)  # never zero
+        # A constant divisor goes into the fixed factor, where it costs no step.
         constant = self.steps.value(divisor)
         if constant is not None:
             return Ratio(1 / (value.factor * constant), top)
@@ -283,6 +289,7 @@ class _Lowering:
                 addend = self.constant(offset)
                 size = self.combine(Code.MAXIMUM, value, opposite)
                 size = self.floor(self.combine(Code.ADD, size, addend))
+                # The result's limits bound its absolute value too, which keeps later steps small.
                 self.narrow(size, hull((limit, -limit)) * Interval.point(shift.factor))
                 is_not_negative = self.at_least(value, self.zero)
                 whole = self.select(is_not_negative, size, self.multiply(size, minus_one))
@@ -293,6 +300,7 @@ class _Lowering:
         half = self.constant(Fraction(1, 2))
         raised = self.combine(Code.ADD, value, half)
         nearest = self.floor(raised)
+        # A tie was rounded up, so it takes the even number at or below that: 2.5 gives 3, and then 2.
         even = self.multiply(self.floor(self.multiply(nearest, half)), self.constant(Fraction(2)))
         is_tie = self.equal(raised, nearest)
         return self.select(is_tie, even, nearest)
@@ -318,6 +326,7 @@ class _Lowering:
         b_constant = self.steps.value(b.top)
         has_divisors = bool(a.divisors or b.divisors)
         if b_constant is not None and (b_constant == 0 or not has_divisors):
+            # `factor × top >= constant` is `top >= constant / factor`, and a whole top allows rounding that limit.
             least = -_floor(b.factor, a.factor, -b_constant)  # rounded up
             return self.steps.apply(Code.AT_LEAST, a.top, self.steps.constant(least))
         if a_constant is not None and (a_constant == 0 or not has_divisors):
@@ -374,7 +383,11 @@ class _Lowering:
         return points
 
     def apply(self, node: Apply, args: Sequence[Ratio], limit: Interval) -> Ratio:
-        """Return the operator *node* of its lowered *args*; its value is known to lie within *limit*."""
+        """Return the operator *node* of its lowered *args*; its value is known to lie within *limit*.
+
+        Each operator is written with the few that whole numbers have: a division, for example, is a product with the
+        inverse. What is left after the cases is a condition, whose value is 1 or 0.
+        """
         match node.op:
             case Op.ADD | Op.MINIMUM | Op.MAXIMUM:
                 return self.combine_many(Code[node.op.name], args)

@@ -45,6 +45,7 @@ def narrowed(formula: Node, paths: Sequence[Path], evidence: Collection[str]) ->
     def visit(node: Node, known: tuple[_Bound, ...]) -> Node:
         if not figures_under[node]:
             return node
+        # Bounds on figures that do not occur here are dropped, so that more branches share a cached result.
         known = tuple(bound for bound in known if bound.value in figures_under[node])
         if (node, known) not in cache:
             cache[node, known] = _clamped(visit_arguments(node, known), node, known)
@@ -83,6 +84,7 @@ def without_narrowing(formula: Node) -> Node:
     def visit(node: Node, known: frozenset[_Bound]) -> Node:
         if not isinstance(node, Apply) or not limits_under[node]:
             return node
+        # Bounds whose limit does not occur here are dropped, so that more branches share a cached result.
         known = frozenset(bound for bound in known if bound.limit in limits_under[node])
         if (node, known) not in cache:
             cache[node, known] = rebuild(node, known)
@@ -94,6 +96,8 @@ def without_narrowing(formula: Node) -> Node:
             then = visit(then, known.union(_bounds(condition, holds=True)))
             otherwise = visit(otherwise, known.union(_bounds(condition, holds=False)))
             return Apply(Op.WHEN, (visit(condition, known), then, otherwise), place=node.place)
+        # In `min(x, 50)` under the condition `x < 50`, the 50 goes, and `x` alone remains. Bounds name only minima
+        # and maxima, so other operators keep all their arguments.
         first, *rest = node.args
         value = visit(first, known)
         kept = [visit(arg, known) for arg in rest if _Bound(value, node.op, arg) not in known]

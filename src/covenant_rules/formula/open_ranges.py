@@ -88,7 +88,11 @@ class OpenRanges:
         numbers: Sequence[Pair | None],
         narrowed: Mapping[str, Interval],
     ) -> dict[int, _Open]:
-        """Return the range and directions of each open node that bears on *places*, from the cache if possible."""
+        """Return the range and directions of each open node that bears on *places*, from the cache if possible.
+
+        *numbers* has the value of each node, or None if it depends on a missing figure. A direction says with which
+        missing figures the node rises or falls. The cache is shared by all units.
+        """
         remembered = self.remembered
         if len(remembered) > MAX_REMEMBERED:
             remembered.clear()
@@ -97,9 +101,11 @@ class OpenRanges:
         for place, argument_places in self.calculation.open_under(places, numbers):
             node = nodes[place]
             if isinstance(node, Apply):
+                # The same node with the same arguments has the same range, so these are the cache's key.
                 args = [numbers[arg] or states[arg] for arg in argument_places]
                 key: tuple[object, ...] = (place, *args)
                 if isinstance(node.data, Table):
+                    # Figures that fall in the same rows of a table can share one entry.
                     key = (place, *_table_key(node.data, args))
                 states[place] = remembered.get(key) or remembered.setdefault(
                     key, _apply(node, args)
@@ -113,7 +119,11 @@ class OpenRanges:
         return states
 
     def _may_be_narrower(self, state: _Open, states: Mapping[int, _Open]) -> bool:
-        """Return whether a node both rises and falls with some symbols, which have few enough values to try."""
+        """Return whether a node both rises and falls with some symbols, which have few enough values to try.
+
+        Interval arithmetic overstates such a range: for `x` in 0..1 it gives `x − x` as −1..1. Trying the values
+        gives the true one.
+        """
         turning = state.rises & state.falls
         if not turning or is_exact(state.bounds):
             return False
@@ -141,6 +151,7 @@ def _apply(node: Apply, args: Sequence[Pair | _Open]) -> _Open:
     if node.op is Op.LABEL and isinstance(args[0], _Open):
         return args[0]
     limits = [arg.bounds if isinstance(arg, _Open) else (arg, arg) for arg in args]
+    # Collect the missing figures with which the result may rise, and may fall; each figure is one bit.
     rises = 0
     falls = 0
     for number, arg in enumerate(args):

@@ -44,6 +44,8 @@ def _kind_of(annotation: object, *, is_setting: bool) -> str:
         return "number"
     if issubclass(outer, date):
         return "day"
+    # A setting that maps keys to values, or lists pairs, is meant as a table. Any other class is taken to hold
+    # several values.
     is_mapping = issubclass(outer, Mapping) and not is_typeddict(outer)
     has_pairs = issubclass(outer, Iterable) and any(get_origin(arg) is tuple for arg in inner)
     is_table = outer is Table or is_mapping or has_pairs

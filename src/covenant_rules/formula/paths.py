@@ -137,6 +137,7 @@ class Trace:
             # The rule's own error passes on. A failure of the trace is raised below instead.
             if self._failure is None:
                 raise
+        # The same answers must lead to the same questions. A call that skipped some depends on more than its figures.
         ended_early = len(self._decisions) < len(script)
         if self._failure is None and ended_early:
             self._failure = diagnostic(NOT_REPEATABLE, self.place)
@@ -170,6 +171,8 @@ class Trace:
         if_false = self.facts.given(condition, holds=False)
         if if_false is None:
             return Decision(condition, holds=True, facts=self.facts, is_fork=False)
+        # Both answers are possible. This call goes on with yes, and a later one with no, unless the finished, the
+        # waiting and the present path reach the limit.
         if len(self.paths) + len(self._waiting) + 1 == MAX_PATHS:
             raise self._stop(diagnostic(TOO_MANY_PATHS, author_place(), most=MAX_PATHS))
         other = Decision(condition, holds=False, facts=if_false, is_fork=True)

@@ -140,11 +140,13 @@ class Builder:
         ends = [self.bounds[arg] for arg in args]
         if code is Code.SELECT:
             condition, then, otherwise = args
+            # There is nothing to select if the condition is constant, or both branches are one step.
             least, most = ends[0]
             if least == most or then == otherwise:
                 return then if least else otherwise
             if ends[1:] == [(1, 1), (0, 0)]:  # `1 if condition else 0`
                 return condition
+        # Where the bounds of two arguments do not overlap, it is known which is the smaller.
         if code in _EXTREMES:
             first, second = args
             (first_low, first_high), (second_low, second_high) = ends

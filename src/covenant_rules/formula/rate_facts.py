@@ -51,6 +51,7 @@ class RateFacts(Facts):
             return None
         reciprocal = self._variable(Apply(Op.RATIO, (ONE, whole, ZERO)))
         rate = self._quotient(part).times(reciprocal)
+        # The product has lost what interval arithmetic knows of the division, so that is added as facts.
         self.inequalities += between(rate, self._own_limits(node))
         return rate
 

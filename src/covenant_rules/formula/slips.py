@@ -53,6 +53,9 @@ def vain_none_tests(
 def is_idle_choice(formulas: Mapping[tuple[str, ...], Node], position: int) -> bool:
     """Say whether the choice at *position* has several words, and none of them changes the formula.
 
+    A choice is a setting that takes one of a few words. Formulas are grouped by the words of all other choices; this
+    one has no effect if each group holds only one formula.
+
     *formulas* are keyed by one word for each choice of the rule, such as `("higher", "whole")`.
     """
     by_other_words: dict[tuple[str, ...], set[Node]] = {}
@@ -79,6 +82,7 @@ def _constant_if_fixed(node: Node) -> Node:
     if not isinstance(node, Apply) or node.op is Op.TABLE:
         return node
     with suppress(CovenantError, ZeroDivisionError):  # the proofs report a zero divisor
+        # With an operation among its arguments, the node is only rebuilt, which folds constant ones.
         if any(isinstance(arg, Apply) for arg in node.args):
             return tree.apply(node.op, *node.args, data=node.data)
         limits = range_of(node)

@@ -24,6 +24,7 @@ KEPT_SOURCES = "_covenant_rules_sources"
 def keep_source(function: Callable[..., object]) -> None:
     """Let a rule that is being declared keep the text of its file, which may change before the rule is read."""
     if isinstance(function, FunctionType):
+        # A decorator may have wrapped the rule, and the two functions may lie in different files.
         written = [
             candidate
             for candidate in (function, inspect.unwrap(function))
@@ -63,6 +64,7 @@ def _recompiled(code: CodeType, file: str, source: str) -> CodeType | None:
 
     Functions may share a name and a line, so the right one is found by its position among those namesakes.
     """
+    # Compile it as it was, with or without `from __future__ import annotations`.
     flags = code.co_flags & __future__.annotations.compiler_flag
     try:
         statement = ast.parse(_statement_at(source, code.co_firstlineno), file)
@@ -70,12 +72,14 @@ def _recompiled(code: CodeType, file: str, source: str) -> CodeType | None:
         position = _position(code, compile(statement, file, "exec", flags, dont_inherit=True))
         if position is None:
             position = _position(code, _compiled_module(source, file, flags))
+        # Neither way gives the running code, so this text is not its source.
         if position is None:
             return None
         tree = ast.fix_missing_locations(_AsWritten().visit(statement))
         namesakes = _namesakes(code, compile(tree, file, "exec", flags, dont_inherit=True))
     except (SyntaxError, ValueError, RecursionError):
         return None
+    # The new code is to run with the function's closure, so it must name the same outer variables.
     if position >= len(namesakes) or namesakes[position].co_freevars != code.co_freevars:
         return None
     return namesakes[position]
@@ -201,7 +205,8 @@ class _AsWritten(ast.NodeTransformer):
 
     def _comparison(self, node: ast.Compare) -> ast.expr:
         """Rewrite each `is` and `in` of a comparison as a call; a chain of them is joined by `and`."""
-        # A container is fixed if it is named, or is a set of literals.
+        # Python would answer `is` and `in` without asking a symbol; the helpers ask it. In a fixed container, one
+        # that is named or is a set of literals, they compare the figure with each member instead of hashing it.
         last = node.comparators[-1]
         is_named = isinstance(last, ast.Name | ast.Attribute)
         is_literal = isinstance(last, ast.Set) and not any(

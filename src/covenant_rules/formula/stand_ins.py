@@ -52,7 +52,11 @@ _KEEP_WHOLE = (Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM)
 
 
 def _number(value: object) -> Any:
-    """Return the symbol or the exact number behind *value*, or *value* itself."""
+    """Return the symbol or the exact number behind *value*, or *value* itself.
+
+    A level gives its rank, unless its name is digits, such as "3": `int(level)` then reads that text, as in plain
+    Python.
+    """
     if isinstance(value, Level):
         return str(value) if value.isdecimal() else value.figure
     if isinstance(value, FigureText):
@@ -104,6 +108,7 @@ def _decimal(value: Any = 0, context: Any = None) -> Any:
 
 
 def _fraction(numerator: Any = 0, denominator: Any = None) -> Any:
+    """Stand in for `Fraction`: return an exact number, or a symbol if either part is still one."""
     parts = [_number(part) for part in (numerator, denominator) if part is not None]
     parts = [_whole_on_its_path(part) for part in parts]
     if not any(isinstance(part, Expression) for part in parts):
@@ -117,6 +122,7 @@ def _whole_on_its_path(value: Any) -> Any:
         return value
     if required_trace().int_paths is IntPaths.NEVER:
         return value
+    # `one_of_few` forks the trace for each value. That is noted, so that the rule can be traced again without.
     required_trace().has_int_paths = True
     whole = value.one_of_few()
     return value if whole is None else whole
@@ -129,6 +135,7 @@ def _timedelta(days: Any = 0, *others: Any, weeks: Any = 0, **named: Any) -> obj
     total = _number(days)
     if isinstance(weeks, Expression) or weeks:
         total = total + WEEK * _number(weeks)
+    # No symbol is involved, so it is a real duration, which takes floats but no fractions.
     if not isinstance(total, Expression):
         floats = {name: float(value) for name, value in named.items()}
         return timedelta(float(total), *map(float, others), **floats)
@@ -152,6 +159,7 @@ def _type(*arguments: Any) -> Any:
     real_type: type = type(*arguments)
     if real_type is Expression:
         symbol = arguments[0]
+        # A level would be a `str`, so this ends the trace, to start again with its name.
         symbol.check_not_a_level()
         if symbol.is_truth:
             return bool
@@ -159,6 +167,7 @@ def _type(*arguments: Any) -> Any:
     if real_type is Level:
         return str
     if real_type is Written:
+        # An exact number has the type in which the author wrote it; a computed one is a `Fraction`.
         real_type = type(getattr(arguments[0], "source", Fraction()))
     return stand_in(real_type)
 
@@ -176,6 +185,8 @@ def _isinstance(value: Any, kinds: Any) -> bool:
         return True  # the rule asks whether it is a number at all
     if isinstance(value, Expression):
         return _is_symbol_instance(value, kinds, accepts)
+    # An exact number is a `Fraction`, and also of the type in which it was written, such as `float`. A computed one
+    # also passes for an `int` if it is whole.
     if hasattr(value, "source"):
         return accepts.fractions or isinstance(value.source, kinds)
     return accepts.fractions or (accepts.ints and value.is_integer())
@@ -202,11 +213,13 @@ def _is_symbol_instance(symbol: Expression, kinds: Any, accepts: _AcceptedTypes)
         raise symbol.name_wanted()
     if symbol.is_truth:
         return accepts.bools
+    # A parameter is surely a `Fraction`, and passes for an `int` if it has no decimals.
     quantity = symbol.node.quantity if isinstance(symbol.node, Symbol) else None
     is_parameter = quantity is not None and symbol.kind is Kind.FRACTION
     is_count = quantity is not None and quantity.decimals == 0
     if is_parameter and (accepts.fractions or (accepts.ints and is_count)):
         return True
+    # Any other test for a type of number has no sure answer. A test for no number at all is simply false.
     if accepts.ints or accepts.floats or accepts.fractions or accepts.decimals:
         note_fault(TYPE_TEST, used="isinstance()")
     return False
@@ -387,6 +400,10 @@ def is_in_fixed(item: Any, container: Any) -> bool:
 
 
 def _equals_a_key(item: object, keys: Iterable[object]) -> bool:
+    """Say whether *item* equals one of *keys*, by comparing it with each; a symbol thus needs no hash.
+
+    The keys are sorted so that a set gives the same formula in every process.
+    """
     is_dict_or_set = isinstance(keys, dict | set | frozenset)
     if is_dict_or_set and isinstance(getattr(type(keys), "__contains__", None), FunctionType):
         # A subclass with its own `in` may hold more than its keys, as a calendar of holidays does.

@@ -76,9 +76,11 @@ def compile_formulas(
     shapes: dict[str, Shape | Fraction] = dict(constants)
     for symbol in inputs:
         shapes[symbol.name] = _shape(symbol.quantity)
+        # Such an input has no fixed denominator, so its own is a further column.
         if symbol.quantity.grain is None:
             shapes[symbol.name + DENOMINATOR_SUFFIX] = Shape((1, LARGEST))
     program = lower_to_program({str(number): root for number, root in enumerate(roots)}, shapes)
+    # It holds a root or a logarithm.
     if program.beyond:
         raise UnsupportedFormulaError
     source = _function_source(program, inputs, cell_count=len(readers))
@@ -93,6 +95,7 @@ def _function_source(program: Program, inputs: Sequence[Symbol], cell_count: int
     cells = "".join(f"c{number}, " for number in range(cell_count))
     pairs = "".join(f"(n{number}, d{number}), " for number in range(cell_count, len(inputs)))
     lines = [f"[{cells}] = cells", f"[{pairs}] = pairs"]
+    # Check each input, and note which variables hold its numerator and its denominator.
     names = {}
     for number, symbol in enumerate(inputs):
         if number < cell_count:
@@ -115,18 +118,24 @@ def _shape(quantity: Quantity) -> Shape:
     scale = quantity.grain.denominator
     least = -LARGEST if low is None else ceil(low * scale)
     most = LARGEST if high is None else floor(high * scale)
+    # No allowed value lies between the quantity's limits.
     if least > most:
         raise UnsupportedFormulaError
     return Shape((least, most), scale)
 
 
 def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
-    """Yield the lines that bring a cell to its shape: a plain number at once, any other by its reader."""
+    """Yield the lines that bring a cell to its shape: a plain number at once, any other by its reader.
+
+    They form one `if … elif … else`. Its first branches are shortcuts for common values. The next calls the input's
+    reader and checks its result, and the last gives up.
+    """
     cell = f"c{number}"
     top = f"n{number}"
     bottom = f"d{number}"
     keyword = "elif"
     if quantity.unit is Unit.YES_NO and quantity.range == SWITCH.range and quantity.grain == 1:
+        # A yes/no that allows both answers. The `+` makes an int of a bool.
         yield f"if type({cell}) in (bool, int) and 0 <= {cell} <= 1: {top} = +{cell}"
     elif quantity.unit in UNITS_IN_WORDS:
         keyword = "if"  # a date or a level has no quick case, so the reader's test comes first
@@ -139,7 +148,11 @@ def _cell_lines(number: int, quantity: Quantity) -> Iterator[str]:
 
 
 def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
-    """Yield an `if` that takes an int, and an `elif` that takes a float, where they are surely valid."""
+    """Yield an `if` that takes an int, and an `elif` that takes a float, where they are surely valid.
+
+    The arguments are the names of variables in the generated code. These lines are shortcuts: a value that neither
+    takes goes on to the slower reader.
+    """
     decimals = MAX_DECIMALS if quantity.decimals is None else min(quantity.decimals, MAX_DECIMALS)
     power = 10**decimals
     # Up to this size, a number with so many decimals stays within a float's reliable digits.
@@ -154,10 +167,12 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
     # Writing a number out and parsing it takes ten times as long. Within the reliable digits, a float
     # that equals a whole number over a power of ten stands for just that decimal.
     is_float += f" and ({top} := floor({cell} * {power}.0 + 0.5)) / {power} == {cell}"
+    # The value must be a multiple of the step.
     if quantity.step is not None:
         is_int += f" and not {cell} % {quantity.step.numerator}"
         is_float += f" and not {top} % {(quantity.step * power).numerator}"
 
+    # Store the number: in lowest terms, or as a numerator over the quantity's fixed denominator.
     if quantity.grain is None:
         yield f"if {is_int}: {top}, {bottom} = {cell}, 1"
         yield f"elif {is_float}: {top}, {bottom} = reduced({top}, {power})"
@@ -169,7 +184,11 @@ def _plain_number_lines(cell: str, top: str, bottom: str, quantity: Quantity) ->
 
 
 def _input_lines(top: str, bottom: str, quantity: Quantity) -> Iterator[str]:
-    """Yield the lines that bring a pair to its shape, and return None if it is no value of *quantity*."""
+    """Yield the lines that bring a pair to its shape, and return None if it is no value of *quantity*.
+
+    *top* and *bottom* name the variables of its numerator and denominator. If values come in steps of 0.1, the lines
+    turn 5/2 into 25 tenths, and refuse 1/3. Without such a step, they only check the limits.
+    """
     shape = _shape(quantity)
     least, most = map(hex, shape.values)  # Python reads no decimal of thousands of digits
     conditions = [f"{least} <= {top} <= {most}"]
@@ -210,6 +229,7 @@ def _step_lines(program: Program, inputs: Mapping[str, str]) -> Iterator[str]:
             texts[number] = inputs[str(step.data)]
         else:
             texts[number] = patterns[number].format(*[texts[arg] for arg in step.args])
+            # It gets a variable if it would be computed twice, or nest too deeply for Python.
             if uses[number] > 1 or len(texts[number]) > MAX_EXPRESSION:
                 yield f"v{number} = {texts[number]}"
                 texts[number] = f"v{number}"

@@ -78,6 +78,7 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
             shown = f"{type(error).__name__}: {error}"[:LONGEST_ERROR]
             problem = diagnostic(RAISES, _place_of(error) or place, error=shown)
             raise FormulaError(problem) from error
+        # A rule that alters a list or a dict outside itself may answer differently next time.
         changed = survey.changed()
         if changed is not None:
             traced.hazards.append(diagnostic(CHANGING_STATE, place, used=type(changed).__name__))
@@ -86,9 +87,11 @@ def trace(call: Callable[[], object], traced: Trace, survey: Survey, levels: Seq
     try:
         traced.explore(result)
     except FormulaError as error:
+        # Name the real cause, instead of the error that NumPy ran into.
         if _is_caused_by_numpy(error.diagnostics[0], traced):
             raise FormulaError(diagnostic(GIVEN_TO_NUMPY, traced.numpy_place)) from error
         raise
+    # Add what only the bytecode shows, such as the use of chance or of a clock.
     traced.hazards += survey.hazards
     traced.warnings += survey.clocks
 
@@ -97,6 +100,7 @@ def _is_caused_by_numpy(problem: Diagnostic, traced: Trace) -> bool:
     """Say whether the call failed on the line that gave NumPy a figure, or by what it then returned."""
     if traced.numpy_place is None or problem.code not in CAUSED_BY_NUMPY:
         return False
+    # A problem with the returned value is placed at the rule's definition, or nowhere.
     if problem.span is None or problem.span == traced.place:
         return True
     return problem.span.line == traced.numpy_place.line
@@ -110,14 +114,17 @@ def _node_of_result(value: object, traced: Trace, levels: Sequence[str]) -> Node
     level = None if isinstance(value, FigureText) else number_of_level(value, levels)
     if isinstance(value, Expression) and levels and value.names not in ((), tuple(levels)):
         value.check_not_a_level()  # a level of another scale counts by its name, not its number
+    # A level's name counts as its rank, but not in a trace as releases before 0.4.0 made it.
     if level is not None and not traced.is_literal:
         return Constant(Fraction(level))
     if isinstance(value, Expression | Level | Number):
         return _node_of_returned_number(value, traced)
     if isinstance(value, Enum) and isinstance(value.value, bool):
+        # A member such as `Answer.YES = True`.
         return Constant(Fraction(value.value))
     if not isinstance(value, str | Enum) or isinstance(value, FigureText):
         raise FormulaError(diagnostic(RETURNS_NO_NUMBER, traced.place, found=type(value).__name__))
+    # It is a word that names no level. Zero stands in for it, so that other paths can show their faults too.
     if levels:
         traced.faults.append(no_such_level(value, levels, traced.place))
     else:
@@ -156,6 +163,9 @@ def note_identity_tests(
 ) -> None:
     """Note each `is` in code that was not *rewritten*: a hazard beside a number, a suspicion beside an unknown value.
 
+    Python answers `is` without asking a symbol. Recompiled functions call a helper instead, so only the others can go
+    wrong. `test.other` is the constant beside the `is`, or None if it is not known.
+
     Raises:
         FormulaError: it stands beside one of *levels*, which no level given by name ever is.
     """
@@ -183,8 +193,10 @@ def check_agreement(traced: Trace, trial: Trial, trace_again: Callable[[], Trace
         for hazard in traced.hazards:
             if hazard.code != CHANCE:
                 raise FormulaError(hazard)
+        # Only uses of chance are left.
         if traced.hazards and not _is_repeatable(traced, trial.formula, trace_again):
             raise FormulaError(traced.hazards[0])
+    # If the samples differ, the first hazard or suspicion is the likely cause, and is reported as such.
     reasons = [*traced.hazards, *traced.suspicions]
     disagreement = trial.disagreement(thorough=bool(reasons))
     if disagreement is not None:
@@ -221,6 +233,7 @@ def check_tables(formula: Node) -> None:
         if not isinstance(node, Apply) or not isinstance(node.data, Table):
             continue
         quantities = list(map(_values_of, node.args))
+        # A table with `otherwise` has no gaps, and one with the wrong number of values cannot be checked.
         if node.data.otherwise is None and len(quantities) == len(node.data.columns):
             columns = dict(zip(node.data.columns, quantities, strict=True))
             for values in coverage(node.data, columns).uncovered:
@@ -243,13 +256,16 @@ def with_proved_limits(formula: Node, traced: Trace, *, standard: Node | None) -
     """
     if not traced.has_decisions and _awaits_table(formula):
         return formula  # such a rule is proved on each line, with its table
+    # The standard points are not known yet, so the range is taken for a small and a large sample of them.
     ranges = {
         points: range_of(formula, {POINTS_SETTING: Interval.point(points)})
         for points in SAMPLE_STANDARDS
     }
+    # The floor of 0: add it if the ranges do not show it, but every path proves it.
     shows_low = all(limits.low is not None and limits.low >= 0 for limits in ranges.values())
     if not shows_low and all(_is_never_negative(path) for path in traced.paths):
         formula = Apply(Op.MAXIMUM, (formula, ZERO))
+    # Likewise the cap, if the rule has standard points.
     shows_high = all(
         limits.high is not None and limits.high <= points for points, limits in ranges.items()
     )

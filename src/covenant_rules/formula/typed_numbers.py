@@ -60,12 +60,14 @@ def parse_typed_number(
     # Noise goes first, since a small float is printed with an exponent, which `split_amount` cannot read.
     digits, own_unit = split_amount(without_float_noise(text))
     if undone("computed-number-is-its-fraction"):
+        # Older records also removed the noise from digits that stood beside a unit.
         digits = without_float_noise(digits)
     readings = numbers_by_decimal_mark(digits)
     if not readings or "rưỡi" in own_unit.casefold():  # "rưỡi" is "and a half"
         return _read_words(clean_text(text), quantity, title)
     factor = unit_factor(digits, own_unit or unit, quantity, title)
     number = _choose_reading(digits, readings, factor, quantity, decimal_mark)
+    # Both readings remain, so only the unit đồng can still decide; otherwise the person must.
     if number is None:
         # Beside points, `đ` stands for `điểm` (points), and not for đồng.
         is_in_dong = is_currency(own_unit) and quantity.unit is not Unit.POINTS
@@ -120,12 +122,18 @@ def _choose_reading(
     quantity: Quantity,
     decimal_mark: str | None,
 ) -> Fraction | None:
-    """Return the decimal or the thousands, if the measure or the file's *decimal_mark* decides; else None."""
+    """Return the decimal or the thousands, if the measure or the file's *decimal_mark* decides; else None.
+
+    `1.200` may be the decimal 1.2 or the thousands 1200. The measure's range is asked first, then the file's mark,
+    then whether the decimal is possible at all. *factor* converts the typed unit into the measure's.
+    """
     decimal = min(readings.values(), key=abs)
     thousands = max(readings.values(), key=abs)
+    # There is only one reading; or an older record is replayed, which always took the decimal.
     if decimal == thousands or undone("dot-may-group-thousands"):
         return decimal
     separator = digits[-DIGITS_PER_GROUP - 1]
+    # In a larger unit three decimals are natural: 1.200 billion is 1,200 million.
     takes_three_decimals = (
         quantity.decimals is None or quantity.decimals >= DIGITS_PER_GROUP or factor > 1
     )
@@ -172,6 +180,7 @@ def _advice(number: Fraction, factor: Fraction, quantity: Quantity) -> Text:
         reason = Text.each(error.diagnostics[0].message)
     else:
         return word("numbers.write").filled(unambiguous_text(number))
+    # It is refused as it stands, but may fit once it is rounded.
     if quantity.decimals and factor == 1:  # a count is never rounded
         rounded = round_exact(number, quantity.decimals, RoundingMode.HALF_UP)
         if is_value_of(rounded, quantity):

@@ -247,6 +247,7 @@ def conversion_factor(unit: str, quantity: Quantity, title: str) -> Fraction | N
         # A per cent, points, a day and the like take only their own noun, without a multiplier.
         return Fraction(1) if scale == 1 and quantity.unit in kinds else None
     # Otherwise the noun must fit the measure's unit or its title, and then the multipliers decide.
+    # It fits if the title has it as whole words, if it counts things for a plain number, or if both name money.
     is_in_title = noun[:1].isalpha() and f" {name_key(noun)} " in f" {name_key(title)} "
     is_counted = quantity.unit is Unit.NUMBER and Unit.COUNT in kinds
     is_money = Unit.MONEY in kinds and money_unit(title)

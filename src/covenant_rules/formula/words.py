@@ -175,11 +175,14 @@ def _result_quantity(op: Op, operands: Sequence[_Step]) -> Quantity:
         if operand.quantity.unit in (Unit.DATE, Unit.LEVEL)
     ]
     match op:
+        # These return one of their operands.
         case Op.MINIMUM | Op.MAXIMUM | Op.WHEN | Op.LABEL if in_words:
             return in_words[-1]
+        # `a + (−1 × b)` is a difference of dates.
         case Op.ADD if any(map(_is_negated_day, operands)):
             return ANY
         case Op.ADD | Op.SUBTRACT if len(in_words) == 1:
+            # A date minus days is a date, but a number minus a date is none.
             is_first = in_words[0] is operands[0].quantity
             return in_words[0] if op is Op.ADD or is_first else ANY
     return ANY
@@ -223,7 +226,11 @@ def _operand_text(step: _Step, language: Language) -> str:
 
 
 def _step_text(step: _Step, language: Language) -> str:
-    """Return one operation on numbers with its result, such as `3 / 2 = 1.5`."""
+    """Return one operation on numbers with its result, such as `3 / 2 = 1.5`.
+
+    A choice tells only which branch was taken, a label only its name and value, and a table which row applied. A
+    condition ends in whether it holds.
+    """
     node = step.node
     assert isinstance(node, Apply)
     operands = _operands_as_shown(node.op, step.operands)
@@ -247,6 +254,7 @@ def _step_text(step: _Step, language: Language) -> str:
         text = _phrase(node.op, parts, node.data, language)
     if node.op in CONDITIONS:
         return f"{text}: {_truth(step.value, language)}"
+    # A rounded result brings its own sign, as in `2 / 3 ≈ 0.67`.
     relation = result if result.startswith("≈") else f"= {result}"
     return f"{text} {relation}"
 
@@ -266,6 +274,7 @@ def _operands_as_shown(op: Op, operands: Sequence[_Step]) -> Sequence[_Step]:
 
 def _bracketed(text: str, node: Node, around: Op, position: int) -> str:
     """Return the *text* of *node*, in brackets if it needs them as an argument of the operator *around*."""
+    # A `loose` operation needs brackets inside a `tight` one, as in `(a + b) × c` or `a − (b − c)`.
     tight = (Op.MULTIPLY, Op.DIVIDE, Op.RATIO, Op.SUBTRACT)
     loose = (Op.ADD, Op.SUBTRACT, Op.DIVIDE)
     is_divisor = around in (Op.DIVIDE, Op.RATIO) and position == 1
@@ -273,6 +282,7 @@ def _bracketed(text: str, node: Node, around: Op, position: int) -> str:
         return f"({text})"  # a fraction such as 2/3
     if not isinstance(node, Apply):
         return text
+    # As in `a / (b × c)`.
     if is_divisor and node.op in (Op.MULTIPLY, Op.RATIO):
         return f"({text})"
     if around in _SIGNS and node.op in (Op.WHEN, Op.ROUND, *CONDITIONS):

@@ -135,7 +135,11 @@ class Written(Fraction, MayBeDays):
 
 
 def as_written(value: object) -> Any:
-    """Return a float, a `Decimal` or a `Fraction` as a `Written`, if it stands for a number; else *value* itself."""
+    """Return a float, a `Decimal` or a `Fraction` as a `Written`, if it stands for a number; else *value* itself.
+
+    The float 0.1 becomes exactly 1/10. Whole numbers are exact already. A float such as `math.pi`, which is no short
+    decimal or simple fraction, stays a float, and an infinite `Decimal` becomes one.
+    """
     if type(value) in (Written, int, bool):
         return value
     if type(value) is Fraction:
