@@ -73,6 +73,7 @@ class _Writer:
         has_minus = text.startswith(MINUS) and not is_first
         would_nest = (needs_brackets or has_minus) and "(" in text
         if is_long or would_nest:
+            # The caller prints it as a letter or a value, which needs no brackets.
             text = self.part_text(node)
             needs_brackets = False
         if needs_brackets or (text.startswith(MINUS) and not is_first):

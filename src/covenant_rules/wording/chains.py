@@ -38,9 +38,14 @@ class _Path:
 
 
 def as_chain(formula: Node, fold: Fold) -> Node:
-    """Return a formula of equal value with fewer cases, or else *formula*; *fold* works out constant parts."""
+    """Return a formula of equal value with fewer cases, or else *formula*; *fold* works out constant parts.
+
+    It turns nested choices into one if-elif-else, which reads as a flat list of cases: `when(a, when(b, 10, 5), 5)`
+    becomes `when(a and b, 10, 5)`.
+    """
     choices = _choices_in(formula)
     if not isinstance(formula, Apply) or not _is_tangled(formula, choices):
+        # It has no nested cases, or is too large or intricate to take apart.
         return formula
     is_choice = formula.op is Op.WHEN
     if is_choice and not _is_nested(formula):  # the first case is in order, so go on with the rest
@@ -55,6 +60,7 @@ def as_chain(formula: Node, fold: Fold) -> Node:
             return chain
     if is_choice:
         return formula
+    # It is arithmetic, so the choices in each operand are straightened separately.
     return Apply(formula.op, tuple(as_chain(arg, fold) for arg in formula.args), formula.data)
 
 
@@ -80,9 +86,11 @@ def _level_by_level(formula: Apply, fold: Fold) -> Node | None:
         {test for choice in _choices_in(result) for test in _tests_in(choice.args[0])}
         for result in cases
     ]
+    # Going level by level pays only if, of some two levels, each has a test that the other lacks.
     pairs = combinations(tests_by_case, 2)
     if not any(first - second and second - first for first, second in pairs):
         return None
+    # Build the if-elif-else from its end; the last result is the `else`.
     *earlier, last = cases
     chain = as_chain(last, fold)
     for result in reversed(earlier):
@@ -135,7 +143,11 @@ def _tests_in(condition: Node) -> Iterator[Node]:
 
 
 def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
-    """Return *formula* as a chain with one case for each of its results, or unchanged if it is too large."""
+    """Return *formula* as a chain with one case for each of its results, or unchanged if it is too large.
+
+    All ways through the formula are listed and grouped by their result. Each result in turn then gets a short
+    condition that tells its ways from those that remain.
+    """
     tests = list(dict.fromkeys(test for choice in choices for test in _tests_in(choice.args[0])))
     figures = symbols(formula)
     if len(tests) > MOST_TESTS or len(figures) == 1:  # one figure is printed band by band
@@ -143,10 +155,11 @@ def _chain_of(formula: Node, choices: Sequence[Apply], fold: Fold) -> Node:
     # Conditions will list their tests in the order of the figures.
     tests.sort(key=lambda test: sorted(map(figures.index, symbols(test))))
     try:
-        unfolded = islice(_paths(formula, tests, {}, Facts()), MOST_PATHS + 1)
+        unfolded = islice(_paths(formula, tests, answers={}, facts=Facts()), MOST_PATHS + 1)
         paths = [_Path(path.answers, rewrite(path.result, fold)) for path in unfolded]
     except ZeroDivisionError:
         return formula
+    # One more than the limit was taken above, only to see whether there are too many.
     if not 0 < len(paths) <= MOST_PATHS:
         return formula
 
@@ -188,6 +201,7 @@ def _paths(formula: Node, tests: Sequence[Node], answers: Answers, facts: Facts)
     outermost_condition = choices[0].args[0]
     test = next(test for test in _tests_in(outermost_condition) if test not in answers)
     figures = set(symbols(test))
+    # Answering this test may decide other open tests of the same figures.
     related = [
         other for other in tests if other not in answers and figures.intersection(symbols(other))
     ]

@@ -120,6 +120,7 @@ class ClauseWords:
 
     def completed(self, text: str, *sentences: str) -> str:
         """Return *text* with the corner cases, any further *sentences*, and the meaning of each letter."""
+        # They were collected from the outside in, and are told from the inside out.
         corners = map(self._corner, reversed(self._corners))
         text = ". ".join([text, *map(upper_first, [*corners, *sentences])])
         has_sentences = self._corners or sentences or self._has_sentences
@@ -139,6 +140,7 @@ class ClauseWords:
                 meanings[index] = self._meaning(part, letter)
         if not meanings:
             return text
+        # A meaning that lists cases has semicolons of its own, so full stops then part the meanings.
         has_cases = any("; " in meaning for meaning in meanings)
         separator = ". " if has_cases else "; "
         return self._say("where", text, separator.join(meanings))
@@ -171,9 +173,14 @@ class ClauseWords:
         return self._limit(clause, gives, is_inner=is_inner)
 
     def _limit(self, limit: Limit, gives: Quantity | None, *, is_inner: bool) -> str:
-        """Return a clause with its floor and cap: "…, never below 0 points", or "…; in every case at most 5 points"."""
+        """Return a clause with its floor and cap: "…, never below 0 points", or "…; in every case at most 5 points".
+
+        *gives* is the quantity that the clause computes, or None for points. The suffix picks the phrase that leaves
+        no doubt about what is limited.
+        """
         inner = limit.clause
         text = self._clause(inner, gives, is_inner=is_inner)
+        # After a list of cases or another limit, it stands apart, to show that it holds for all of that.
         is_apart = isinstance(inner, Cases | Limit)
         has_only_cap = limit.least is None
         if has_only_cap and adds_to_base(inner):
@@ -202,11 +209,12 @@ class ClauseWords:
             outcome = "missed"
         else:
             outcome = "no_bonus" if self.effect is Effect.BONUS else "nothing"
+        # The commonest corner, a registered target of 0, has its own sentence. Any other states its condition.
         figure = next(simple_parts(corner.condition)).figure
         is_target = self.rule.registered_setting(figure) == TARGET
         if is_target and corner.condition == compared(figure, Side.EQUAL, ZERO):
             return self._say(f"zero_target_{outcome}")
-        return self._say(f"corner_{outcome}", self._condition(corner.condition, None))
+        return self._say(f"corner_{outcome}", self._condition(corner.condition, subject=None))
 
     def _sentences(self, first: str, second: str) -> str:
         """Join two sentences, and note that the whole text now needs a full stop."""
@@ -225,6 +233,7 @@ class ClauseWords:
             return self.operand(node, gives)
         if isinstance(node, Constant):
             return self._in_standard_points(node) or self.operand(node, POINTS)
+        # A core rule's setting that each unit registers.
         if self.rule.is_stated and self.rule.registered_setting(node):
             return self.operand(node)  # its noun, such as "the registered points", says so already
         return self._say("points_of", self.operand(node))
@@ -241,6 +250,7 @@ class ClauseWords:
         """Return a node whose value is one of the named *levels*: as a name, a figure, a letter or arithmetic."""
         if isinstance(node, Constant):
             return self.operand(node, levels)
+        # A figure with the same levels needs no explanation.
         if (
             isinstance(node, Symbol)
             and has_named_values(node.quantity)
@@ -250,11 +260,17 @@ class ClauseWords:
         if isinstance(node, Apply) and node.op in (*BRANCHING, Op.MINIMUM, Op.MAXIMUM):
             self._levels[node] = levels  # so that the letter's meaning names levels too
             return self._letter(node)
+        # It is computed as a number, so the reader is told which number each level is.
         return self._numbered(self._formula(node), levels)
 
     def _amount(self, node: Node, gives: Quantity | None) -> str:
-        """Return an amount with its effect, such as "10 points", "minus 2 points" or "bonus = 2 × result"."""
+        """Return an amount with its effect, such as "10 points", "minus 2 points" or "bonus = 2 × result".
+
+        *gives* is the quantity that the clause computes, or None for points. Where rows with different points share
+        one wording, a number that equals the standard points is called by that name.
+        """
         if gives is not None:
+            # The rule computes a figure, such as a level, and no points.
             return self._value(node, gives)
         if size := self._in_standard_points(node):
             return self._say(self.effect, size)
@@ -326,7 +342,11 @@ class ClauseWords:
         return "earns" if self.effect is Effect.AWARD else str(self.effect)  # "plus 2 points"
 
     def _counts_cases(self, each: Each) -> bool:
-        """Say whether each step is one case: the rule's parameter `count`, where no measure declares another unit."""
+        """Say whether each step is one case: the rule's parameter `count`, where no measure declares another unit.
+
+        A figure without a declared measure is a plain number with a placeholder for its limit. Its words then say
+        "for each case" instead of "for each unit of measure".
+        """
         line = self.rule.line
         if line is None or each.step != ONE or each.start is not None or each.is_whole:
             return False
@@ -384,12 +404,14 @@ class ClauseWords:
         """Return "CONDITION: POINTS; CONDITION: POINTS", and that the first applies if several can hold."""
         printed = list(cases.cases)
         if gives is None and self.effect is not Effect.AWARD:
+            # A bonus, a penalty or a veto need not list the cases in which it gives nothing.
             printed = _without_empty_cases(cases)
         # The subject goes unnamed only where every case is about it.
         figures = {part.figure for case in printed for part in simple_parts(case.condition)}
         subject = self.rule.subject if not is_inner and figures == {self.rule.subject} else None
         if subject is not None and (text := self._met_or_missed(printed, gives)):
             return text
+        # Offices list levels with the most points first. Cases that overlap must keep their order.
         is_by_level = subject is not None and subject.quantity.unit is Unit.LEVEL
         if is_by_level and self.effect is not Effect.PENALTY and not cases.overlap:
             printed = _best_first(printed)
@@ -413,6 +435,7 @@ class ClauseWords:
             or is_day(met.figure)
         ):
             return ""
+        # The first case must be "at least" or "at most" the target, and the only other one its opposite.
         others = [case.condition for case in cases[1:]]
         if met.side not in (Side.FROM, Side.TO) or others != [negated(met)]:
             return ""
@@ -476,6 +499,7 @@ class ClauseWords:
             day = "_day" if quantity.unit is Unit.DATE else ""
             predicate = self._say(f"{condition.side}{day}", self.operand(condition.other))
         if condition.figure == subject:
+            # The sentence has named this figure already.
             return predicate
         return figure_is(self.operand(condition.figure), predicate, quantity, self.language)
 
@@ -495,6 +519,7 @@ class ClauseWords:
         # Its shape is the arithmetic with "#" for each part that is no number, such as " × # / #".
         shape = arithmetic(node, lambda part: "" if isinstance(part, Constant) else "#", _divides)
         is_short = "(" not in shape and shape.count("#") <= MOST_TITLES
+        # Some figures have a short word, such as "target". The others need their title, or else a letter.
         short_names = {symbol: self._short_name(symbol) for symbol in symbols(node)}
         titled = [symbol for symbol, name in short_names.items() if not name]
         # Titles and letters are not mixed.
@@ -507,11 +532,13 @@ class ClauseWords:
                 return self.operand(part, PERCENT if is_per_cent else ANY)
             if not isinstance(part, Symbol):  # an operator without a sign, or what would nest
                 return self._letter(part)
+            # Noted so that the meaning of its letter can say how it counts, such as 100 % as 100.
             self._in_formulas.add(part)
             is_subject = part == self.rule.subject
             if is_subject and part.quantity.unit is Unit.PERCENT and not self.rule.is_stated:
                 return self._say("percentage")
             goes_by_name = short_names[part] or has_titles or self.has_short_names
+            # A remark on how a figure counts has no room in a formula, so it goes with the meaning of a letter.
             if self._remark_is_needed(part) or not goes_by_name:
                 return self._letter(part)
             return short_names[part] or self.operand(part)
@@ -542,7 +569,7 @@ class ClauseWords:
     def _meaning(self, part: Node | Condition, letter: str) -> str:
         """Return what a *letter* stands for: "a is …", "a = …" for arithmetic, or "a is found so: CASES"."""
         if isinstance(part, Condition):
-            return self._say("letter", letter, self._condition(part, None))
+            return self._say("letter", letter, self._condition(part, subject=None))
         if isinstance(part, Symbol):
             return self._say("letter", letter, self._with_remark(part))
         assert isinstance(part, Apply)
@@ -563,6 +590,8 @@ class ClauseWords:
         text = operation_text(node, list(self._operands(node)), self.language)
         if node.op not in (Op.ROOT, Op.LOGARITHM):
             return text
+        # Formulas define both as 0 for a number that is not positive. That is said only where the argument can be
+        # small enough to raise the question.
         low = range_of(node.args[0]).low
         lowest_usual = 1 if node.op is Op.LOGARITHM else 0
         if low is None or low < lowest_usual:  # "…; 0 for a number that is not positive"
@@ -597,6 +626,7 @@ class ClauseWords:
         """Return "NAME, counting no as 0, yes as 1", or the same for named levels."""
         numbers = (
             self._say("counts_as", quantity.format(Fraction(number), self.language), number)
+            # A yes/no has no names of levels, and two values.
             for number in range(len(quantity.names) or 2)
         )
         return self._say("numbered", name, ", ".join(numbers))
@@ -615,6 +645,7 @@ def amount_text(points: Fraction, effect: Effect, language: Language) -> str:
 def band_words(band: Band, quantity: Quantity, language: Language) -> str:
     """Return the words for a band after "… is", such as "90 % or more", or "exactly 3" for a single number."""
     text = format_band(band, quantity, language)
+    # The band is a single number if it prints as one of its limits, or as 0, as "less than 1" may for a count.
     single_values = (
         format_figure(end, quantity, language, exactly=True) for end in (*band.limits, Fraction(0))
     )
@@ -639,6 +670,7 @@ def _without_empty_cases(cases: Cases) -> list[Case]:
     otherwise_gives = last.condition == ALWAYS and last.clause != NOTHING
     if not cases.overlap and not otherwise_gives:
         return [case for case in all_cases if case.clause != NOTHING] or all_cases
+    # Empty cases must stay to shield their figures from later ones; only a last one shields nothing.
     return all_cases[:-1] if last.clause == NOTHING else all_cases
 
 
@@ -674,6 +706,7 @@ def _has_part_steps(each: Each) -> bool:
     """Say whether a figure can lie between two steps; it cannot if steps of 1 count whole numbers from a whole one."""
     if each.is_relative or each.step != ONE or quantity_of(each.figure).grain != 1:
         return True
+    # A whole figure is counted in steps of 1, so only a start that is not whole can leave part of a step.
     if isinstance(each.start, Constant):
         return each.start.value.denominator != 1
     return each.start is not None and quantity_of(each.start).grain != 1

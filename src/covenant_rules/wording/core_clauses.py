@@ -138,6 +138,7 @@ def _towards_target(actual: Node, target: Node, better: str, points: Node) -> Cl
         missed = _share(points, actual, target)
     else:
         missed = Limit(Amount(_times(points, _minus(TWO, quotient(actual, target)))), least=ZERO)
+    # A miss cannot be measured as a share of a target of 0, so it earns nothing.
     has_no_share = compared(target, Side.EQUAL, ZERO)
     return _met_or_missed(actual, target, better, points, missed, has_no_share)
 
@@ -158,8 +159,13 @@ def _target_ratio(actual: Node, target: Node, better: str, points: Node) -> Clau
 def _met_or_missed(
     actual: Node, target: Node, better: str, points: Node, missed: Clause, has_no_share: Condition
 ) -> Clause:
-    """Return *points* for meeting the target, and else *missed*, or nothing where the target *has_no_share*."""
+    """Return *points* for meeting the target, and else the clause *missed*.
+
+    *has_no_share* is the condition, such as a target of 0, under which a miss earns nothing since no proportion can
+    be taken. It becomes a corner case only if it can happen together with a miss.
+    """
     is_met = _meets(actual, target, better)
+    # The covenant fixes such a target, so it is all or nothing.
     if has_no_share == ALWAYS:
         return _either(is_met, points, NOTHING)
     usual = _either(is_met, points, missed)
@@ -198,8 +204,9 @@ def without_work(
 ) -> Clause:
     """Return *clause* with the case of a unit that had nothing to do: the figures of its *work* are all 0.
 
-    It gets no bonus, and there *leader* is None. Under the rule `against_leader`, whose settings *leader* holds,
-    it gets nothing without a target, and only half the points for meeting one.
+    *work* is its workload, such as the cases that it received. For a bonus, *leader* is None, and such a unit gets
+    nothing. For the rule `against_leader`, *leader* holds the settings; the unit then gets nothing without a target,
+    and only half the points for meeting one.
     """
     has_none = [compared(amount, Side.EQUAL, ZERO) for amount in work]
     if leader is None:
@@ -228,8 +235,8 @@ def _banded_share(value: Node, table: Table, target: Node) -> Clause:
             return NOTHING
         share = Amount(_times(points, quotient(value, target)))
         if points.value < 0:
-            return limited(share, points, ZERO)
-        return limited(share, ZERO, points)
+            return limited(share, least=points, most=ZERO)
+        return limited(share, least=ZERO, most=points)
 
     bands = table_cases(table, [value])
     if not isinstance(bands, Cases):
@@ -257,7 +264,7 @@ def _none_allowed(count: Node, points: Node) -> Clause:
 def _declining(count: Node, each: Node, points: Node) -> Clause:
     """Return the full points less *each* for every case, down to 0; a negative count adds nothing."""
     most = points if _can_be(count, Side.BELOW, ZERO) else None
-    return Limit(Each(count, each, base=points, is_taken=True), ZERO, most)
+    return Limit(Each(count, each, base=points, is_taken=True), least=ZERO, most=most)
 
 
 def _stepped(value: Node, over: Node, first: Node, step: Node, each: Node) -> Clause:
@@ -288,7 +295,14 @@ def _exceed_points(
 ) -> Each:
     """Return *each* for every step of size *per* by which the result beats the target."""
     is_downwards = better == "lower"
-    return Each(actual, each, per, target, is_downwards=is_downwards, is_whole=steps_of == "whole")
+    return Each(
+        actual,
+        rate=each,
+        step=per,
+        start=target,
+        is_downwards=is_downwards,
+        is_whole=steps_of == "whole",
+    )
 
 
 def _exceed_relative(

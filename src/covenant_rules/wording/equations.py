@@ -74,8 +74,10 @@ class Equations:
         except ZeroDivisionError:  # it lies in a branch that is not taken
             return node
         if node.op is Op.ADD:
+            # All terms are 0, so none is dropped: something must remain to be shown.
             if not any(values):
                 return node
+            # A term of 0 is dropped only if it would take steps of its own to work out.
             terms = [
                 term
                 for term, value in zip(node.args, values, strict=True)
@@ -104,6 +106,7 @@ class Equations:
         arithmetic(formula, collect, self.divides)
         for part in parts:
             self.add_steps(part)
+        # Print the parts with enough decimals for a reader who redoes the arithmetic to get the same result.
         result = rounded(value_of(formula, self.known))
         printed, result_as_printed = self._as_printed(
             formula, parts, lambda value: rounded(value) == result
@@ -145,12 +148,17 @@ class Equations:
         return exact, value_of(formula, self.known)
 
     def add_steps(self, part: Node) -> None:
-        """Add the steps that give the value of *part*, unless it is a figure or was worked out already."""
+        """Add the steps that give the value of *part*, unless it is a figure or was worked out already.
+
+        A step is a line such as "the least of 3 and 5, which gives 3". It is appended to `steps`, which are printed
+        before the equation that uses the value.
+        """
         if not isinstance(part, Apply) or part in self._worked:
             return
         self._worked.add(part)
         signed = under_absolute_value(part)
         if isinstance(signed, Symbol):
+            # The absolute value is the figure itself, which needs no step.
             if self.known[signed] >= 0:
                 return
             # "the absolute value of −3 is 3"
@@ -183,6 +191,7 @@ class Equations:
             self.add_steps(count)
             printed = shortened(value_of(count, self.known), whole, whole + 1)
             text = format_number(printed, self.language, exactly=True)
+        # Nothing is cut off, so "or 3 full steps" would repeat the number.
         if value_of(count, self.known) == whole:
             return text
         key = key_for_count("whole_count", whole) if whole else "no_whole_step"
@@ -190,6 +199,7 @@ class Equations:
 
     def _operation(self, node: Apply) -> str:
         """Return an operator that has no sign with its result, such as "the least of 3 and 5, which gives 3"."""
+        # Inner operators get their steps first. Arithmetic is worked out by `_operands` below.
         for arg in node.args:
             if not is_arithmetic(arg, self.divides):
                 self.add_steps(arg)
@@ -198,6 +208,7 @@ class Equations:
         date_quantity = next((quantity_of(arg) for arg in node.args if is_day(arg)), ANY)
         operands = self._operands(node, result, date_quantity)
         result_text = format_figure(result, date_quantity if is_day(node) else ANY, self.language)
+        # One figure under a fixed limit or a rounding has shorter words.
         figures = [arg for arg in node.args if not isinstance(arg, Constant)]
         if node.op in (Op.MINIMUM, Op.MAXIMUM, Op.ROUND) and len(figures) == 1:
             (figure,) = figures

@@ -46,8 +46,10 @@ def figure_texts(
             making = FigureNames(covenant, language).making(figure.source)
             yield say("clauses.figure_is", language, name, making)
         elif terms := terms_text(line, open_settings(line, covenant, language), language):
+            # A rule computes it, and its author has put the rule into words.
             yield f"{name}: {terms}"
         else:
+            # Otherwise the words are made from the rule's clauses.
             rule = line_clause_of(covenant, line)
             words = words_for(line, rule, FigureNames(covenant, language), figure.source.quantity)
             text = words.text()
@@ -80,6 +82,7 @@ def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Lan
     terms = line.rule.terms.in_(language)
     texts = {}
     for setting in line.rule.settings:
+        # An open setting comes from *settings*, and a fixed one from the line. A table fills no gap.
         bound: Fraction | Node | object = settings.get(setting.name, line.bound.get(setting.name))
         value = bound.value if isinstance(bound, Constant) else bound
         if isinstance(value, Fraction):
@@ -88,5 +91,6 @@ def terms_text(line: Line, settings: Mapping[str, Fraction | str], language: Lan
             texts[setting.name] = format_figure(value, quantity, language)
         elif isinstance(value, str):
             texts[setting.name] = value
+    # The author's sentence has a gap such as `{target}` for a setting, and is of no use with one left empty.
     gaps = {name for _, name, _, _ in Formatter().parse(terms) if name}
     return terms.format_map(texts) if gaps <= texts.keys() else ""

@@ -71,6 +71,7 @@ class FigureNames:
             return describe_formula(
                 source.node, self.language, partial(measure_title, self.covenant)
             )
+        # `parts` are the figures that it is made of. `numbers` are the weights of a sum, in the order of the parts.
         making = source.making
         names = [self._inner_name(part, making) for part in making.parts]
         if making.kind == WITH_WORK:  # "A (leaving out units whose B + C is 0)"
@@ -92,7 +93,11 @@ class FigureNames:
         return self._say(_LISTS.get(making.kind, making.kind), listed(names, self.language))
 
     def kind(self, source: Source, making: Making) -> str:
-        """Return what a figure without a title is, such as a mean, for a sentence that lists its parts."""
+        """Return what a figure without a title is, such as a mean, for a sentence that lists its parts.
+
+        A weighted sum, a count of days and a jury's mark have no such short name, and are described in full. A kind
+        that the catalogue has no word for is just "the result".
+        """
         if making.kind == "sum" and set(making.numbers) == {1}:
             return say("sentences.sum", self.language)
         if making.kind in ("sum", "days") or making.kind.startswith("jury_"):
@@ -129,10 +134,12 @@ class FigureNames:
         if making is not None and making.kind in LEADER_SETTINGS:
             return self._say(making.kind)  # `against_leader` has fixed words for its two
         text = bloc_figure_name(symbol, self.language)
+        # Such a formula is described in place of a title, or in short if it is nearly the sentence's own figure.
         if computed is not None and making is not None:
             if self._is_subject_among_units_with_cases(computed.source, statistic):
                 return self._say("bloc_with_cases", text)  # "… among divisors other than 0"
             name = self.making(computed.source)
+        # "The bloc's mean" is enough if it is of the figure that the sentence has named already.
         is_of_subject = self.subject is not None and (
             name == evolve(self, subject=None).name(self.subject)
         )
@@ -146,6 +153,7 @@ class FigureNames:
         """Return the noun for a setting that each unit registers; no two in a line have the same."""
         if f"registered_{setting}" in words("clauses"):
             return self._say(f"registered_{setting}")
+        # The catalogue has no noun for it. It is "the registered target", unless its line registers several.
         lines = (line for line in self.covenant.lines if line.id == line_id)
         settings = {key for line in lines for role, key in line.roles if role is Role.TARGET}
         if len(settings) > 1:
@@ -153,7 +161,11 @@ class FigureNames:
         return self._say("registered_target")
 
     def _is_subject_among_units_with_cases(self, share: Source, statistic: str) -> bool:
-        """Say whether *share* is the subject, except that a unit without cases cannot be the bloc's best in it."""
+        """Say whether *share* is the subject, except that a unit without cases cannot be the bloc's best in it.
+
+        The subject is the figure that the sentence is about, such as solved of received cases. A unit that received
+        none must not set the bloc's best with its 0 of 0, so the bloc's figure is a variant of the subject.
+        """
         if share.making is not None and share.making.kind == WITH_WORK:  # such units are left out
             return share.making.parts[0] == self.subject
         subject = self.subject.making if self.subject else None
@@ -166,6 +178,7 @@ class FigureNames:
     def _ratio(self, making: Making, names: list[str]) -> str:
         """Return "A in per cent of B", with what a B of 0 means unless the general terms say so."""
         text = self._say("ratio", *names)
+        # A short name leaves the case of zero out, and so does a ratio whose whole is never zero.
         if not (self.in_full and may_lack_cases(making)):
             return text
         if not making.numbers:  # its rule has a case of its own for zero
@@ -190,6 +203,7 @@ class FigureNames:
         name = say(f"standings.{kind}", self.language)
         if not self.in_full:
             return name
+        # The full name lists the marks. With no juror left, the figure counts as the lowest possible mark.
         marks = listed(names, self.language)
         if kind.endswith("without_extremes"):
             marks = self._say("jury_untrimmed", marks)
@@ -235,6 +249,7 @@ def walk_computed_measures(sources: Iterable[Source], covenant: Covenant) -> Ite
         figure = computed_figure(covenant, source)
         if figure is not None:
             yield figure
+            # Go on from its definition, which says what it is made of.
             source = figure.source
         if figure is not None and figure.application is not None:
             # A rule computes it: follow the rule's figures, and its settings that are computed measures.

@@ -37,9 +37,11 @@ def _gives_the_standard(award: Line, criterion: Criterion, rounding: Rounding) -
     is_target_rule = any(rule.startswith(f"{award.rule.id}@") for rule in RULE_BY_BELOW.values())
     if not is_target_rule:
         return False
+    # A cap, a rounding of its own or limited days in force may keep the line below its points.
     if award.at_most is not None or award.round_to is not None or award.valid != ALWAYS:
         return False
     points = award.points
+    # The covenant rounds each line, which may take it below the standard.
     if rounding.at is Stage.LINE:
         points = round_exact(points, rounding.decimals, rounding.mode)
     return points >= criterion.points
@@ -51,6 +53,7 @@ def _have_one_figure(award: Line, bonus: Line) -> bool:
     beaten = bonus.sources["actual"]
     if scored == beaten:
         return True
+    # So that 0 of 0 earns no bonus, the bonus may read the same ratio with its worst value for that case.
     worst = scored.quantity.low if award.bound["better"] == "higher" else scored.quantity.high
     if scored.making is None or scored.making.kind != "ratio" or worst is None:
         return False
@@ -65,6 +68,7 @@ def _have_one_target(award: Line, bonus: Line, targets: Targets) -> bool:
         return False
     award_target = setting_value(award, TARGET, targets)
     bonus_target = setting_value(bonus, TARGET, targets)
+    # At least one target is a known number: fixed by the covenant, or registered.
     if award_target is not None or bonus_target is not None:
         return award_target == bonus_target
     if all((Role.TARGET, (line.id, TARGET)) in line.roles for line in (award, bonus)):

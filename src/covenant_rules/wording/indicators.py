@@ -114,6 +114,7 @@ def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, .
     if has_only_terms or line.rule.id == LEADER_RULE:
         # The account lists their figures one by one, and the rule's words follow.
         return tuple(Indicator(source.node, source.quantity) for source in line.sources.values())
+    # Each of the reader's methods marks the parameters that it uses as covered, so their order matters.
     reader = _Reader(line)
     indicators = [*reader.pairs(), *(_with_wholes(target, figures) for target in reader.targets())]
     indicators += reader.shares(figures)
@@ -125,7 +126,11 @@ def indicators_of(line: Line, figures: Collection[Source]) -> tuple[Indicator, .
 
 
 def _with_wholes(indicator: Indicator, figures: Collection[Source]) -> Indicator:
-    """Return *indicator* with the wholes of those shares in it that have no value at zero."""
+    """Return *indicator* with the wholes of those shares in it that have no value at zero.
+
+    The whole of a share is its divisor, such as the cases received. A ratio without `numbers` states no value for 0
+    of 0, since the rule treats that case apart.
+    """
     wholes = []
     used = set(symbols(indicator.result))
     for figure in figures:
@@ -173,14 +178,17 @@ class _Reader:
                 partners = [other for other in partners if name == f"{other}_{BEFORE}"]
             elif name not in (BEFORE, *PLAN_NAMES):
                 continue
+            # It must be clear which figure is meant, and the formula must use that one.
             if len(partners) != 1 or partners[0] not in self.symbols:
                 continue
             (partner,) = partners
             result = sources[partner]
+            # Only figures in one unit can be held against each other.
             if result.quantity.unit is reference.quantity.unit:
                 self.covered |= {name, partner}
                 basis = Basis.PLAN if name in PLAN_NAMES else Basis.BEFORE
                 direction = self.directions[self.symbols[partner]]
+                # The formula does not show whether more is better, but the rule may declare it.
                 if not direction and basis is Basis.PLAN:
                     direction = self._declared_direction(partner)
                 yield Indicator(result.node, result.quantity, basis, reference.node, direction)
@@ -195,6 +203,7 @@ class _Reader:
     def targets(self) -> Iterator[Indicator]:
         """Yield the results that the formula holds against a target, such as `done / due` in `done / due >= target`."""
         for target in targets_of(self.line):
+            # Only a setting that is named as a target counts, and only if the formula holds something against it.
             if target.setting not in TARGET_NAMES or target.use.operation is None:
                 continue
             result = target.use.plain_result
@@ -225,6 +234,7 @@ class _Reader:
         }
         for figure in figures:
             making = figure.making
+            # It is no computed share, or the line was given it as a parameter.
             if making is None or figure in sources.values():
                 continue
             if not covered_measures.issuperset(symbols(figure.node)):

@@ -81,7 +81,11 @@ class LineClause:
 
     @property
     def needs_cases(self) -> bool:
-        """Whether the subject is a share that surely gives no points where its whole is 0, as with 0 of 0 cases."""
+        """Whether the subject is a share that surely gives no points where its whole is 0, as with 0 of 0 cases.
+
+        The subject is the rule's one figure, such as solved of received cases. The rule is tried with the value that
+        this share has for 0 of 0.
+        """
         making = self.subject_source.making if self.subject_source else None
         if self.subject is None or making is None or making.kind != "ratio" or not making.numbers:
             return False
@@ -94,6 +98,7 @@ class LineClause:
             easiest = targets.high if innermost.is_downwards else targets.low
             if easiest is not None:
                 known.setdefault(innermost.start, easiest)
+        # With any figure still unknown, nothing is sure.
         return len(known) == len(self.figures) and not points_of(self.clause, known)
 
     @cached_property
@@ -130,6 +135,7 @@ def line_clause(
 
     With *is_target_told*, the paper prints the target elsewhere, so the words only call it "the target".
     """
+    # Give each figure and each open setting a symbol; the calls below enter them in `figures`.
     figures: dict[Symbol, Source] = {}
     evidence = {name: _symbol(name, source, figures) for name, source in line.sources.items()}
     results = list(figures)  # the figures that are no settings
@@ -137,11 +143,13 @@ def line_clause(
     if is_target_told:
         settings[TARGET] = _as_open_target(line, settings[TARGET], figures)
 
+    # A core rule has clauses written by hand. Those of any other are worked out from its formula.
     core_clause = CORE_CLAUSES.get(line.rule.id)
     if line.effect is Effect.VETO and not _is_table(line):
         core_clause = None  # that speaks of points, but a veto only strikes or not
     if core_clause is None:
         formula = with_shares_named(_simple_formula(line, evidence, settings), figures)
+        # Keep only the figures that the simplified formula still uses.
         figures = {symbol: figures[symbol] for symbol in symbols(formula)}
         results = [symbol for symbol in figures if symbol.name not in settings]
         clause = clause_of_rule(formula)
@@ -152,6 +160,7 @@ def line_clause(
 
     if line.work:  # the figures that are all 0 for a unit that had nothing to do
         work = [_symbol(f"work{n}", amount, figures) for n, amount in enumerate(line.work)]
+        # The leader's rule needs its target and points to word that case; a bonus just gives nothing.
         numbers = {name: node for name, node in settings.items() if isinstance(node, Node)}
         leader = numbers if line.rule.id == LEADER_RULE else None
         clause = without_work(clause, work, results[0], leader)
@@ -167,7 +176,10 @@ def line_clause(
 def _simple_formula(
     line: Line, evidence: Mapping[str, Node], settings: Mapping[str, Node | Table | str]
 ) -> Node:
-    """Return the formula of a line's rule, simplified for wording; that of a veto is 1 where it strikes, else 0."""
+    """Return the formula of a line's rule, simplified for wording; that of a veto is 1 where it strikes, else 0.
+
+    A veto strikes where its rule gives more than 0, however much that is.
+    """
     formula = bind_rule(line.rule, evidence, settings)
     if line.effect is Effect.VETO:
         formula = tree.when(tree.apply(Op.MORE, _same_sign(formula), ZERO), ONE, ZERO)
@@ -208,6 +220,7 @@ def _settings(
     """Return the settings of *line*: a number with its unit, or a symbol that is entered among *figures*."""
     settings: dict[str, Node | Table | str] = {}
     for parameter in line.rule.settings:
+        # What the covenant gave: a number, a figure, a formula, or a table or a word, which stay as they are.
         bound = line.bound[parameter.name]
         # A setting that is declared to be like a figure has that figure's unit.
         quantity = line.sources.get(parameter.like or "", parameter).quantity
@@ -232,7 +245,11 @@ def _settings(
 def _as_open_target(
     line: Line, target: Node | Table | str, figures: dict[Symbol, Source]
 ) -> Symbol:
-    """Return a symbol with the values of *target*, entered among *figures* as one that units register."""
+    """Return a symbol with the values of *target*, entered among *figures* as one that units register.
+
+    The words then say "the target" instead of its number, which the paper prints elsewhere. A fixed target becomes a
+    symbol that can have only that one value.
+    """
     if isinstance(target, Constant):
         target = Symbol(TARGET, target.quantity.within(target.value, target.value))
     assert isinstance(target, Symbol)
@@ -260,6 +277,7 @@ def _is_table(line: Line) -> bool:
 def _capped(clause: Clause, cap: Fraction) -> Clause:
     """Return *clause* under the line's *cap*, which joins a limit that it has already."""
     if isinstance(clause, CornerCase):
+        # The cap holds in the corner too, but "no points" needs none.
         instead = NOTHING if clause.instead == NOTHING else _capped(clause.instead, cap)
         return evolve(clause, clause=_capped(clause.clause, cap), instead=instead)
     if isinstance(clause, Limit) and clause.most is None:

@@ -72,7 +72,10 @@ def _at(node: Node, figure: Symbol, value: Fraction) -> Fraction:
 def _spans(
     cuts: Iterable[Fraction], limits: Interval
 ) -> Iterator[tuple[Interval, Fraction, Fraction]]:
-    """Yield the spans into which *cuts* divide the figure's *limits*, each with two samples inside it."""
+    """Yield the spans into which *cuts* divide the figure's *limits*, each with two samples inside it.
+
+    Two samples fix the straight line over a span. They avoid its ends, where the formula may jump.
+    """
     inner_cuts = sorted(cut for cut in cuts if cut not in (limits.low, limits.high))
     for low, high in pairwise([limits.low, *inner_cuts, limits.high]):
         span = Interval(low, high)
@@ -103,6 +106,7 @@ def _cuts(formula: Node, figure: Symbol, limits: Interval) -> set[Fraction]:
             raise _NotStraight
         for left, right in _compared_pairs(node):
             for span, x1, x2 in list(_spans(cuts, limits)):
+                # The gap between the two sides is straight here, so two samples show where it is zero.
                 gap1 = _at(left, figure, x1) - _at(right, figure, x1)
                 gap2 = _at(left, figure, x2) - _at(right, figure, x2)
                 if gap1 == gap2:  # parallel lines
@@ -155,12 +159,15 @@ def _pieces(formula: Node, figure: Symbol, cuts: list[Fraction], limits: Interva
             at_cut = _at(formula, figure, cut)
             if pieces and pieces[-1].points_at(cut) == at_cut:
                 previous = pieces[-1]
+                # The line goes on unchanged past the cut, so the previous piece just grows.
                 if previous.slope == piece.slope and previous.points_at(x1) == piece.points_at(x1):
                     pieces[-1] = _with_band(previous, high=span.high, with_high=False)
                     continue
+                # The value at the cut ends the previous piece, and a new line begins after it.
                 pieces[-1] = _with_band(previous, with_high=True)
                 piece = _with_band(piece, with_low=False)
             elif piece.points_at(cut) != at_cut:
+                # The value at the cut lies on neither line.
                 pieces.append(Piece(Band(cut, cut), at_cut))
                 piece = _with_band(piece, with_low=False)
         pieces.append(piece)

@@ -83,8 +83,9 @@ class Method:
         paragraphs = []
         if len(awards) > 1 and self.criterion.combine is not Combine.SUM:
             # The scoring lines form a group: "The mean of these parts:"
-            paragraphs += self._group(awards, self.criterion.combine, [], depth=1)
+            paragraphs += self._group(awards, self.criterion.combine, remarks=[], depth=1)
             items = [item for item in items if item.effect is not Effect.AWARD]
+        # Neighbouring lines about one figure share its name as a heading.
         for first, *others in self._by_figure(items):
             if isinstance(first, Line) and others:
                 paragraphs += self._under_figure(first, list(lines_of(others)))
@@ -208,7 +209,10 @@ class Method:
             yield marker + _capital(self.line_text(line, under=first))
 
     def _item(self, item: Item, depth: int, *, is_weighted: bool = False) -> list[str]:
-        """Return the paragraph "SUBJECT: RULE" of a line, or those of a group; *depth* chooses the list marker."""
+        """Return the paragraph "SUBJECT: RULE" of a line, or those of a group; *depth* chooses the list marker.
+
+        *is_weighted* says that it is part of a weighted mean, so that its weight is told too.
+        """
         remarks = []
         if is_weighted:
             remarks.append(
@@ -221,6 +225,7 @@ class Method:
             if subject and subject != self.named_subject:
                 text = ": ".join(filter(None, (subject, text)))
             return [marker + _capital(text)]
+        # It is a group. Its cap is told first among the remarks in its heading.
         if item.at_most is not None:
             remarks.insert(0, self._say("most", self._points(item.at_most)))
         heading, *members = self._group(item.members, item.combine, remarks, depth + 1)
@@ -233,6 +238,7 @@ class Method:
         is_weighted = combine is Combine.MEAN and any(member.weight != 1 for member in members)
         kind = self._say("group_weighted" if is_weighted else f"group_{combine}")
         heading = self._say(f"group_of_{members[0].effect}", ", ".join([kind, *remarks]))
+        # Deeper lists reuse the last marker.
         depth = min(depth, len(MARKERS) - 1)
         parts = (self._item(member, depth, is_weighted=is_weighted) for member in members)
         return [f"{heading}:", *(text for part in parts for text in part)]
@@ -246,6 +252,8 @@ class Method:
         subject = names.title(source) or names.name(source)
         title = bare_title(self.criterion.title.in_(self.language))
         is_title = straight_quotes(subject) == straight_quotes(title)
+        # The criterion's title stands right above, and is not repeated. But where rows share a rule's words, the name
+        # is needed, to be compared with the one that the row has given.
         return "" if is_title and not self.named_subject else subject
 
     def line_text(self, line: Line, remarks: Sequence[str] = (), under: Line | None = None) -> str:
@@ -264,6 +272,7 @@ class Method:
             rule = evolve(rule, clause=under_cap(rule.clause, cap))
         names = evolve(self._names, subject=self._clause(under or line).subject_source)
         words = words_for(line, rule, names, standard=self.standard)
+        # Prefer the author's own sentence, then a fixed phrase, and else words made from the clauses.
         text = self._authors_terms(line) or self._standard_or_mark(line, rule) or words.text()
         text = self._with_remarks(text, [*self._remarks(line), *remarks], rule)
         text = self._with_counted_range(text, line, rule)
@@ -284,7 +293,11 @@ class Method:
         return ", ".join([text, *remarks])
 
     def _standard_or_mark(self, line: Line, rule: LineClause) -> str:
-        """Return "the standard of 10", or "the points that were given, from 0 to the standard"; else ""."""
+        """Return the fixed phrase for a line that simply gives the criterion's standard points, or a mark up to them.
+
+        These are "the standard of 10" and "the points that were given, from 0 to the standard". Any other line gets
+        "".
+        """
         if line.effect is not Effect.AWARD or line.points != self.criterion.points:
             return ""
         standard = Constant(line.points)
@@ -310,6 +323,7 @@ class Method:
             # An author's words need not say which of the covenant's figures they are about.
             names = [self._names.name(source) for source in rule.figures.values()]
             terms = self._say("on_figures", terms, listed(names, self.language))
+        # Nor can they know what this covenant adds: the line's points, that it is a bonus or penalty, and its cap.
         if terms and line.rule.takes_points:
             terms = self._say("terms", terms, format_number(line.points, self.language))
         if terms and line.effect is not Effect.AWARD:
@@ -336,13 +350,18 @@ class Method:
             yield self._say("valid", span_text(line.valid, self.language))
 
     def _with_counted_range(self, text: str, line: Line, rule: LineClause) -> str:
-        """Return *text* with "; the result counts as at most 100 %" for each cap on a figure that bears on points."""
+        """Return *text* with "; the result counts as at most 100 %" for each cap on a figure that bears on points.
+
+        A figure may be held to limits before the rule sees it. A reader must be told so only where the rule's words
+        would give other points beyond such a limit.
+        """
         names = FigureNames(self.covenant, self.language, in_full=False)
         for symbol, source in rule.figures.items():
             if not source.is_capped:
                 continue
             uncapped = range_of(source.node)
             quantity = source.quantity
+            # For each side: its word, the cap, how far the figure could go without it, and the direction beyond.
             ends = (
                 ("least", quantity.low, uncapped.low, -1),
                 ("most", quantity.high, uncapped.high, 1),
@@ -361,11 +380,13 @@ class Method:
         if len(rule.figures) > 1:  # that depends on the other figures, so assume it
             return True
         (figure,) = rule.figures
+        # The criterion's own cap is printed too, and may hide any difference.
         caps = {
             Effect.BONUS: self.criterion.limits.bonus,
             Effect.PENALTY: self.criterion.limits.penalty,
         }
         cap = caps.get(line.effect) if stands_alone(line, self.criterion) else None
+        # Try the end, a value just beyond it and one far beyond, since points may change only in large steps.
         at_near_and_far = (end, end + outwards, end + outwards * (abs(end) + 1))
         points = (points_of(rule.clause, {figure: value}) for value in at_near_and_far)
         return len({value if cap is None else min(value, cap) for value in points}) > 1
@@ -416,6 +437,7 @@ def target_texts(
     texts = []
     for line in lines:
         for setting in line.rule.settings:
+            # Any setting may be registered, but a fixed one counts only if its name says that it is a target.
             fixed = line.settings.get(setting.name) if setting.name in TARGET_NAMES else None
             target = targets.get((line.id, setting.name), fixed if with_fixed else None)
             if target is not None:

@@ -39,6 +39,7 @@ def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
         if share is None:
             return _in_per_cent(node)
         source, is_per_cent = share
+        # A share that occurs twice keeps one symbol.
         new_symbol = Symbol(f"share {len(figures)}", source.quantity)
         symbol = next((known for known in figures if figures[known] == source), new_symbol)
         figures[symbol] = source
@@ -46,6 +47,7 @@ def with_shares_named(formula: Node, figures: dict[Symbol, Source]) -> Node:
 
     original_figures = set(figures)
     formula = rewrite(rewrite(formula, _divided_through), name_share)
+    # `min(share, 100)` reads better as a figure that counts as at most 100 %.
     for share in [figure for figure in figures if figure not in original_figures]:
         formula = _with_cap_in_figure(formula, share, figures)
     return formula
@@ -62,6 +64,7 @@ def _divided_through(node: Node) -> Node:
         return node if divided is opposite else Apply(Op.NOT, (divided,))
     left_multiple = _multiple(left)
     right_multiple = _multiple(right)
+    # Both sides must be a number times a figure, and the figures in one unit, for their quotient to be a share.
     if left_multiple is None or right_multiple is None:
         return node
     left_factor, left_figure = left_multiple
@@ -108,10 +111,12 @@ def _share(node: Node, figures: dict[Symbol, Source]) -> tuple[Source, bool] | N
         isinstance(dividend, Apply) and dividend.op is Op.MULTIPLY and HUNDRED in dividend.args
     )
     if isinstance(dividend, Apply) and is_per_cent:
+        # Take the factor 100 off, to leave the part itself.
         first, second = dividend.args
         dividend = second if first == HUNDRED else first
     part = _sum(dividend, figures)
     whole = _sum(divisor, figures)
+    # A share is one figure or simple sum over another in the same unit, with a fixed value for a whole of 0.
     if part is None or whole is None or not isinstance(if_zero, Constant):
         return None
     if part.quantity.unit is not whole.quantity.unit or part.quantity.unit in UNITS_IN_WORDS:
@@ -156,6 +161,7 @@ def _in_per_cent(node: Node) -> Node:
             args = (Constant(100 * number.value), share)
         case _:
             return node
+    # `share / 100 * 100` is the share.
     if node.op is Op.MULTIPLY and number == HUNDRED:
         return share
     if node.op in (Op.AT_LEAST, Op.MORE, Op.EQUAL):
@@ -166,7 +172,10 @@ def _in_per_cent(node: Node) -> Node:
 
 
 def _with_cap_in_figure(formula: Node, symbol: Symbol, figures: dict[Symbol, Source]) -> Node:
-    """If the only use of a share is `min(share, cap)`, make it a capped figure in *figures* and drop the `min`."""
+    """If the only use of a share is `min(share, cap)`, make it a capped figure in *figures* and drop the `min`.
+
+    The words can then say once that the share "counts as at most 100 %", and keep the formula simple.
+    """
     users = [node for node in arrange([formula]) if isinstance(node, Apply) and symbol in node.args]
     match users:
         case [Apply(Op.MINIMUM, (_, Constant(cap)) | (Constant(cap), _)) as capped]:

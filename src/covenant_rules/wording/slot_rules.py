@@ -40,6 +40,7 @@ def slot_rule_texts(
         texts += _bonus_texts(rule, language, standard)
     if rule["below"] == "ratio":  # "A miss earns nothing if the target or the result is 0 or less."
         texts.append(say("slots.zero_ratio", language))
+    # A target of 0 needs words if a unit may register one, or if the text writes it, as "0" or "0,0 %".
     may_be_zero = target == REGISTERED or not target.strip("0.,% ")
     if may_be_zero:
         texts += _zero_target_texts(rule, language)
@@ -69,6 +70,7 @@ def _zero_target_texts(rule: Mapping[str, str], language: Language) -> Iterator[
     if EACH in rule and _counted(rule) == "relative":
         yield _sentence("zero_target_no_bonus", language)
     elif EACH in rule and _counted(rule) != "points":
+        # Whether steps are per cent of the target depends on what the unit registers.
         yield say("slots.zero_if_relative", language)
 
 
@@ -113,6 +115,7 @@ def indicator_text(method: Method) -> str:
     rule = criterion.slot.with_ if criterion.slot else None
     if rule is None or not criterion.items:
         return ""
+    # The settings besides the target that each unit chooses. Only the bonus's step and points have short words.
     registered = [name for name, text in rule.items() if text == REGISTERED and name != TARGET]
     lines = list(criterion.lines)
     # The slot's rule gives a scoring line, and with `each` also a bonus.

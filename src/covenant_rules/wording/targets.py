@@ -97,6 +97,7 @@ def _figure_with_unit(target: Target, covenant: Covenant, language: Language) ->
     if quantity.names:  # a level: list those to choose from
         return say("targets.level", language, name, ", ".join(quantity.names))
     _, unit_in_name = split_unit(name)
+    # The name is enough if it states the unit or the scale, or if there is no unit to state.
     has_scale = quantity.unit is Unit.MONEY and states_denomination(name)
     has_no_unit = quantity.unit in (Unit.ANY, Unit.NUMBER, Unit.DATE, Unit.YES_NO)
     if has_scale or has_no_unit or unit_in_name:

@@ -96,7 +96,7 @@ class Working:
         return say(f"clauses.{key}", self.language, *values)
 
     def _choice(self, choice: Apply) -> str:
-        return self._clause(branches(choice), ANY, shortened)
+        return self._clause(branches(choice), gives=ANY, rounded=shortened)
 
     def _clause(self, clause: Clause, gives: Quantity | None, rounded: Rounded) -> str:
         match clause:
@@ -125,8 +125,10 @@ class Working:
             n for n, case in enumerate(cases.cases) if condition_holds(case.condition, self.known)
         )
         case = cases.cases[index]
+        # The arithmetic itself shows why this case applies, so no reason is given.
         if not cases.overlap and self._shows_its_limit(case):
             return self._clause(case.clause, gives, rounded)
+        # A case inside another does not repeat the outer one's reasons, and passes its own on to deeper ones.
         outer = self._outer_reasons
         reasons = [reason for reason in self._reasons(cases, index) if reason not in outer]
         steps = self._equations.steps
@@ -142,6 +144,7 @@ class Working:
     def _shows_its_limit(self, case: Case) -> bool:
         """Return whether the arithmetic of *case* has its figure and limit, as "91 - 75" says "above 75"."""
         condition = case.condition
+        # Only a single comparison can be shown so, and only if the reader was just given the figure's value.
         if isinstance(condition, Joined) or condition.figure not in self.printed:
             return False
         parts = _arithmetic_parts(case.clause)
@@ -158,6 +161,7 @@ class Working:
         after = points_of(limit, self.known)
         if before == after:
             return self._clause(limit.clause, gives, rounded)
+        # Rounding must not bring the amount onto the limit, or the limit would seem to change nothing.
         text = self._clause(limit.clause, gives, lambda value: round_without_crossing(value, after))
         size = format_figure(after, gives or POINTS, self.language, exactly=True)
         return f"{text}, {self._say('floor' if after > before else 'most', size)}"
@@ -175,6 +179,7 @@ class Working:
                 self._equations.steps.append(self._division(share))
         if is_arithmetic(formula, self._equations.divides):
             return self._equations.equation(formula, rounded)
+        # A number of the covenant is printed as it is. Anything else gets its steps, if it has any, and is rounded.
         value = value_of(formula, self.known)
         if not isinstance(formula, Constant):
             self._equations.add_steps(formula)
@@ -204,6 +209,7 @@ class Working:
         facts = list(simple_parts(joined(conditions, is_all=True)))  # this merges a figure's bands
         # That a divisor is above 0 is said only if there is no other reason.
         facts = [fact for fact in facts if not self._has_whole(fact, self.rule.figures)] or facts
+        # Nor is "above 0" said of a figure whose value the arithmetic shows anyway.
         facts = [fact for fact in facts if not self._is_plain_from(case.clause, fact)]
         for fact in facts:
             if isinstance(fact, FigureComparison) and fact.other == self.rule.subject:
@@ -246,8 +252,11 @@ class Working:
         else:  # the other figure's value gives the band
             self._equations.add_steps(fact.other)
             limit = value_of(fact.other, self.known)
+            # It is shortened for print, but never onto the figure's value. One that equals that value stays exact.
             band = fact.side.band(limit if limit == value else shortened(limit, value))
         predicate = self._predicate(fact, value, band)
+        # A plain figure is named. Arithmetic is worked out in place, and any other operator in a step before. The
+        # value keeps enough decimals to stay on its side of the band's limits.
         formula = rewrite(fact.figure, self._equations.without_idle_parts)
         if isinstance(formula, Symbol):
             return self._fact_of_figure(evolve(fact, figure=formula), band, predicate)
@@ -286,6 +295,7 @@ class Working:
         if decimal_places(value) is None:  # its decimals never end
             value = shortened(value, *band.limits)
         value_text = format_figure(value, quantity, self.language, exactly=True)
+        # In "“Grade” is good" or "“Cases” is exactly 3", the predicate is the value.
         is_in_predicate = has_named_values(quantity) or (
             predicate in (value_text, self._say("exactly", value_text))
         )
