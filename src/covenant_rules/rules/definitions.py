@@ -66,6 +66,7 @@ def definition_of(sector: LoadedSector, name: str) -> Definition | None:
         return rule_definition(sector.editions[name])
     if name in sector.measures:
         return _measure_definition(sector.measures[name])
+    # The other kinds have a prefix in their names: `profile: `, `use: ` or `indicator: `.
     profile = sector.profiles.get(name.removeprefix(f"{PROFILE}{sector.id}."))
     if profile is not None:
         return Definition("profile", _without_capped_key(with_scalars_as_text(profile.slots)))
@@ -95,6 +96,7 @@ def rule_definition(rule: Rule) -> Definition:
 
 
 def _parameter_parts(parameter: Parameter) -> list[object]:
+    """Return all that a parameter declares, as a list. Plugins store its hash, so the order is fixed."""
     within = parameter.within
     table = parameter.table
     return [
@@ -130,6 +132,10 @@ def _measure_definition(measure: Measure) -> Definition:
 
 
 def _ready_definition(ready: Ready) -> Definition:
+    """Return what a ready definition says that bears on points, with its source as a note that does not.
+
+    Plugins store a hash of the parts, so their order and shape are fixed.
+    """
     parts = [
         ready.kind,
         ready.definition,

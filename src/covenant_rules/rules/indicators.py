@@ -97,10 +97,12 @@ class Indicator:
         """
         settings = line.get("with", {})
         figures = list(line.get("from", {}).values())
+        # Any further key, such as a cap or a condition, would be lost when the line is rebuilt from the indicator.
         if len(figures) != 1 or not line.keys() <= {"award", "with", "from"}:
             return None
         better = settings.get("better", "higher")
         rule_id = str(line.get("award")).partition("@")[0]
+        # For each rule, the target and the treatment of a miss with which an indicator scores alike.
         match rule_id:
             case "core.target_met":
                 defaults = {TARGET: settings.get(TARGET)}
@@ -114,6 +116,7 @@ class Indicator:
                 defaults = {TARGET: 0}
                 better = "lower"
             case "core.base_and_steps":
+                # No target scores alike here, so the covenant must give one.
                 defaults = {}
             case _:
                 return None
@@ -129,8 +132,10 @@ class Indicator:
     def award(self, settings: Mapping[str, str]) -> Line:
         """Return the scoring line of the indicator, for the *settings* that a covenant gives."""
         if settings.get(AGAINST) == LEADER:
+            # Points depend on the unit's own target and on the leader's excess, for which there is one rule.
             evidence = {"actual": self.achieved}
             return {"award": AGAINST_LEADER, "with": {TARGET: "$target"}, "from": evidence}
+        # Otherwise `below`, what a miss earns, picks the rule. Against the bloc, it defaults to a proportion.
         default_below = "proportion" if AGAINST in settings else self.defaults["below"]
         return {
             "award": RULE_BY_BELOW.get(settings.get("below", default_below), TARGET_MET_RULE),
@@ -163,6 +168,7 @@ class Indicator:
             return "$target"
         if settings[AGAINST] == "best":
             best = "maximum" if self.better == "higher" else "minimum"
+            # `achieved` counts 0 of 0 as the worst value, so that a unit without work cannot set the best.
             return {"from": {"bloc": best, "of": self.achieved}}
         return {"from": {"bloc": "mean", "of": self.figure}}
 
@@ -189,6 +195,7 @@ def is_well_written(written: Mapping[str, Any], line_count: int) -> bool:
     """Say whether an author's `indicator` has a figure, only known keys and choices, and names an existing line."""
     if "figure" not in written or not written.keys() <= set(KEYS):
         return False
+    # A criterion without lines gets one made for it, at position 0.
     if written.get("line", 0) not in range(max(line_count, 1)):
         return False
     choices = {**CHOICES, "better": ("higher", "lower")}

@@ -263,6 +263,7 @@ def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> O
     if not _is_alarm_free() and _is_importing(target):
         # The program is its own plugin. A second thread would wait for the import lock that this one holds.
         return work()
+    # The environment may set the time limit. An alarm can end the plugin, while a thread can only be abandoned.
     text = os.environ.get(PATIENCE, "")
     seconds = int(text) if text.isdecimal() and int(text) > 0 else DEFAULT_SECONDS
     run = _by_alarm if _is_alarm_free() else _in_thread
@@ -273,6 +274,7 @@ def _guarded(work: Callable[[], Outcome], origin: Origin, target: str = "") -> O
         os.chdir(folder)
     if outcome is not None:
         return outcome
+    # No outcome means that the time ran out.
     timeout = diagnostic("P148", package=origin.package, seconds=seconds)
     return Outcome(PluginStatus.FAILED, reasons=(timeout,))
 
@@ -353,9 +355,11 @@ def _outcome(claim: Claim) -> Outcome:
     except IncompatibleError as error:
         return Outcome(PluginStatus.INCOMPATIBLE, reasons=error.diagnostics)
     except CovenantError as error:
+        # A problem without a place of its own gets the plugin's line that raised it.
         place = _place_in_plugin(error)
         reasons = (evolve(reason, span=reason.span or place) for reason in error.diagnostics)
         return Outcome(PluginStatus.FAILED, reasons=tuple(reasons))
+    # Ctrl-C and the time limit are meant for the caller.
     except (KeyboardInterrupt, _TimeIsUp):
         raise
     except BaseException as error:  # noqa: BLE001  (even an exit is the plugin's own fault, and named)
@@ -395,6 +399,7 @@ def _load(claim: Claim) -> Outcome:
         raise CovenantError(diagnostic("P144", package=package, found=type(sector).__name__))
     if sector.api != API:
         raise IncompatibleError(diagnostic("P145", package=package, api=sector.api, engine=API))
+    # Covenants find a sector by its entry point's name, before anything is imported.
     if sector.id != claim.name:
         raise CovenantError(diagnostic("P146", package=package, sector=sector.id, entry=claim.name))
     loaded = _load_sector_once(sector, claim.origin, lazy=sector.lazy)

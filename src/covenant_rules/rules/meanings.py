@@ -108,13 +108,16 @@ class _EssenceReader:
         return part
 
     def _read_value(self, key: str, value: object) -> object:
+        """Return the value under *key* in the form that is hashed, so that a harmless edit changes no hash."""
         if isinstance(value, dict) and key == "with":
             # Only the settings' names are sorted. In a table, the first row that fits counts.
             return dict(sorted(value.items()))
         if isinstance(value, dict) and key in _KEYS_OF_NAMED_PARTS:
+            # These keys are the author's own names, so one called `title` or `source` must not be left out.
             return {name: self.read(value[name]) for name in sorted(value)}
         may_name_rule = key in NAMING_A_RULE and isinstance(value, str) and "." in value
         if may_name_rule and _edition_of(str(value), self.registry):
+            # A rule may be renamed or pinned without changing its meaning, so it is compared apart from the hash.
             self.rules.append(str(value))
             return None
         return self.read(value)

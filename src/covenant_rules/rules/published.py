@@ -53,6 +53,7 @@ class Comparison:
         """Return a message for the author if the definition *name* has lost its published meaning, else None."""
         if self._is_late_indicator(name):
             return f"`{name}` is new, and changes its criterion: give it to one with another id"
+        # What was never published may still change.
         if not self.is_published(name):
             return None
         definition = self.definition(name)
@@ -72,6 +73,7 @@ class Comparison:
             if definition.kind == "rule":
                 return f"the parameters or the result of `{name}` changed: {_NEW_EDITION}"
             return f"`{name}` changed: {NEW_ID}"
+        # Names may differ, as after a rename, as long as they find the same edition of the same rule.
         for old_name, new_name in zip(before.rules, now.rules, strict=True):
             old_rule = pinned_rule_name(old_name, self.registry)
             new_rule = pinned_rule_name(new_name, self.registry)
@@ -80,6 +82,7 @@ class Comparison:
         # The scale is the multiplier in a measure's title, such as millions. Older files lack it.
         if before.scale not in (None, now.scale):
             return f"the title of `{name}` states another scale: {NEW_ID}"
+        # Only measures have limits.
         if before.limits is None or now.limits is None:
             return None
         return _change_of_limits(name, before.limits, now.limits)

@@ -244,11 +244,13 @@ class Ready(AddedFields):
         >>> clearance.filling(target=75)["lines"][0]["with"]
         {'target': 75, 'below': 'nothing'}
         """
+        # Choose the lines: the criterion's own, or ones built from its indicator if those cannot take these settings.
         ready = with_bonus_for_work(self)
         if is_scored_from_indicator(self, settings):
             settings = {common_setting_name(self, name): value for name, value in settings.items()}
             settings_as_text = {name: str(value) for name, value in settings.items()}
             ready = with_indicator_lines(self, settings_as_text)
+        # Every `$name` in the lines needs a value, and every given setting must fill one or have chosen a rule.
         values = {**ready.defaults, **settings}
         template = ready.template(settings)
         missing = set(placeholders(template)) - values.keys()
@@ -303,6 +305,7 @@ def is_scored_from_indicator(
     indicator = indicator_of(ready)
     if indicator is None:
         return False
+    # It has no lines of its own.
     if not ready.definition.get("lines"):
         return True
     # The source fixes the standard points, and the covenant gives others.
@@ -321,6 +324,7 @@ def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
     """
     indicator = indicator_of(ready)
     assert indicator is not None
+    # The criterion's own defaults win over the indicator's.
     own_defaults = {
         common_setting_name(ready, name): value for name, value in ready.defaults.items()
     }
@@ -343,18 +347,21 @@ def with_indicator_lines(ready: Ready, settings: Mapping[str, str]) -> Ready:
         definition=FrozenDict({**ready.definition, "lines": lines}),
         defaults=FrozenDict(indicator.defaults),
         optional=FrozenDict(optional),
+        # The points that the source fixes belong to its own way of scoring, which these lines replace.
         points=None,
     )
 
 
 def with_bonus_for_work(ready: Ready) -> Ready:
     """Return *ready* with its bonus line changed so that a unit without work, a ratio of 0 to 0, earns no bonus."""
+    # Only a declared indicator says which figure that is, and the optional line under `each` is the bonus.
     if not ready.indicator or "from" not in ready.optional.get(EACH, {}):
         return ready
     indicator = Indicator.declared(ready.indicator)
     bonus = ready.optional[EACH]
     sources = dict(bonus["from"])
     for name, source in bonus["from"].items():
+        # `achieved` is the same ratio, counted as its worst value where it is 0 of 0.
         if source == indicator.figure:
             sources[name] = indicator.achieved
     optional = {**ready.optional, EACH: {**bonus, "from": sources}}
@@ -362,7 +369,11 @@ def with_bonus_for_work(ready: Ready) -> Ready:
 
 
 def rule_selecting_settings(ready: Ready, settings: Mapping[str, object]) -> set[str]:
-    """Return those *settings* that have no placeholder, but chose a rule of *ready*, as `below` does."""
+    """Return those *settings* that have no placeholder, but chose a rule of *ready*, as `below` does.
+
+    `below: proportion` fills no `$below` in a line; it decides which rule the line applies. Such a setting has been
+    used, and must not be refused as unknown.
+    """
     rules = {line.get("award") for line in ready.definition["lines"]}
     rules |= {line.get("bonus") for name, line in ready.optional.items() if name in settings}
     return {

@@ -239,6 +239,7 @@ class Sector:
                 wording=wording,
                 terms=terms,
             )
+            # A trailing `_` lets a second edition, or a rule named like an import, have a function of its own.
             name = function.__name__.rstrip("_")
             self.drafts.append(RuleDraft(name, edition, read))
             _mark_as_rule(function, wrapper, DeclaredName(f"{self.id}.{name}@{edition}", self))
@@ -276,6 +277,7 @@ class Sector:
             raise TypeError("`with_` and `from_` belong to a computed measure; give its `rule` too")
         if rule is not None and merge is not None:
             raise TypeError("a computed measure is not merged, but computed again; delete `merge`")
+        # Its wholes are stored as full ids; a name without a dot is one of this sector.
         if isinstance(part_of, Measure | str):
             part_of = [part_of]
         wholes = [_with_names(whole) for whole in part_of]
@@ -303,6 +305,7 @@ class Sector:
         """Declare a profile: ready fillings of slots that a unit signs and then adjusts."""
         self._check_owner(_caller())
         slots = tuple(slots)
+        # An attrs object of the model was given, where its plain data is wanted.
         if any(has(type(slot)) and not isinstance(slot, Mapping) for slot in slots):
             raise TypeError("a slot of a profile is a dict; write `model.to_dict(filling)`")
         until = until or self.until
@@ -507,6 +510,7 @@ def load_sector(sector: Sector, origin: Origin, *, lazy: bool = False) -> Loaded
     for ready in sector.ready:
         problems += check_ready(ready)
     problems += check_wholes(sector.id, sector.measures)
+    # Each edition gets a function that reads it. Unless *lazy*, that is called now, so that all faults show at once.
     editions: dict[str, Callable[[], Rule]] = {}
     for draft in sector.drafts:
         rule_id = f"{sector.id}.{draft.name}"

@@ -37,6 +37,7 @@ def check_part_of_cycle(
     below = wholes_above(part, wholes_of)
     if part not in below:
         return
+    # `below` leads from each whole to its part. Follow it round, and print it from part to whole.
     circle = [part, below[part]]
     while circle[-1] != part:
         circle.append(below[circle[-1]])
@@ -65,6 +66,7 @@ def check_wholes(sector_id: str, measures: Sequence[Measure]) -> Iterator[Diagno
         for whole in part.part_of:
             if whole in known:
                 yield from check_units(part.id, part.quantity, whole, known[whole].quantity, None)
+            # A whole in another sector cannot be checked here, but one of this sector must exist.
             elif whole.startswith(f"{sector_id}."):
                 suggestion = did_you_mean(whole, known)
                 yield diagnostic(UNKNOWN_MEASURE, measure=whole, suggestion=suggestion)
